@@ -79,3 +79,8 @@ def test_every_setting_carries_the_prefix_of_its_role(role: Path) -> None:
 @pytest.mark.parametrize("path", ["meta/main.yml", "meta/argument_specs.yml", "README.md"])
 def test_every_role_is_complete(role: Path, path: str) -> None:
     assert (role / path).is_file()
+
+
+@pytest.mark.parametrize("role", [role for role in ROLES if role.name != "settings"], ids=lambda role: role.name)
+def test_a_role_that_is_used_by_its_name_alone_has_its_options_checked(role: Path) -> None:
+    assert "main" in load(role / "meta" / "argument_specs.yml")["argument_specs"]

@@ -1,7 +1,6 @@
 ---
 argument_specs:
-  # Not main, by which each role that depends on this one would check the options again
-  preflight:
+  main:
     short_description: What management servers, data nodes and SQL nodes of an NDB cluster share
     description:
       - Describes the nodes of the cluster by the inventory, and installs NDB's programs.

@@ -2,7 +2,7 @@
 - name: Check hosts and installation
   ansible.builtin.import_role:
     name: lambdafs.cluster.ndb_common
-    tasks_from: preflight # with .yml, its options would not be checked
+    tasks_from: preflight.yml
   vars:
     ndb_common_programs: "{{ __ndb_mgmd_programs }}"
     __ndb_common_units: "{{ __ndb_mgmd_units }}"
