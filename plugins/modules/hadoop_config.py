@@ -89,8 +89,8 @@ files:
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config import (
     ConfigError,
-    hide_only_secrets,
-    write_config,
+    hide_secrets_of,
+    write_file,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import FORMATS
 
@@ -126,9 +126,9 @@ def main() -> None:
     )
     several = module.params["files"]
     wanted = [module.params] if several is None else several
-    hide_only_secrets(module, wanted)
+    hide_secrets_of(module, wanted)
     try:
-        results = {file["path"]: write_config(module, file) for file in wanted}
+        results = {file["path"]: write_file(module, file) for file in wanted}
     except ConfigError as error:
         module.fail_json(msg=str(error))
     if several is None:

@@ -178,7 +178,7 @@ apt:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.server import Layout, describe
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.server import Layout, describe_server
 
 
 def main() -> None:
@@ -209,7 +209,9 @@ def main() -> None:
         **{name: Path(value) for name, value in values.items()},
     )
     try:
-        found = describe(layout, lambda command: module.run_command(command, check_rc=True)[1], restart_asked_ago)
+        found = describe_server(
+            layout, lambda command: module.run_command(command, check_rc=True)[1], restart_asked_ago
+        )
     except ValueError as error:
         module.fail_json(msg=str(error))
     module.exit_json(**found)

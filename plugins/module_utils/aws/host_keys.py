@@ -8,6 +8,8 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing import Clients
+
 with contextlib.suppress(ImportError):  # AnsibleAWSModule reports the missing library
     import botocore.exceptions
 
@@ -31,7 +33,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_host_keys
 TAG = "SshHostKey"
 
 
-def tagged_keys(instances: Iterable[Resource]) -> dict[str, str | None]:
+def keys_in_tags(instances: Iterable[Resource]) -> dict[str, str | None]:
     """Instance id to the host key in its tag, or None, of all VMs that are not on their way out."""
     return {one["id"]: one["tags"].get(TAG) for one in instances if one["state"] in LIVE_STATES}
 
@@ -84,7 +86,7 @@ def run(module: AnsibleAWSModule) -> dict[str, Any]:
         if instances is None:
             owner = Owner(params["cluster_name"], params["project"])
             instances = list_resources(clients, ["instances"], owner)["instances"]
-        tagged = tagged_keys(instances)
+        tagged = keys_in_tags(instances)
         have = known_keys(before)
         keys = {instance: tag or have.get(instance) for instance, tag in tagged.items()}
         unknown = sorted(instance for instance, key in keys.items() if not key)
@@ -111,3 +113,9 @@ def run(module: AnsibleAWSModule) -> dict[str, Any]:
         "path": str(path),
         "diff": {"before": before, "after": after, "before_header": str(path), "after_header": str(path)},
     }
+
+
+# Released, and kept for code outside the collection
+def tagged_keys(clients: Clients, owner: Owner) -> dict[str, str | None]:
+    """`keys_in_tags` of all VMs of a deployment."""
+    return keys_in_tags(list_resources(clients, ["instances"], owner)["instances"])

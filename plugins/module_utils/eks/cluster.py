@@ -207,3 +207,9 @@ def ensure_cluster(client: Any, params: Params, check_mode: bool) -> Result:
         changes=lambda found: changes(found, params),
     )
     return ensure(client, resource, params, check_mode)
+
+
+# Released, and kept for code outside the collection
+def ensure_absent(client: Any, params: Params, check_mode: bool) -> Result:
+    """Delete a cluster, whose node groups must be gone before."""
+    return ensure_cluster(client, {**params, "state": "absent"}, check_mode)

@@ -326,3 +326,10 @@ def run_info(service: str, key: str, spec: Mapping[str, Any], work: Listing) -> 
     except AnsibleAWSError as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=False, **{key: [spelled(item) for item in items]})
+
+
+# Released, and kept for code outside the collection
+def refusal_of(client: Any, operation: str, arguments: Mapping[str, Any]) -> AnsibleAWSError | None:
+    """Make a call and return the error that it ends with, or None."""
+    answer = answer_or_refusal(client, operation, arguments)
+    return answer if isinstance(answer, AnsibleAWSError) else None

@@ -43,7 +43,7 @@ def read_config(path: Path, file_format: str) -> str | None:
         raise ConfigError(f"{path} cannot be read: {error}; expected UTF-8: mend it or move it away") from error
 
 
-def write_config(module: AnsibleModule, file: Mapping[str, Any]) -> dict[str, Any]:
+def write_file(module: AnsibleModule, file: Mapping[str, Any]) -> dict[str, Any]:
     """Set properties in a file, and its owner and mode, unless in check mode.
 
     Args:
@@ -78,7 +78,7 @@ def write_config(module: AnsibleModule, file: Mapping[str, Any]) -> dict[str, An
     }
 
 
-def hide_only_secrets(module: AnsibleModule, files: Iterable[Mapping[str, Any]]) -> None:
+def hide_secrets_of(module: AnsibleModule, files: Iterable[Mapping[str, Any]]) -> None:
     """Have results keep secrets hidden, and nothing else: the names decide, not the argument as a whole."""
     given = [item for file in files for item in file["properties"].items()]
     module.no_log_values = {as_text(value) for name, value in given if is_secret(name) and as_text(value)}
@@ -92,3 +92,15 @@ def _difference(path: Path, before: Mapping[str, str], after: Mapping[str, str])
         "before": shown(before),
         "after": shown(after, before),
     }
+
+
+# Released, and kept for code outside the collection
+def write_config(module: AnsibleModule, path: Path, file_format: str) -> dict[str, Any]:
+    """`write_file` with the module's own properties, whose secrets stay hidden."""
+    hide_only_secrets(module, module.params["properties"])
+    return write_file(module, {"path": str(path), "format": file_format, "properties": module.params["properties"]})
+
+
+def hide_only_secrets(module: AnsibleModule, properties: Mapping[str, str]) -> None:
+    """`hide_secrets_of` one file."""
+    hide_secrets_of(module, [{"properties": properties}])

@@ -6,11 +6,12 @@ from __future__ import annotations
 
 import os
 import re
+import typing
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from shutil import which
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import (
     describe_unit,
@@ -31,8 +32,8 @@ TIME_UNITS = (
 )
 _CAP_SYS_TIME = 25
 
-if TYPE_CHECKING:
-    ShowUnit = Callable[[str], str]
+# Python 3.8 of VMs takes no subscript of collections.abc
+ShowUnit = typing.Callable[[str], str]
 
 
 @dataclass(frozen=True)

@@ -153,3 +153,7 @@ def _number(
             f"{path}: {name} is {text or 'not set'}, expected {smallest} to {largest}: run the configure stage"
         )
     return int(text)
+
+
+# Released, and kept for code outside the collection
+CORE_SITE = "core-site.xml"

@@ -68,12 +68,12 @@ class FormatFailed(Exception):
 class Job:
     """What is to be formatted and how.
 
-    `home` is the Hadoop distribution's directory; `reformat` allows to format what is formatted; `shared_with` names
+    `program` is the distribution's `bin/hdfs`; `reformat` allows to format what is formatted; `shared_with` names
     another system that uses the same database, empty if none does; `ignored_errors` are regular expressions; times are
     in seconds.
     """
 
-    home: Path
+    program: str
     conf_dir: str
     log_dir: Path
     lock_file: Path
@@ -254,7 +254,7 @@ def _format(
     server.execute(f"REPLACE INTO {table} (id, owner) VALUES ({FORMAT_ROW}, %s)", [own_name()])  # noqa: S608
     log = job.log_dir / time.strftime("format-%Y%m%dT%H%M%SZ.log", time.gmtime())
     ran = run_logged(
-        [str(job.home / "bin/hdfs"), namenode_command(job.home), *OPTIONS],
+        [job.program, namenode_command(Path(job.program).parent.parent), *OPTIONS],
         log,
         job.timeout,
         {**job.environment, "HADOOP_CONF_DIR": job.conf_dir},
@@ -289,7 +289,7 @@ def run_module(module: AnsibleModule) -> dict[str, Any]:
         )
     require_pymysql(module)
     job = Job(
-        Path(values["hadoop_home"]),
+        str(Path(values["hadoop_home"]) / "bin/hdfs"),
         str(conf_dir),
         Path(values["log_dir"]),
         Path(values["lock_file"]),
@@ -321,3 +321,7 @@ def _result(outcome: Outcome) -> dict[str, Any]:
         "output": list(ran.lines[-OUTPUT_SHOWN:]) if ran else [],
         "diff": {"before": describe(outcome.before), "after": describe(after)} if outcome.needed else {},
     }
+
+
+# Released, and kept for code outside the collection
+ARGUMENTS = ("namenode", *OPTIONS)

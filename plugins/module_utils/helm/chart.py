@@ -141,3 +141,7 @@ def _without(content: Any, names: frozenset[str]) -> Any:
     if isinstance(content, dict):
         return {name: _without(value, names) for name, value in content.items() if name not in names}
     return [_without(value, names) for value in content] if isinstance(content, list) else content
+
+
+# Released, and kept for code outside the collection
+ARCHIVE_ENDINGS = (".tgz", ".tar.gz")

@@ -214,3 +214,9 @@ def _without_origin(values: Values) -> dict[str, Any]:
     found = merged(values)
     found.get(OWN_KEY, {}).pop(ORIGIN, None)
     return found
+
+
+# Released, and kept for code outside the collection
+def with_digest(values: Values, digest: str) -> dict[str, Any]:
+    """`with_chart` of a chart whose origin is not known."""
+    return with_chart(values, digest, "")

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_file
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_earlier, config_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_plan as plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_earlier import (
     Live,
@@ -61,7 +61,7 @@ def program_version(module: AnsibleModule) -> str:
     return found[1] if found else ""
 
 
-def full_configuration(module: AnsibleModule, program: str, text: str) -> dict[int, ConfiguredNode]:
+def with_defaults(module: AnsibleModule, program: str, text: str) -> dict[int, ConfiguredNode]:
     """What ndb_mgmd makes of the text of a configuration file, with all defaults.
 
     Raises:
@@ -88,7 +88,7 @@ class Comparison:
     after: Mapping[int, ConfiguredNode]
 
 
-def compare(module: AnsibleModule, live: Live, earlier: str, text: str) -> Comparison:
+def read_both(module: AnsibleModule, live: Live, earlier: str, text: str) -> Comparison:
     """Read both configurations: with the program where it is installed, else as text.
 
     The program refuses a file whose DataDir does not exist, so that before the first start it is not asked.
@@ -105,10 +105,10 @@ def compare(module: AnsibleModule, live: Live, earlier: str, text: str) -> Compa
     program = module.params["program"]
     if not has_program(module) or not Path(module.params["data_dir"]).is_dir():
         return Comparison(config_file.parse(earlier), config_file.parse(text))
-    after = full_configuration(module, program, text)
+    after = with_defaults(module, program, text)
     if live.configuration or not earlier:
         return Comparison(live.configuration, after)
-    return Comparison(after if earlier == text else full_configuration(module, program, earlier), after)
+    return Comparison(after if earlier == text else with_defaults(module, program, earlier), after)
 
 
 def put_in_place(module: AnsibleModule, text: str, differs: bool) -> bool:
@@ -181,7 +181,7 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
     new = plan.newcomers(nodes, known, live.grouped)
     text = config_file.render(nodes, layout, parameters, new)
     refuse(plan.shape_refusals(known, config_file.parse(text), values["replicas"], live.in_contact))
-    found = compare(module, live, earlier, text)
+    found = read_both(module, live, earlier, text)
     changes = config_file.changes(found.before, found.after, NAMES) if found.before else []
     refuse(plan.restart_refusals(changes, values["confirm_restart"]))
     present = read_text(Path(values["path"])) or ""
@@ -227,3 +227,27 @@ def difference(path: str, before: str, after: str, taken_over: list[str]) -> lis
     if taken_over:
         shown.append({"prepared": "".join(f"{line}\n" for line in taken_over)})
     return shown
+
+
+# Released, and kept for code outside the collection
+ask = config_earlier.ask
+ran_before = config_earlier.ran_before
+
+
+def full_configuration(module: AnsibleModule, program: str, path: Path) -> dict[int, ConfiguredNode]:
+    """`with_defaults` of a file."""
+    return with_defaults(module, program, read_text(path) or "")
+
+
+def compare(module: AnsibleModule, live: Live, text: str) -> Comparison:
+    """`read_both`, with this VM's file as the earlier one."""
+    return read_both(module, live, _own_text(module, live), text)
+
+
+def known_before(module: AnsibleModule, live: Live) -> Mapping[int, ConfiguredNode]:
+    """The nodes of the existing cluster, as far as this VM knows them."""
+    return live.configuration or config_file.parse(_own_text(module, live))
+
+
+def _own_text(module: AnsibleModule, live: Live) -> str:
+    return earlier_text({**module.params, "data_node_ids": []}, live)

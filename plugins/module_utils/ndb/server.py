@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+import typing
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from importlib.util import find_spec
@@ -14,6 +15,7 @@ from shutil import which
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import libraries as vm_libraries
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import state as vm_state
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import (
     describe_unit,
     memory_mb,
@@ -189,3 +191,13 @@ def describe(
         "pymysql": find_spec("pymysql") is not None,
         "apt": apt,
     }
+
+
+# Released, and kept for code outside the collection
+RUN_DIR = vm_state.RUN_DIR
+Run = typing.Callable[[typing.Sequence[str]], str]
+
+
+def missing_libraries(text: str) -> list[str]:
+    """The libraries that `ldd` did not find, by its output."""
+    return list(vm_libraries.read_ldd(text).missing)

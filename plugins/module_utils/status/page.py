@@ -394,3 +394,9 @@ SECTIONS = tuple(section_of(part) for part in PARTS)
     end_section,
     cost_section,
 ) = SECTIONS
+
+
+# Released, and kept for code outside the collection
+def eks_lines(cluster: Report) -> list[str]:
+    """Return the lines of one EKS cluster: its node groups, then its add-ons."""
+    return text_of(eks_cluster_part(cluster))

@@ -61,9 +61,9 @@ class Installation:
     method: str
     home: str
     installed: bool
-    version: str
     classpath: str
     prometheus_provider: bool
+    version: str = ""
 
 
 @dataclass(frozen=True)
@@ -205,7 +205,9 @@ def foreign_pids(proc: Path, own_pid: int) -> list[int]:
     return sorted(found)
 
 
-def describe(layout: Layout, run: Callable[[Sequence[str]], str], restart_asked_ago: float = 0) -> dict[str, Any]:
+def describe_server(
+    layout: Layout, run: Callable[[Sequence[str]], str], restart_asked_ago: float = 0
+) -> dict[str, Any]:
     """Everything that the role wants to know of the server, as a module returns it.
 
     Args:
@@ -251,3 +253,9 @@ def describe(layout: Layout, run: Callable[[Sequence[str]], str], restart_asked_
         "user_exists": user_exists(layout.user),
         "apt": apt,
     }
+
+
+# Released, and kept for code outside the collection
+def describe(layout: Layout, show_unit: Callable[[str], str]) -> dict[str, Any]:
+    """`describe_server` by `systemctl show` of units alone, so without the version that apt offers."""
+    return describe_server(layout, lambda command: show_unit(command[-1]) if command[0] == "systemctl" else "")
