@@ -8,8 +8,6 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing import Clients
-
 with contextlib.suppress(ImportError):  # AnsibleAWSModule reports the missing library
     import botocore.exceptions
 
@@ -18,6 +16,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.exceptions import Ansib
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import Owner, Resource
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing import (
+    Clients,
     connect,
     list_resources,
 )
