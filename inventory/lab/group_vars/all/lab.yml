@@ -79,28 +79,24 @@ eks_openwhisk_timeout: 120
 eks_openwhisk_tls_names: ["*.{{ lambdafs_region }}.elb.internal"]
 # λFS and HopsFS: the archives that `python -m lab up` packs, of the stand-in for Hadoop or of somebody's own builds.
 # Beside the latter only what was given is there
-__lab_hadoop: "{{ __lab_state }}/hadoop"
-__lab_archives: >-
-  {%- set found = {} -%}
-  {%- for name in ['hadoop-lambdafs.tar.gz', 'hadoop-hopsfs.tar.gz', 'ndb-client.tar.gz', 'jdk.tar.gz', 'BasicTest.jar',
-                   'benchmark.tar.gz'] -%}
-  {%-   set path = __lab_hadoop ~ '/' ~ name -%}
-  {%-   set sum = 'sha256:' ~ lookup('ansible.builtin.file', path ~ '.sha256') if path is exists else '' -%}
-  {%-   set _ = found.update({name: {'path': path if sum else '', 'checksum': sum}}) -%}
-  {%- endfor -%}
-  {{ found }}
 driver_vm_install_method: archive
-driver_vm_lambdafs_archive: "{{ __lab_archives['hadoop-lambdafs.tar.gz'].path }}"
-driver_vm_lambdafs_archive_checksum: "{{ __lab_archives['hadoop-lambdafs.tar.gz'].checksum }}"
-driver_vm_hopsfs_archive: "{{ __lab_archives['hadoop-hopsfs.tar.gz'].path }}"
-driver_vm_hopsfs_archive_checksum: "{{ __lab_archives['hadoop-hopsfs.tar.gz'].checksum }}"
-driver_vm_ndb_client_archive: "{{ __lab_archives['ndb-client.tar.gz'].path }}"
-driver_vm_ndb_client_archive_checksum: "{{ __lab_archives['ndb-client.tar.gz'].checksum }}"
 driver_vm_jdk: archive
-driver_vm_jdk_archive: "{{ __lab_archives['jdk.tar.gz'].path }}"
-driver_vm_jdk_archive_checksum: "{{ __lab_archives['jdk.tar.gz'].checksum }}"
-driver_vm_basic_test_archive: "{{ __lab_archives['BasicTest.jar'].path }}"
-driver_vm_basic_test_archive_checksum: "{{ __lab_archives['BasicTest.jar'].checksum }}"
-driver_vm_benchmark_archive: "{{ __lab_archives['benchmark.tar.gz'].path }}"
-driver_vm_benchmark_archive_checksum: "{{ __lab_archives['benchmark.tar.gz'].checksum }}"
+driver_vm_lambdafs_archive: "{{ [__lab_state ~ '/hadoop/hadoop-lambdafs.tar.gz'] | select('exists') | join }}"
+driver_vm_lambdafs_archive_checksum: >-
+  {{ driver_vm_lambdafs_archive and 'sha256:' ~ lookup('file', __lab_state ~ '/hadoop/hadoop-lambdafs.tar.gz.sha256') }}
+driver_vm_hopsfs_archive: "{{ [__lab_state ~ '/hadoop/hadoop-hopsfs.tar.gz'] | select('exists') | join }}"
+driver_vm_hopsfs_archive_checksum: >-
+  {{ driver_vm_hopsfs_archive and 'sha256:' ~ lookup('file', __lab_state ~ '/hadoop/hadoop-hopsfs.tar.gz.sha256') }}
+driver_vm_ndb_client_archive: "{{ [__lab_state ~ '/hadoop/ndb-client.tar.gz'] | select('exists') | join }}"
+driver_vm_ndb_client_archive_checksum: >-
+  {{ driver_vm_ndb_client_archive and 'sha256:' ~ lookup('file', __lab_state ~ '/hadoop/ndb-client.tar.gz.sha256') }}
+driver_vm_jdk_archive: "{{ [__lab_state ~ '/hadoop/jdk.tar.gz'] | select('exists') | join }}"
+driver_vm_jdk_archive_checksum: >-
+  {{ driver_vm_jdk_archive and 'sha256:' ~ lookup('file', __lab_state ~ '/hadoop/jdk.tar.gz.sha256') }}
+driver_vm_basic_test_archive: "{{ [__lab_state ~ '/hadoop/BasicTest.jar'] | select('exists') | join }}"
+driver_vm_basic_test_archive_checksum: >-
+  {{ driver_vm_basic_test_archive and 'sha256:' ~ lookup('file', __lab_state ~ '/hadoop/BasicTest.jar.sha256') }}
+driver_vm_benchmark_archive: "{{ [__lab_state ~ '/hadoop/benchmark.tar.gz'] | select('exists') | join }}"
+driver_vm_benchmark_archive_checksum: >-
+  {{ driver_vm_benchmark_archive and 'sha256:' ~ lookup('file', __lab_state ~ '/hadoop/benchmark.tar.gz.sha256') }}
 file_system_basic_test: "{{ 'auto' if driver_vm_basic_test_archive else 'never' }}"
