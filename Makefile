@@ -122,9 +122,9 @@ e2e-all: second-venv system-test ## the playbooks against the lab
 	$(E2E)
 
 .PHONY: bench
-bench: venv system-test ## time site.yml (first run, rerun, AWS calls), the metadata schema and the registration of NameNodes
+bench: venv system-test ## time site.yml (first run, reruns, many clients), the metadata schema and the registration of NameNodes
 	$(call heading,bench)
-	@bench/run.sh
+	@bench/run.sh $(RERUNS)
 	@PYTHONPATH=collections python -m bench.schema
 	@python bench/whisk.py
 

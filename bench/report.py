@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 import sys
 from dataclasses import dataclass
@@ -17,6 +18,7 @@ WORK = {
     "ndb": "site.yml --tags ndb, nothing to do",
     "status": "status.yml",
     "refused": "a setting that is refused",
+    "clients": "site.yml, nothing to do, with clients",
 }
 
 
@@ -37,11 +39,17 @@ def requests(text: str) -> int:
 def read(folder: Path, name: str) -> Measurement | None:
     """The measurement of this name, if it was made."""
     path = folder / f"{name}.json"
-    if not path.exists():
+    if not (folder / f"{name}.calls").exists():
         return None
     (result,) = json.loads(path.read_text(encoding="utf-8"))["results"]
     total = requests((folder / f"{name}.calls").read_text(encoding="utf-8"))
     return Measurement(result["median"], result["user"] + result["system"], total / len(result["times"]))
+
+
+def vms(folder: Path, name: str) -> int:
+    """How many VMs the recap of a measurement's runs names."""
+    hosts = re.findall(r"^(\S+) +: ok=", (folder / f"{name}.log").read_text(encoding="utf-8"), re.MULTILINE)
+    return len(set(hosts) - {"localhost"})
 
 
 def main() -> None:
@@ -54,7 +62,15 @@ def main() -> None:
         if now is not None:
             ratios = (f"{now.median / base.median:.2f}", f"{now.processor / base.processor:.2f}") if base else ("", "")
             table.add_row(title, f"{now.median:.1f}", f"{now.processor:.1f}", f"{now.requests:.0f}", *ratios)
-    Console(width=120).print(table)
+    console = Console(width=120)
+    console.print(table)
+    first, site, clients = (read(folder, name) for name in ("first", "site", "clients"))
+    chain = sum(float(os.environ[f"LAMBDAFS_LAB_{wait}_SECONDS"]) for wait in ("CLUSTER", "EKS"))
+    if first and chain:
+        console.print(f"The first run took {first.median / chain:.2f} times the {chain:.0f} s of cluster and nodes")
+    if site and clients:
+        more = vms(folder, "clients") / vms(folder, "site")
+        console.print(f"With {more:.1f} times the VMs a rerun took {clients.median / site.median:.1f} times as long")
 
 
 if __name__ == "__main__":
