@@ -16,6 +16,7 @@
     - name: Wait until the VM answers over SSH
       ansible.builtin.wait_for_connection:
         timeout: "{{ lambdafs_ssh_timeout }}"
+      register: __lambdafs_reached
       when: not ansible_check_mode
 
 - name: Check the ZooKeeper VMs before anything is installed

@@ -44,10 +44,17 @@
       name: Wait until the VM answers over SSH
       ansible.builtin.wait_for_connection:
         timeout: "{{ lambdafs_ssh_timeout }}"
-      when: not ansible_check_mode
-    - name: Install and configure Hadoop
+      when: not ansible_check_mode and __lambdafs_is_young and __lambdafs_reached is not defined
+    - name: Leave out those that need nothing
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
+        tasks_from: leave_steady.yml
+    - name: Install and configure Hadoop
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.driver_vm
+        apply:
+          tags: [configure, driver, namenodes]
+      tags: [preflight, install, service, health]
 
 - name: Configure the drivers
   hosts: driver_lambdafs:driver_hopsfs:!left_out

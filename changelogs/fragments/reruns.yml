@@ -14,3 +14,6 @@ minor_changes:
     SQL nodes that cannot be is refused before the first change.
   - hadoop_config - writes several files in one call, by the option C(files).
   - ndb_config - tells whether the configuration was in place, in C(in_place).
+  - Playbooks - a client that is what it should be is asked twice and left alone; drivers try
+    their way into all clients in one task.
+  - hadoop_config_info - a module that tells which files of a Hadoop client are not what they should be.

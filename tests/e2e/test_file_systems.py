@@ -300,6 +300,20 @@ def test_clients_come_and_nothing_else_changes(site: Site) -> None:
 
 
 @pytest.mark.long
+def test_clients_that_differ_are_mended_and_the_others_left_out(site: Site) -> None:
+    edited, shut, steady = ((one["InstanceId"], one["PrivateIpAddress"]) for one in running(site, Component=CLIENTS))
+    site.ssh(edited, f"echo export JAVA_HOME=/nowhere | sudo tee -a {HADOOP_CONF}/hadoop-env.sh")
+    site.ssh(shut, f"sed -i '/ lambdafs {CLUSTER}$/d' ~/.ssh/authorized_keys")
+    failed = site.play("playbooks/verify.yml", "--tags", "driver")
+    assert failed.code != 0
+    assert set(re.findall(r"found no way into ([\d.]+)", failed.text)) == {shut[1]}
+    mended = site.play("playbooks/scale.yml").succeeded()
+    assert {host: count for host, count in mended.changed.items() if count} == {edited[0]: 1, shut[0]: 1}
+    written = mended.output.partition("Write Hadoop's configuration]")[2].partition("TASK [")[0]
+    assert [vm[0] in written for vm in (edited, shut, steady)] == [True, True, False]
+
+
+@pytest.mark.long
 def test_clients_go_and_namenodes_of_hopsfs_serve_what_lambdafs_wrote(site: Site) -> None:
     others = identities(running(site)) - identities(running(site, Component=CLIENTS))
     scaled = site.play(

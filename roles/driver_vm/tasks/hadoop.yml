@@ -14,13 +14,13 @@
 # Where there is no login shell, as with sudo
 - name: Tell Hadoop where Java is
   ansible.builtin.lineinfile:
-    path: "{{ driver_vm_conf_dir }}/hadoop-env.sh"
-    regexp: "^export JAVA_HOME="
-    line: "export JAVA_HOME={{ driver_vm_java_home | quote }}"
+    path: "{{ __driver_vm_java_line.path }}"
+    regexp: "^{{ __driver_vm_java_line.prefix }}"
+    line: "{{ __driver_vm_java_line.line }}"
     create: true
     owner: root
     group: root
-    mode: "0644"
+    mode: "{{ __driver_vm_java_line.mode }}"
   when: not ansible_check_mode or __driver_vm_found.installed
 
 - name: Write the environment of login shells, and what a driver needs to reach other VMs

@@ -11,5 +11,5 @@
     links: "{{ __driver_vm_question.links }}"
     files: "{{ __driver_vm_question.files }}"
     packages: "{{ __driver_vm_question.packages }}"
+    units: {chrony.service: []}
   register: __driver_vm_found
-  tags: [always]

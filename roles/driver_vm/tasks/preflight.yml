@@ -1,76 +1,15 @@
 ---
 - name: Check the settings
-  ansible.builtin.assert:
-    that: __driver_vm_wrong | length == 0
-    fail_msg: "{{ inventory_hostname }}: {{ __driver_vm_wrong | join('; ') }}"
-    quiet: true
-  vars:
-    __driver_vm_wrong: "{{ __driver_vm_checks | rejectattr('ok') | map(attribute='message') }}"
-    __driver_vm_checks:
-      - ok: "{{ driver_vm_system in ['lambdafs', 'hopsfs'] }}"
-        message: "driver_vm_system is '{{ driver_vm_system }}', expected lambdafs or hopsfs"
-      - ok: "{{ driver_vm_install_method in ['auto', 'archive', 'preinstalled'] }}"
-        message: "driver_vm_install_method is '{{ driver_vm_install_method }}', expected auto, archive or preinstalled"
-      - ok: "{{ driver_vm_jdk in ['auto', 'archive', 'package', 'preinstalled'] }}"
-        message: "driver_vm_jdk is '{{ driver_vm_jdk }}', expected auto, archive, package or preinstalled"
-      - ok: "{{ driver_vm_install_method != 'archive' or __driver_vm_hadoop_archive | length > 0 }}"
-        message: >-
-          driver_vm_install_method is archive and driver_vm_{{ driver_vm_system }}_archive is empty,
-          expected the URL or path of a Hadoop distribution
-      - ok: "{{ driver_vm_jdk != 'archive' or driver_vm_jdk_archive | length > 0 }}"
-        message: driver_vm_jdk is archive and driver_vm_jdk_archive is empty, expected the URL or path of a JDK
-      - ok: "{{ driver_vm_ndb_mgmd_hosts | length > 0 and driver_vm_ndb_sql_hosts | length > 0 }}"
-        message: >-
-          driver_vm_ndb_mgmd_hosts has {{ driver_vm_ndb_mgmd_hosts | length }} hosts and driver_vm_ndb_sql_hosts
-          {{ driver_vm_ndb_sql_hosts | length }}, expected one or more of each
-      - ok: "{{ driver_vm_system != 'lambdafs' or driver_vm_zookeeper_hosts | length > 0 }}"
-        message: driver_vm_zookeeper_hosts is empty, expected λFS's ZooKeeper servers
-      - ok: "{{ driver_vm_properties | difference(__driver_vm_files) | length == 0 }}"
-        message: >-
-          driver_vm_properties holds {{ driver_vm_properties | difference(__driver_vm_files) | join(', ') }},
-          expected {{ __driver_vm_files | join(', ') }}
-
-- name: Check what is to be fetched
-  ansible.builtin.assert:
-    that:
-      - item.checksum is match(__driver_vm_checksum)
-      - item.directory is not defined or item.source is match(__driver_vm_archive)
-    fail_msg: >-
-      {{ inventory_hostname }}: {{ item.setting ~ "_checksum is '" ~ item.checksum ~ "', expected sha256: and 64 digits, since "
-         ~ item.setting ~ ' is given' if item.checksum is not match(__driver_vm_checksum)
-         else item.setting ~ " is '" ~ item.source ~ "', expected the URL or path of a tar archive" }}
-    quiet: true
-  vars:
-    __driver_vm_checksum: sha256:[0-9a-f]{64}$
-    __driver_vm_archive: .+\.(tar|tgz|tar\.(gz|bz2|xz|zst))$
-  loop: "{{ __driver_vm_archives + __driver_vm_single_files }}"
-  loop_control:
-    label: "{{ item.setting }}"
+  ansible.builtin.import_tasks: check_settings.yml
 
 - name: Look at this VM
   ansible.builtin.import_tasks: look.yml
 
 - name: Check the VM
   ansible.builtin.assert:
-    that: __driver_vm_wrong | length == 0
-    fail_msg: "{{ inventory_hostname }}: {{ __driver_vm_wrong | join('; ') }}"
+    that: __driver_vm_unfit | length == 0
+    fail_msg: "{{ inventory_hostname }}: {{ __driver_vm_unfit | join('; ') }}"
     quiet: true
-  vars:
-    __driver_vm_wrong: "{{ __driver_vm_checks | rejectattr('ok') | map(attribute='message') }}"
-    __driver_vm_checks:
-      - ok: "{{ __driver_vm_found.method != 'preinstalled' or __driver_vm_found.installed }}"
-        message: >-
-          no bin/hdfs found in {{ __driver_vm_found.hadoop_home }}, expected one: choose another driver_vm_install_method
-      - ok: "{{ __driver_vm_found.method != 'archive' or __driver_vm_hadoop_archive | length > 0 }}"
-        message: >-
-          no bin/hdfs found in {{ driver_vm_preinstalled_homes[driver_vm_system] }} and driver_vm_{{ driver_vm_system }}_archive
-          is empty, expected an image that has Hadoop, or an archive
-      - ok: "{{ __driver_vm_found.jdk != 'preinstalled' or __driver_vm_found.java_installed }}"
-        message: >-
-          no Java found {{ 'in ' ~ driver_vm_jdk_home if driver_vm_jdk_home else 'on PATH' }}, expected one: set
-          driver_vm_jdk_home, or choose another driver_vm_jdk
-      - ok: "{{ __driver_vm_found.jdk != 'package' or __driver_vm_found.java_installed or __driver_vm_found.apt }}"
-        message: no Java and no apt-get found, expected Debian or Ubuntu, or driver_vm_jdk_archive
 
 - name: Check files of the control node that are not on the VM yet
   ansible.builtin.include_tasks:

@@ -1,11 +1,7 @@
 ---
 - name: Tell the clock's servers
-  ansible.builtin.copy:
-    content: "{{ driver_vm_time_servers | map('regex_replace', '^(.*)$', 'server \\1 iburst\n') | join }}"
-    dest: /etc/chrony/sources.d/lambdafs.sources
-    owner: root
-    group: root
-    mode: "0644"
+  lambdafs.cluster.vm_files:
+    files: ["{{ __driver_vm_time_file }}"]
   register: __driver_vm_time_sources
   when: __driver_vm_runs_chrony
 

@@ -17,10 +17,18 @@
 
 - name: Reach the other VMs by the deployment's key
   ansible.builtin.command:
-    argv: [ssh, -o, BatchMode=yes, -o, ConnectTimeout=10, "{{ item }}", "true"]
+    argv:
+      - xargs
+      - --no-run-if-empty
+      - --max-args=1
+      - --max-procs=8
+      - sh
+      - -c
+      - ssh -n -o BatchMode=yes -o ConnectTimeout=10 "$0" true || ! echo "found no way into $0, expected SSH; run site.yml" >&2
+    stdin: "{{ __driver_vm_peers | map(attribute='addresses') | flatten | join(' ') }}"
+    expand_argument_vars: false
   become: true
   become_user: "{{ lambdafs_ssh_user }}"
-  loop: "{{ __driver_vm_peers | map(attribute='addresses') | flatten }}"
   changed_when: false
   when: __driver_vm_is_driver and not ansible_check_mode
   tags: [driver, health]

@@ -59,10 +59,11 @@ __driver_vm_archives: >-
   {%- endfor -%}
   {{ found }}
 __driver_vm_link_targets: >-
-  {{ dict(__driver_vm_archives | map(attribute='link') | zip(__driver_vm_archives | map(attribute='directory')))
+  {{ __driver_vm_archives | items2dict(key_name='link', value_name='directory')
      | combine({__driver_vm_helm: __driver_vm_links.helm ~ '/helm'} if driver_vm_helm and __driver_vm_is_operators else {}) }}
 __driver_vm_helm: /usr/local/bin/helm
-__driver_vm_missing_archives: "{{ __driver_vm_archives | selectattr('link', 'in', __driver_vm_found.unlinked) }}"
+__driver_vm_missing_archives: >-
+  {{ __driver_vm_found.unlinked and __driver_vm_archives | selectattr('link', 'in', __driver_vm_found.unlinked) }}
 __driver_vm_single_files: >-
   {{ [{'setting': 'driver_vm_basic_test_archive',
        'source': driver_vm_basic_test_archive if driver_vm_system == 'lambdafs' else '',
@@ -87,6 +88,22 @@ __driver_vm_question:
   links: "{{ __driver_vm_link_targets }}"
   files: "{{ __driver_vm_single_files | items2dict(key_name='path', value_name='checksum') }}"
   packages: "{{ __driver_vm_packages }}"
+# Why the VM cannot take these settings
+__driver_vm_unfit: "{{ __driver_vm_needs | rejectattr('ok') | map(attribute='message') }}"
+__driver_vm_needs:
+  - ok: "{{ __driver_vm_found.method != 'preinstalled' or __driver_vm_found.installed }}"
+    message: >-
+      no bin/hdfs found in {{ __driver_vm_found.hadoop_home }}, expected one: choose another driver_vm_install_method
+  - ok: "{{ __driver_vm_found.method != 'archive' or __driver_vm_hadoop_archive | length > 0 }}"
+    message: >-
+      no bin/hdfs found in {{ driver_vm_preinstalled_homes[driver_vm_system] }} and driver_vm_{{ driver_vm_system }}_archive
+      is empty, expected an image that has Hadoop, or an archive
+  - ok: "{{ __driver_vm_found.jdk != 'preinstalled' or __driver_vm_found.java_installed }}"
+    message: >-
+      no Java found {{ 'in ' ~ driver_vm_jdk_home if driver_vm_jdk_home else 'on PATH' }}, expected one: set
+      driver_vm_jdk_home, or choose another driver_vm_jdk
+  - ok: "{{ __driver_vm_found.jdk != 'package' or __driver_vm_found.java_installed or __driver_vm_found.apt }}"
+    message: no Java and no apt-get found, expected Debian or Ubuntu, or driver_vm_jdk_archive
 # Whether there is nothing to install
 __driver_vm_complete: >-
   {{ __driver_vm_found.installed and __driver_vm_found.java_installed and __driver_vm_found.unlinked | length == 0
@@ -127,8 +144,9 @@ __driver_vm_facts:
 __driver_vm_hadoop_files: >-
   {%- set found = [] -%}
   {%- set role = 'client' if driver_vm_system == 'lambdafs' else 'hopsfs' -%}
+  {%- set shared = __driver_vm_facts -%}
   {%- for kind, name in __driver_vm_files.items() -%}
-  {%-   set facts = __driver_vm_facts | combine({'extra': driver_vm_properties[kind] | default({})}) -%}
+  {%-   set facts = shared | combine({'extra': driver_vm_properties[kind] | default({})}) -%}
   {%-   set secret = kind == 'ndb_config' -%}
   {%-   set _ = found.append({'path': driver_vm_conf_dir ~ '/' ~ name, 'format': 'properties' if secret else 'xml',
                               'properties': facts | lambdafs.cluster.hadoop_properties(kind, role),
@@ -148,6 +166,11 @@ __driver_vm_library_path: >-
 __driver_vm_profile:
   path: /etc/profile.d/lambdafs.sh
   content: "{{ lookup('ansible.builtin.template', 'lambdafs.sh.j2') }}"
+  mode: "0644"
+__driver_vm_java_line:
+  path: "{{ driver_vm_conf_dir }}/hadoop-env.sh"
+  prefix: export JAVA_HOME=
+  line: "export JAVA_HOME={{ driver_vm_java_home | quote }}"
   mode: "0644"
 __driver_vm_environment: "{{ __driver_vm_own_environment | combine(driver_vm_environment) }}"
 __driver_vm_own_environment:
@@ -188,3 +211,17 @@ __driver_vm_kubeconfig: >-
 # The clock: a time service that the image runs is left alone
 __driver_vm_keeps_clock: "{{ driver_vm_time_sync | bool and __driver_vm_found.own_clock }}"
 __driver_vm_runs_chrony: "{{ __driver_vm_keeps_clock and __driver_vm_found.time_service in ['', 'chrony.service'] }}"
+__driver_vm_time_file:
+  path: /etc/chrony/sources.d/lambdafs.sources
+  content: "{% for server in driver_vm_time_servers %}server {{ server }} iburst\n{% endfor %}{{ '' }}"
+  mode: "0644"
+
+# All that run.yml writes on a client
+__driver_vm_key_line:
+  path: "~{{ lambdafs_ssh_user }}/.ssh/authorized_keys"
+  line: "{{ __driver_vm_public_key.stdout.split()[:2] | join(' ') }} lambdafs {{ lambdafs_cluster_name }}"
+__driver_vm_client_files: >-
+  {{ __driver_vm_hadoop_files | map('combine', {'owner': 'root'})
+     + ([__driver_vm_java_line, __driver_vm_profile] + ([__driver_vm_time_file] if __driver_vm_runs_chrony else []))
+       | map('combine', {'owner': 'root', 'group': 'root'})
+     + [__driver_vm_key_line] }}

@@ -3,25 +3,16 @@
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible.module_utils.testing import patch_module_args
 from ansible_collections.lambdafs.cluster.plugins.modules import ndb_schema, ndb_schema_info, ndb_sql_probe
 
 from tests.unit.plugins.module_utils.ndb.schema.cases import files
+from tests.unit.plugins.modules.running import run
 
 FILES = [{"name": name, "content": content} for name, content in files().items()]
-
-
-def run(module: Any, capsys: pytest.CaptureFixture[str], **arguments: Any) -> dict[str, Any]:
-    """The result of a module's main()."""
-    with patch_module_args(arguments), pytest.raises(SystemExit):
-        module.main()
-    result: dict[str, Any] = json.loads(capsys.readouterr().out)
-    return result
 
 
 def arguments(folder: Path, **more: Any) -> dict[str, Any]:

@@ -3,13 +3,11 @@
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 from typing import Any
 
 import pytest
 from ansible.module_utils import basic
-from ansible.module_utils.testing import patch_module_args
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.members import parse_members
 from ansible_collections.lambdafs.cluster.plugins.modules import (
     zookeeper_config,
@@ -18,16 +16,10 @@ from ansible_collections.lambdafs.cluster.plugins.modules import (
     zookeeper_server_info,
 )
 
+from tests.unit.plugins.modules.running import run
+
 LINE = "server.1=10.0.0.1:2888:3888:participant;2181"
 NOBODY = [{"name": "zk-0", "host": "127.0.0.1", "port": 1}]
-
-
-def run(module: Any, capsys: pytest.CaptureFixture[str], **arguments: Any) -> dict[str, Any]:
-    """The result of a module's main()."""
-    with patch_module_args(arguments), pytest.raises(SystemExit):
-        module.main()
-    result: dict[str, Any] = json.loads(capsys.readouterr().out)
-    return result
 
 
 def config(root: Path, **more: Any) -> dict[str, Any]:

@@ -1,0 +1,39 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Comparing a file of a Hadoop client with what is expected of it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config import ConfigError, write_file
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import set_attributes
+
+if TYPE_CHECKING:
+    from ansible.module_utils.basic import AnsibleModule
+
+
+def differs(module: AnsibleModule, file: Mapping[str, Any]) -> bool:
+    """Whether the file is missing, cannot be read, or has another text, owner or mode.
+
+    Args:
+        module: a module in check mode.
+        file: what is expected, as the module `hadoop_config_info` takes it.
+    """
+    path = Path(file["path"])
+    try:
+        if file["properties"] is not None:
+            return bool(write_file(module, file)["changed"])
+        text = path.read_bytes().decode("utf-8", "replace")
+    except (ConfigError, OSError):
+        return True
+    return set_attributes(module, path, file["owner"], file["group"], file["mode"], not _holds(text, file))
+
+
+def _holds(text: str, file: Mapping[str, Any]) -> bool:
+    if file["line"] is None:
+        return bool(text == file["content"])
+    rivals = [line for line in text.split("\n") if line.startswith(file["prefix"] or file["line"])]
+    return rivals[-1:] == [file["line"]]
