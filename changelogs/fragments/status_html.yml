@@ -2,6 +2,7 @@
 minor_changes:
   - status - ``status_html`` writes the page as one HTML file, which begins with whether the deployment answers.
   - status - the report has the zone of each VM, and under ``problems`` what differs from the settings.
+  - status - shows the tags that users gave to VMs.
 bugfixes:
   - status - a relative ``status_file`` begins at the working directory; it began at the playbook, or failed without a
     directory.

@@ -16,7 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.status.verdict im
 
 Report = Mapping[str, Any]
 # What asks for something to be done comes first, what is only looked up last
-PLACES: Mapping[str, int] = {"Ends soon": -1, "Scaling groups": 1, "VMs": 2, "Network": 3}
+PLACES: Mapping[str, int] = {"Ends soon": -1, "Scaling groups": 1, "VMs": 2, "Tags": 3, "Network": 4}
 TEMPLATE = Path(__file__).resolve().parents[3] / "roles" / "status" / "templates" / "status.html.j2"
 
 

@@ -119,6 +119,16 @@ def count_states(vms: Iterable[Report]) -> str:
     return ", ".join(f"{number} {state}" for state, number in Counter(vm["state"] for vm in vms).items())
 
 
+def tag_part(report: Report) -> list[Part]:
+    """Return the tags that users gave to VMs."""
+    total = sum(len(tier["vms"]) for tier in report["tiers"])
+    rows = [
+        (tag["key"], tag["value"], "all" if len(tag["vms"]) == total else first_of(tag["vms"]))
+        for tag in report.get("tags", [])
+    ]
+    return [Part("Tags", "", ("tag", "value", "VMs"), rows)] if rows else []
+
+
 def scaling_part(report: Report) -> list[Part]:
     """Return the scaling groups, one a row; nothing without any."""
     if not report["scaling_groups"]:
@@ -374,6 +384,7 @@ def table(rows: Sequence[Sequence[str]]) -> list[str]:
 PARTS: tuple[Callable[[Report], list[Part]], ...] = (
     network_part,
     vm_part,
+    tag_part,
     scaling_part,
     zookeeper_part,
     ndb_part,
@@ -386,6 +397,7 @@ SECTIONS = tuple(section_of(part) for part in PARTS)
 (
     network_section,
     vm_section,
+    _tag_section,
     scaling_section,
     zookeeper_section,
     ndb_section,

@@ -30,6 +30,9 @@ TIERS: Mapping[str, str] = {
 }
 OTHER_TIER = "other VMs"
 SOON_DAYS = 30
+# Tags of a VM that the collection sets, and what those of AWS begin with
+OWN_TAGS = frozenset({"Name", "Project", "Cluster", "Component", "Index", "SshHostKey"})
+AWS_TAGS = "aws:"
 ZOOKEEPER_COMPONENT = "ZooKeeperVM"
 NDB_COMPONENTS: Mapping[str, str] = {MGMD: "NDB_MGM_VM", DATANODE: "NDB_DataNodeVM", SQL: "NDB_SQL_VM"}
 
@@ -63,6 +66,7 @@ def status_report(
         "deployed": any(resources.values()),
         "network": network_report(resources),
         "tiers": tier_reports(resources["instances"]),
+        "tags": tag_reports(resources["instances"]),
         "scaling_groups": [scaling_report(group) for group in resources.get("auto_scaling_groups", [])],
         "zookeeper": zookeeper_report(resources["instances"], [*unasked, *zookeeper]),
         "ndb": ndb_report(resources["instances"], [*unasked, *ndb]),
@@ -161,6 +165,16 @@ def vm_report(instance: Resource) -> Report:
         "type": instance["instance_type"],
         "ami": instance["image_id"],
     }
+
+
+def tag_reports(instances: Iterable[Resource]) -> list[Report]:
+    """Return the tags that users gave to VMs, each with the VMs that carry it."""
+    carriers: dict[tuple[str, str], list[str]] = {}
+    for vm in instances:
+        for key, value in vm["tags"].items():
+            if key not in OWN_TAGS and not key.startswith(AWS_TAGS):
+                carriers.setdefault((key, value), []).append(vm["name"] or vm["id"])
+    return [{"key": key, "value": value, "vms": vms} for (key, value), vms in sorted(carriers.items())]
 
 
 def scaling_report(group: Resource) -> Report:

@@ -6,6 +6,7 @@ from time import process_time
 from typing import Any
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.host_keys import TAG as HOST_KEY
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.html import status_html
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st
@@ -98,7 +99,7 @@ def test_nothing_deployed_is_a_sentence_without_tables() -> None:
 
 
 def named(name: str) -> Page:
-    """The page of a deployment where users gave this name to a VM and a subnet."""
+    """The page of a deployment where users gave this name to a VM, a subnet and a tag."""
     subnet = {
         "id": "subnet-1",
         "name": name,
@@ -107,6 +108,7 @@ def named(name: str) -> Page:
         "availability_zone": "zone-0",
     }
     instances = [vm("ZooKeeperVM", 0, name=name), *NDB_VMS]
+    instances[0]["tags"]["Owner"] = name
     return Page(status_html(report({"instances": instances, "subnets": [subnet]}, ensemble([], "leader"))))
 
 
@@ -121,6 +123,17 @@ def test_what_users_wrote_stays_text(name: str) -> None:
     assert page.tags() == HARMLESS
     # In the tables of ZooKeeper, VMs and the network
     assert page.text_of("th", scope="row").count(name) >= 3
+    assert name in page.text_of("td", **{"data-label": "value"})
+
+
+def test_tags_of_users_are_shown_with_the_vms_that_carry_them() -> None:
+    instances = [vm("ZooKeeperVM", index) for index in range(2)]
+    for one in instances:
+        one["tags"] |= {"Team": "storage", HOST_KEY: "ssh-ed25519 AAAA", "aws:autoscaling:groupName": "clients"}
+    instances[1]["tags"]["Owner"] = "Zoë"
+    page = Page(status_html(report({"instances": instances}, [])))
+    (table,) = page.text_of("div", **{"aria-label": "Tags"})
+    assert table.split()[2:] == ["Owner", "Zoë", "vm-1", "Team", "storage", "all"]
 
 
 def test_ten_times_the_vms_take_no_more_than_their_share() -> None:
