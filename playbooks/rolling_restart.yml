@@ -48,7 +48,8 @@
   tags: [ndb]
   <<: *on_vms
   vars: &ndb
-    ndb_common_restart_asked: "{{ restart_asked.ndb }}"
+    # Ansible checks the options of a role whichever tags the run has
+    ndb_common_restart_asked: "{{ restart_asked.ndb | default(0) }}"
   tasks:
     - name: Restart one after the other
       ansible.builtin.import_role:

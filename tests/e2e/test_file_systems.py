@@ -170,6 +170,12 @@ def test_a_second_run_changes_nothing(site: Site, platform: Platform) -> None:
     assert formats(site, DRIVER) + formats(site, HOPSFS_DRIVER) == 1
 
 
+@pytest.mark.parametrize(("tier", "host"), [("ndb", "ndb-datanode-type1-0"), ("openwhisk", "localhost")])
+def test_the_restart_of_one_tier_needs_nothing_of_the_others(site: Site, tier: str, host: str) -> None:
+    planned = site.play("playbooks/rolling_restart.yml", "--check", "--tags", tier).succeeded()
+    assert (planned.changed[host] > 0, planned.changed["lambdafs-zookeeper-0"]) == (True, 0)
+
+
 def test_the_database_switched_off_and_on_has_every_acknowledged_row(site: Site, tmp_path: Path) -> None:
     with Writer(site, tmp_path) as writer:
         writer.await_rows(100)
