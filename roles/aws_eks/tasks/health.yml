@@ -9,7 +9,7 @@
     __aws_eks_group_states.nodegroups | selectattr('status', 'in', __aws_eks_under_way) | length == 0
     or ansible_check_mode
   retries: "{{ __aws_eks_retries }}"
-  delay: 10
+  delay: 5
 
 - name: Wait until the add-ons are active
   lambdafs.cluster.eks_addon_info:
@@ -21,7 +21,7 @@
     __aws_eks_addon_states.addons | selectattr('status', 'in', __aws_eks_under_way + ['DEGRADED']) | length == 0
     or ansible_check_mode
   retries: "{{ __aws_eks_retries }}"
-  delay: 10
+  delay: 5
 
 - name: Refuse to go on without nodes and add-ons
   ansible.builtin.assert:

@@ -55,6 +55,6 @@
           {{ (__aws_eks_account.resources | first | default({})).metadata.annotations['eks.amazonaws.com/role-arn']
              | default('') }}
 
-    - name: Prove that a claim gets its volume
-      ansible.builtin.import_tasks: volume_check.yml
-      when: not ansible_check_mode
+    - name: Prove that a claim gets its volume, unless this run did
+      ansible.builtin.include_tasks: volume_check.yml
+      when: not ansible_check_mode and __aws_eks_volume_proof is not defined

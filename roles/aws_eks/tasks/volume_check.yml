@@ -45,6 +45,7 @@
         wait_condition:
           type: Ready
           status: "True"
+      register: __aws_eks_volume_proof
   rescue:
     - name: Read what became of claim and pod
       kubernetes.core.k8s_info:

@@ -8,7 +8,7 @@
     __aws_eks_state.clusters | length == 0
     or __aws_eks_state.clusters[0].status not in __aws_eks_under_way or ansible_check_mode
   retries: "{{ __aws_eks_retries }}"
-  delay: 10
+  delay: 5
   when: __aws_eks_was_active | length == 0
 
 - name: Refuse to go on without an active cluster

@@ -144,5 +144,5 @@ __aws_eks_has_class: >-
   {%- endfor -%}
   {{ found | select | length > 0 }}
 __aws_eks_under_way: [CREATING, UPDATING]
-__aws_eks_retries: "{{ (lambdafs_eks_timeout | int) // 10 }}"
+__aws_eks_retries: "{{ (lambdafs_eks_timeout | int) // 5 }}"
 __aws_eks_check_name: lambdafs-volume-check
