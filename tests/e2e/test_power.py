@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.e2e.lab_under_test import wait_for
 from tests.e2e.links import DRIVER
 from tests.e2e.openwhisk import Platform
 from tests.e2e.scaling import CLIENTS, identities, running
@@ -29,13 +30,10 @@ SUBNET = "10.24.0.0/16"
 ZOOKEEPER = "lambdafs-zookeeper-0"
 GROUP = "lambda_fs_clients_ags"
 SETTINGS = (
+    "lambdafs_size=trial",
     "lambdafs_zookeeper_count=1",
-    "lambdafs_ndb_datanode_count=2",
     "lambdafs_driver_hopsfs_count=0",
     "lambdafs_eks_core_count=1",
-    "lambdafs_eks_invoker_count=1",
-    "lambdafs_eks_invoker_instance_type=r5.8xlarge",
-    "lambdafs_namenode_deployments=1",
 )
 
 
@@ -118,6 +116,13 @@ def test_a_tier_is_stopped_and_started_alone(site: Site) -> None:
     assert nodes(site) == [0, 0]
     site.play(START, "--tags", "openwhisk").succeeded()
     assert nodes(site) == [1, 1]
+
+
+def test_a_vm_that_somebody_stopped_by_hand_is_started(site: Site) -> None:
+    site.client("ec2").stop_instances(InstanceIds=[site.instance("ndb-datanode-type2-1")[0]])
+    wait_for(lambda: stopped(site) == {"NDB_DataNodeVM"}, "a data node's VM that is stopped")
+    site.play(START, "--tags", "ndb").succeeded()
+    assert {node["state"] for node in site.report()["ndb"]["nodes"]} == {"started", "connected"}
 
 
 def test_certificate_and_key_are_renewed_while_the_driver_uses_them(site: Site) -> None:
