@@ -40,6 +40,20 @@
         tasks_from: client.yml
       when: "'certificate' in hostvars['localhost'].renew_due"
 
+- name: Have the drivers log in by either key
+  hosts: driver_lambdafs:driver_hopsfs
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles:
+    - role: lambdafs.cluster.values
+  tasks:
+    - name: Keep the present key
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.driver_vm
+        tasks_from: keep_old_key.yml
+      when: "'ssh_key' in hostvars['localhost'].renew_due"
+
 - name: Have NDB take either password
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
   become: true

@@ -146,12 +146,13 @@ def test_certificate_and_key_are_renewed_while_the_driver_uses_them(site: Site) 
     with repeatedly(use, 0.5):
         site.play("playbooks/renew.yml", "-e", "renew_now=certificate,ssh_key").succeeded()
     assert answers
-    assert [answer for answer in answers if answer] == []
+    assert not any(answers), "".join(answers)
     after = [file.read_text(encoding="ascii") for file in files]
     assert [old != new for old, new in zip(before, after, strict=True)] == [True, True]
     assert platform.get("/api/v1/namespaces")  # by a connection that takes the new certificate alone
     known = site.ssh((client["InstanceId"], client["PrivateIpAddress"]), "cat ~/.ssh/authorized_keys")
     assert [key.split()[1] in known for key in (before[1], after[1])] == [False, True]
+    assert "earlier" not in site.ssh(driver, "ls ~/.ssh")
     again = site.play("playbooks/renew.yml").succeeded()
     assert set(again.changed.values()) == {0}
 

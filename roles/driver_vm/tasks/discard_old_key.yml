@@ -6,6 +6,12 @@
     state: absent
   when: __driver_vm_key_renewing
 
+- name: Take it from the drivers
+  ansible.builtin.file:
+    path: "{{ __driver_vm_earlier_identity }}"
+    state: absent
+  when: __driver_vm_is_driver
+
 # A file that is gone would come back from the store that control nodes share
 - name: Forget the earlier key
   ansible.builtin.copy:

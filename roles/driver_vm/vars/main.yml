@@ -8,6 +8,7 @@ driver_vm_benchmark_dir: >-
 driver_vm_database: "{{ driver_vm_databases[driver_vm_system] }}"
 driver_vm_home: "/home/{{ lambdafs_ssh_user }}"
 driver_vm_ssh_identity: "{{ driver_vm_home }}/.ssh/id_lambdafs"
+__driver_vm_earlier_identity: "{{ driver_vm_ssh_identity }}.earlier"
 # The public key before a renewal that is under way, which the VMs let in too
 __driver_vm_earlier_key_file: "{{ driver_vm_ssh_key }}.earlier"
 __driver_vm_earlier_key: >-
