@@ -17,9 +17,9 @@ export LAMBDAFS_LAB_CLUSTER_SECONDS=${LAMBDAFS_LAB_CLUSTER_SECONDS:-540}
 export LAMBDAFS_LAB_EKS_SECONDS=${LAMBDAFS_LAB_EKS_SECONDS:-150}
 export LAMBDAFS_LAB_NAT_SECONDS=${LAMBDAFS_LAB_NAT_SECONDS:-90}
 end() {
-  python bench/report.py "$results" || true # what was measured before a failure, too
   python -m lab down >/dev/null
   if [ -d build/base ]; then git worktree remove --force build/base; fi
+  python bench/report.py "$results" # what was measured before a failure, too
 }
 trap end EXIT
 
