@@ -214,10 +214,7 @@ __driver_vm_keeps_clock: "{{ driver_vm_time_sync | bool and __driver_vm_found.ow
 __driver_vm_runs_chrony: "{{ __driver_vm_keeps_clock and __driver_vm_found.time_service in ['', 'chrony.service'] }}"
 __driver_vm_time_file:
   path: /etc/chrony/sources.d/lambdafs.sources
-  content: |
-    {% for server in driver_vm_time_servers %}
-    server {{ server }} iburst
-    {% endfor %}
+  content: "{{ driver_vm_time_servers | map('regex_replace', '^(.*)$', 'server \\1 iburst\n') | join }}"
   mode: "0644"
 
 # All that run.yml writes on a client
