@@ -9,18 +9,16 @@ from typing import Any
 
 import pytest
 from ansible.module_utils import basic
-from ansible.module_utils.testing import patch_module_args
 from ansible_collections.lambdafs.cluster.plugins.modules import hadoop_config
+
+from tests.unit.plugins.modules import running
 
 PASSWORD = "io.hops.metadata.ndb.mysqlserver.password"  # noqa: S105 - a property's name
 
 
 def run(capsys: pytest.CaptureFixture[str], **arguments: Any) -> dict[str, Any]:
     """The result of the module."""
-    with patch_module_args(arguments), pytest.raises(SystemExit):
-        hadoop_config.main()
-    result: dict[str, Any] = json.loads(capsys.readouterr().out)
-    return result
+    return running.run(hadoop_config, capsys, **arguments)
 
 
 def ndb(path: Path, **more: Any) -> dict[str, Any]:

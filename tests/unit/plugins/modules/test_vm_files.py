@@ -9,16 +9,14 @@ from typing import Any
 
 import pytest
 from ansible.module_utils import basic
-from ansible.module_utils.testing import patch_module_args
 from ansible_collections.lambdafs.cluster.plugins.modules import vm_files
+
+from tests.unit.plugins.modules import running
 
 
 def run(capsys: pytest.CaptureFixture[str], *files: dict[str, Any], **arguments: Any) -> dict[str, Any]:
     """The result of the module."""
-    with patch_module_args({"files": list(files), **arguments}), pytest.raises(SystemExit):
-        vm_files.main()
-    result: dict[str, Any] = json.loads(capsys.readouterr().out)
-    return result
+    return running.run(vm_files, capsys, files=list(files), **arguments)
 
 
 def unit(folder: Path) -> list[dict[str, Any]]:
