@@ -35,41 +35,29 @@ filters:
   tag:Cluster: "{{ lambdafs_cluster_name }}"
 """
 
-import functools
-import gc
-import sys
 from collections.abc import Iterable
-from contextlib import suppress
-from copy import copy, deepcopy
-from importlib import import_module
 from pathlib import Path
 from typing import Any
 
 from ansible import context
 from ansible.errors import AnsibleError, AnsibleParserError
-from ansible.executor import module_common
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.inventory import BaseInventoryPlugin
-from ansible.plugins.loader import action_loader, filter_loader, inventory_loader, test_loader
+from ansible.plugins.loader import action_loader, inventory_loader
 from ansible.template import Templar
 from ansible.utils.vars import combine_vars
 from ansible.vars import plugins as vars_plugins
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.compiled_templates import keep_compiled_templates
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.last_word import last_word
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import (
     misplaced_settings,
     partial_settings,
 )
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.preloading import copy_yaml_fast, preload
 
 DEFAULTS = Path(__file__).resolve().parents[2] / "roles" / "settings" / "defaults" / "main.yml"
-GARBAGE = 100_000
-"""New objects after which Python looks for garbage; its own 700 are few for a program that lives for seconds."""
 FINDER = "amazon.aws.aws_ec2"
 CONNECTION = "lambdafs.cluster.forked"
 ACTIONS = Path(__file__).resolve().parents[1] / "plugin_utils" / "actions"
-KUBERNETES = ("kubernetes.dynamic", "ansible_collections.kubernetes.core.plugins.module_utils.k8s.runner")
-# One of each collection whose filters the playbooks use
-FILTERS = ("lambdafs.cluster.as_list", "ansible.utils.ipsubnet")
 _LEFT_OUT = (
     "--start-at-task leaves out the checks before that task, and the facts that later tasks take from them; "
     "where one of these is undefined, run a part by --tags instead, or all"
@@ -141,7 +129,7 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
                 if misplaced := [*misplaced_settings(loader, sources, context.CLIARGS.get("args") or [])]:
                     raise AnsibleParserError("; ".join(misplaced))
                 _speed_up(inventory.get_host("localhost"), settings)
-                _copy_yaml_fast({type(value) for value in self._defaults().values()})
+                copy_yaml_fast({type(value) for value in self._defaults().values()})
         finder = inventory_loader.get(FINDER)
         if finder is None:
             raise AnsibleParserError(f"{FINDER} is missing; expected it beside this collection; install amazon.aws")
@@ -188,55 +176,7 @@ def _value(settings: Templar, name: str) -> str:
 
 
 def _speed_up(control_node: Any, settings: Templar) -> None:
-    """Have in this process what each task would load or copy anew: tasks run in forks of it."""
-    for name in FILTERS:
-        filter_loader.get(name)  # loads those of the whole collection, as the first use in each task does
-    test_loader.get("ansible.builtin.file")
-    _read_models_once()
-    _parse_modules_once()
-    keep_compiled_templates()
     if control_node.implicit:
         control_node.set_variable("ansible_connection", CONNECTION)
         action_loader.add_directory(str(ACTIONS))
-    if boolean(settings.template(settings.available_variables["lambdafs_eks"]), strict=False):
-        with suppress(ImportError):
-            for name in KUBERNETES:
-                import_module(name)
-    # Python would look through all of that for garbage, again and again in each fork
-    gc.freeze()
-    gc.set_threshold(GARBAGE)
-
-
-def _read_models_once() -> None:
-    """Let all clients of AWS share what this process has read of its services: each would read it anew."""
-    with suppress(ImportError):
-        sessions: Any = import_module("botocore.session")
-        sessions.create_loader = functools.cache(sessions.create_loader)
-
-
-def _parse_modules_once() -> None:
-    """Have what every module brings to a VM parsed in this process: each task that packs one would parse it anew."""
-    with suppress(AttributeError):
-        module_common._compile_module_ast = functools.cache(module_common._compile_module_ast)
-        for name in [name for name in sys.modules if name.startswith("ansible.module_utils.")]:
-            if path := getattr(sys.modules[name], "__file__", None):
-                module_common._compile_module_ast(name, Path(path).read_bytes())
-
-
-def _copy_yaml_fast(kinds: Iterable[Any]) -> None:
-    """Spare most of what Ansible copies of YAML files for each use of a role: texts and numbers cannot change.
-
-    Args:
-        kinds: Ansible's own types for what comes out of a file, which know where a value comes from.
-    """
-
-    def copied(self: Any, memo: dict[int, Any]) -> Any:
-        memo[id(self)] = made = copy(self)
-        for key, value in self.items() if isinstance(self, dict) else enumerate(self):
-            if isinstance(value, (dict, list)):
-                made[key] = deepcopy(value, memo)
-        return made
-
-    for kind in kinds:
-        if kind.__module__ != "builtins":
-            kind.__deepcopy__ = copied if issubclass(kind, (dict, list)) else lambda self, _memo: self
+    preload(kubernetes=boolean(settings.template(settings.available_variables["lambdafs_eks"]), strict=False))
