@@ -1,4 +1,5 @@
 ---
+# The page is whole with any --tags; --skip-tags spares a tier the questions
 - name: State
   ansible.builtin.import_playbook: state.yml
   vars:
@@ -7,32 +8,32 @@
 - name: Get ready to ask the VMs
   hosts: localhost:all
   gather_facts: false
-  tags: [status, zookeeper, ndb]
+  tags: [status, always]
   vars:
-    __preflight_host_keys_timeout: 0
+    __preflight_needs_all_keys: false
   roles:
     - role: lambdafs.cluster.values
   tasks:
-    - name: Learn host keys
+    - name: Learn the host keys that are told at once
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.preflight
+        tasks_from: host_keys.yml
+        apply:
+          tags: [always]
+          run_once: true
       run_once: true
-      block:
-        - name: Learn those that are told at once
-          ansible.builtin.include_role:
-            name: lambdafs.cluster.preflight
-            tasks_from: host_keys.yml
-            apply:
-              tags: [always]
-      rescue:
-        - name: Leave the rest to the page, which says of each server why it was not asked
-          ansible.builtin.debug:
-            msg: "{{ ansible_failed_result.msg | default('Found no way to learn the host keys') }}"
+    - name: Leave the rest to the page, which says of each server why it was not asked
+      ansible.builtin.debug:
+        msg: "{{ __preflight_host_keys.msg }}"
+      run_once: true
+      when: __preflight_host_keys.msg is defined
 
 - name: Ask the ZooKeeper servers
   hosts: zookeeper
   become: true
   gather_facts: false
   ignore_unreachable: true
-  tags: [status, zookeeper]
+  tags: [status, zookeeper, always]
   tasks:
     - name: Ask the ensemble
       ansible.builtin.import_role:
@@ -44,7 +45,7 @@
   become: true
   gather_facts: false
   ignore_unreachable: true
-  tags: [status, ndb]
+  tags: [status, ndb, always]
   roles:
     - role: lambdafs.cluster.members
   tasks:
@@ -57,7 +58,7 @@
   hosts: localhost
   connection: local
   gather_facts: false
-  tags: [status, openwhisk]
+  tags: [status, openwhisk, always]
   roles:
     - role: lambdafs.cluster.values
   tasks:
@@ -66,13 +67,13 @@
         name: lambdafs.cluster.status
         tasks_from: openwhisk.yml
         apply:
-          tags: [status, openwhisk]
+          tags: [status, openwhisk, always]
       when: lambdafs_eks | bool
 
 - name: Show the cluster
   hosts: localhost
   connection: local
   gather_facts: false
-  tags: [status]
+  tags: [status, always]
   roles:
     - role: lambdafs.cluster.status

@@ -17,3 +17,8 @@ minor_changes:
   - Playbooks - a client that is what it should be is asked twice and left alone; drivers try
     their way into all clients in one task.
   - hadoop_config_info - a module that tells which files of a Hadoop client are not what they should be.
+  - site.yml - clients and HopsFS's NameNodes get their software while EKS makes its cluster.
+bugfixes:
+  - status.yml - asks ZooKeeper and NDB also while a new VM has not told its host key yet.
+  - ec2_host_keys - writes the keys that are known, also when it fails for a VM that tells none.
+  - status.yml - shows its page with the tag of a tier too.

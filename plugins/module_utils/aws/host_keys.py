@@ -79,22 +79,25 @@ def run(module: AnsibleAWSModule) -> dict[str, Any]:
     params = module.params
     path = Path(params["path"])
     before = path.read_text(encoding="ascii") if path.exists() else ""
-    clients = connect(module, ["instances"])
     try:
         instances = params["instances"]
         if instances is None:
             owner = Owner(params["cluster_name"], params["project"])
-            instances = list_resources(clients, ["instances"], owner)["instances"]
+            instances = list_resources(connect(module, ["instances"]), ["instances"], owner)["instances"]
         tagged = keys_in_tags(instances)
         have = known_keys(before)
         keys = {instance: tag or have.get(instance) for instance, tag in tagged.items()}
         unknown = sorted(instance for instance, key in keys.items() if not key)
         if unknown and not module.check_mode:
-            keys.update(learn(clients["ec2"], unknown, params["timeout"]))
+            keys.update(learn(connect(module, ["instances"])["ec2"], unknown, params["timeout"]))
     except AnsibleAWSError as error:
         module.fail_json(msg=str(error))
     except (botocore.exceptions.BotoCoreError, botocore.exceptions.ClientError) as error:
         module.fail_json_aws(error, msg="Found no way to read the VMs' host keys")
+    after = known_hosts({instance: key for instance, key in keys.items() if key})
+    changed = after != before or bool(unknown)
+    if after != before and not module.check_mode:
+        write(module, path, after)
     missing = sorted(instance for instance, key in keys.items() if not key)
     if missing and not module.check_mode:
         module.fail_json(
@@ -102,10 +105,6 @@ def run(module: AnsibleAWSModule) -> dict[str, Any]:
             "the block that cloud-init prints at the first start: look at the console output, or set "
             "lambdafs_host_keys to first_contact."
         )
-    after = known_hosts({instance: key for instance, key in keys.items() if key})
-    changed = after != before or bool(unknown)
-    if after != before and not module.check_mode:
-        write(module, path, after)
     return {
         "changed": changed,
         "learnt": unknown,

@@ -7,7 +7,10 @@
     project: "{{ lambdafs_project }}"
     path: "{{ lambdafs_state_dir }}/known_hosts"
     instances: "{{ __preflight_listed_vms | default(omit) }}"
-    timeout: "{{ __preflight_host_keys_timeout | default(lambdafs_host_keys_timeout) }}"
+    timeout: "{{ lambdafs_host_keys_timeout if __preflight_needs_all_keys | default(true) else 0 }}"
+  register: __preflight_host_keys
+  # Not by a rescue: after a task that ran once and failed, Ansible drops all other hosts
+  failed_when: __preflight_host_keys is failed and __preflight_needs_all_keys | default(true)
   connection: local
   delegate_to: localhost
   when: lambdafs_host_keys == 'console'

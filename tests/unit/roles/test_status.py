@@ -54,3 +54,19 @@ def test_a_relative_path_begins_at_the_working_directory(folder: Path, path: str
 
 def test_a_directory_is_refused_by_name(folder: Path) -> None:
     assert "Found . to be a directory, expected a file" in " ".join(write(folder, ".", succeeds=False).split())
+
+
+def test_servers_are_asked_although_not_all_host_keys_were_learnt(tmp_path: Path) -> None:
+    inventory = tmp_path / "hosts"
+    inventory.write_text("[zookeeper]\nserver ansible_ssh_executable=false\n", encoding="ascii")
+    options = ["-i", inventory, "--tags", "zookeeper", "-e", f"lambdafs_state_dir={tmp_path}"]
+    done = subprocess.run(
+        ["ansible-playbook", ROOT / "playbooks/status.yml", *options],
+        env={**os.environ, "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "AWS_PROFILE": "no-such-profile"},
+        check=False,
+        capture_output=True,
+        text=True,
+    )
+    shown, _, recap = done.stdout.partition("PLAY RECAP")
+    assert "profile" in shown.partition("Leave the rest to the page")[2], done.stdout + done.stderr
+    assert "server" in recap.split()
