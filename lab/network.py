@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from lab import podman, routes
+from pathlib import Path
+
+from lab import commands, podman, routes
 from lab.settings import LabSettings
 
 
@@ -15,6 +17,16 @@ def bridge(lab: str) -> str | None:
     """The device of the lab's network, or None where there is no network yet."""
     name = network_name(lab)
     return podman.network_device(name) if name in podman.networks(lab) else None
+
+
+def pin_address(lab: str) -> None:
+    """Let the bridge keep its hardware address, once a container runs on it.
+
+    Linux would give it the lowest of its ports, and each change cuts VMs off from this machine until they ask again.
+    """
+    device = podman.network_device(network_name(lab))
+    address = Path("/sys/class/net", device, "address").read_text(encoding="ascii").strip()
+    commands.output("ip", "link", "set", "dev", device, "address", address)
 
 
 def ensure(settings: LabSettings) -> bool:

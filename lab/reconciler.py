@@ -19,7 +19,7 @@ from lab import podman
 from lab.controller import Action, Kind, Vm, plan
 from lab.errors import LabError
 from lab.moto_fixes import auto_scaling, instances, nat_gateways, node_instances
-from lab.network import network_name
+from lab.network import network_name, pin_address
 from lab.settings import LabSettings
 from lab.ssh_probe import await_ssh
 
@@ -192,6 +192,7 @@ class Reconciler(threading.Thread):
         self._finish_start(Action(Kind.AWAIT_SSH, instance_id, new.name))
 
     def _finish_start(self, action: Action) -> None:
+        pin_address(self._settings.name)
         self._await_ssh(action.instance_id)
         keys = podman.host_keys(action.container)
         self._on_start(action.container)

@@ -15,6 +15,7 @@ from typing import Any
 import pytest
 from botocore.exceptions import ClientError
 
+from lab import network
 from tests.e2e.lab_under_test import REGION, Lab, known_hosts_of, run, started, traces, wait_for
 
 SUBNET = ipaddress.IPv4Network("10.1.0.0/16")
@@ -127,6 +128,18 @@ def test_vm_is_reached_by_ssh_with_the_keys_of_its_console(lab: Lab, ec2: Any, v
     known_hosts = known_hosts_of(ec2, vm, "10.1.8.233", tmp_path / "known_hosts")
     done = lab.ssh("10.1.8.233", "hostname; sudo -n id -u; systemctl is-system-running; cat /proc/1/comm", known_hosts)
     assert done.stdout.split() == ["ip-10-1-8-233", "0", "running", "systemd"], done.stderr
+
+
+def test_the_bridge_keeps_its_hardware_address_when_a_port_comes(lab: Lab, vm: str) -> None:
+    bridge, port = str(network.bridge(lab.name)), f"port{os.getpid()}"
+    address = Path("/sys/class/net", bridge, "address")
+    before = address.read_bytes()
+    lowest = ["address", "02:00:00:00:00:01"]
+    run(["ip", "link", "add", port, *lowest, "master", bridge, "type", "veth"]).check_returncode()
+    try:
+        assert address.read_bytes() == before
+    finally:
+        run(["ip", "link", "delete", port])
 
 
 def test_stop_and_start_keep_the_vm_and_its_keys(lab: Lab, ec2: Any, vm: str, tmp_path: Path) -> None:
