@@ -41,6 +41,12 @@
   ansible.builtin.debug:
     msg: "{{ __renew_lines }}"
 
+- name: Check that OpenWhisk can be given what is new, before it is made
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.eks_openwhisk
+    tasks_from: preflight.yml
+  when: lambdafs_eks | bool and renew_due | intersect(['certificate', 'ndb_password']) | length > 0
+
 - name: Make another certificate
   ansible.builtin.include_role:
     name: lambdafs.cluster.eks_openwhisk
