@@ -197,3 +197,22 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.aws_network
         tasks_from: private_routes.yml
+
+# What drivers.yml would do after that wait
+- name: Install the software of scaling groups while EKS makes its cluster
+  hosts: client_lambdafs:client_hopsfs:namenode_hopsfs:!left_out
+  tags: [configure, driver, install]
+  <<: *on_vms
+  tasks:
+    - name: Leave it for later where there is no wait
+      ansible.builtin.meta: end_play
+      when: ansible_check_mode or hostvars['localhost']['__aws_eks_asked'].cluster.status | default('') != 'CREATING'
+    - name: Check the VMs, and install Hadoop
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.driver_vm
+        tasks_from: "{{ __lambdafs_step }}.yml"
+        apply:
+          tags: [configure, driver, install]
+      loop: [preflight, install]
+      loop_control:
+        loop_var: __lambdafs_step

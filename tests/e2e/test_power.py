@@ -5,6 +5,7 @@ The tests of this module share one lab and build on each other, in the order in 
 
 from __future__ import annotations
 
+import re
 import shutil
 import subprocess
 from collections.abc import Iterator
@@ -43,7 +44,8 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     folder = tmp_path_factory.mktemp("power")
     Site("power", SUBNET, 0, folder).lab("ndb-archive")
     with running_site("power", SUBNET, folder, *SETTINGS) as made:
-        made.play("site.yml", "-e", "lambdafs_client_count=1").succeeded()
+        first = made.play("site.yml", "-e", "lambdafs_client_count=1").succeeded()
+        (folder / "first.log").write_text(first.output, encoding="utf-8")
         yield made
 
 
@@ -69,6 +71,12 @@ def nodes(site: Site) -> list[int]:
     names = sorted(eks.list_nodegroups(clusterName=cluster)["nodegroups"])
     groups = [eks.describe_nodegroup(clusterName=cluster, nodegroupName=name)["nodegroup"] for name in names]
     return [group["scalingConfig"]["desiredSize"] for group in groups]
+
+
+def test_the_client_was_installed_while_eks_made_its_cluster(site: Site) -> None:
+    first = (site.state_root / "first.log").read_text(encoding="utf-8")
+    unpacking = [re.findall(r"archive\.yml for i-", part) for part in first.split("PLAY [Finish the EKS cluster]")]
+    assert [bool(found) for found in unpacking] == [True, False]
 
 
 def test_what_is_stopped_comes_back_with_every_row_and_znode(site: Site, tmp_path: Path) -> None:
@@ -123,6 +131,14 @@ def test_a_vm_that_somebody_stopped_by_hand_is_started(site: Site) -> None:
     wait_for(lambda: stopped(site) == {"NDB_DataNodeVM"}, "a data node's VM that is stopped")
     site.play(START, "--tags", "ndb").succeeded()
     assert {node["state"] for node in site.report()["ndb"]["nodes"]} == {"started", "connected"}
+
+
+def test_no_certificate_is_made_that_openwhisk_cannot_be_given(site: Site) -> None:
+    certificate = Platform(site).state / "openwhisk" / "tls.crt"
+    before = certificate.read_bytes()
+    refused = site.play("playbooks/renew.yml", "-e", "renew_now=certificate eks_openwhisk_namenode_concurrency=99999")
+    assert "eks_openwhisk_namenode_concurrency is 99999" in refused.text
+    assert certificate.read_bytes() == before
 
 
 def test_certificate_and_key_are_renewed_while_the_driver_uses_them(site: Site) -> None:
