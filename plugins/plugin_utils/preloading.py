@@ -86,12 +86,10 @@ def find_imports_once() -> None:
             return dict(vars(made))
 
         module_common._compile_module_ast = functools.cache(module_common._compile_module_ast)
-        finder.__init__ = lambda self, *arguments, **options: vars(self).update(found(*arguments, **options))
+        finder.__init__ = lambda self, *arguments, **options: self.__dict__.update(found(*arguments, **options))
         with ZipFile(io.BytesIO(), "w") as archive:
             extensions = module_common._builder.ExtensionManager()
-            module_common.recursive_finder(
-                "empty", "ansible.modules.empty", b"", archive, datetime.now(UTC), extensions
-            )
+            module_common.recursive_finder("empty", "empty", b"", archive, datetime.now(UTC), extensions)
 
 
 def copy_yaml_fast(kinds: Iterable[Any]) -> None:
