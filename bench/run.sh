@@ -55,6 +55,7 @@ eval "$environment"
 measure first 1 'ansible-playbook site.yml'
 repeat_all ''
 
+reruns=1 # each of what follows takes minutes
 if [ "$clients" -gt 0 ]; then
   many="lambdafs_client_count=$clients lambdafs_client_max_count=$clients aws_scaling_timeout=1800"
   logged scale bench/clients.sh -e "$many"
