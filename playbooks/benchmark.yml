@@ -1,5 +1,10 @@
 ---
 # One benchmark: -e benchmark_name=... -e benchmark_system=lambdafs|hopsfs
+- name: Tags
+  ansible.builtin.import_playbook: whole.yml
+  vars:
+    __whole_tag: benchmark
+
 - name: State
   ansible.builtin.import_playbook: state.yml
 

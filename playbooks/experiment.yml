@@ -1,5 +1,8 @@
 ---
 # A series of benchmarks and its figure: -e experiment_file=...
+- name: Tags
+  ansible.builtin.import_playbook: whole.yml
+
 - name: Preflight
   ansible.builtin.import_playbook: preflight.yml
 

@@ -1,5 +1,8 @@
 ---
 # Day 2: renews certificates, keys and passwords of the deployment that are due, while it serves
+- name: Tags
+  ansible.builtin.import_playbook: whole.yml
+
 - name: State
   ansible.builtin.import_playbook: state.yml
 
