@@ -72,7 +72,7 @@ class Dialogue:
         self._answers = list(answers)
         self._done = done
         self._saving = list(saving)
-        self._chosen = False
+        self.chosen = False
         self._line = ""
         self._asked = False
         self._question = ""
@@ -94,7 +94,7 @@ class Dialogue:
     def choose(self) -> str:
         """The answer to the menu, once the followers are there."""
         self.waiting = False
-        self._chosen = True
+        self.chosen = True
         return str(self._number)
 
     def finish(self) -> None:
@@ -115,7 +115,7 @@ class Dialogue:
             self._problem(f"the leader asks {question!r}, expected no further question")
             return [ABORT]
         self._in_menu = False
-        if not self._chosen:
+        if not self.chosen:
             self.waiting = True
             return []
         if self._answers:
@@ -142,7 +142,7 @@ class Dialogue:
             self._problem(text)
         # The menu's prompt is printed apart from its question: a line of the log may stand between them
         self._in_menu = self._in_menu or MENU in text
-        if self._chosen and not self.leaving:
+        if self.chosen and not self.leaving:
             if FAILURES.search(text):
                 self._problem(text)
             if self._done and self._done in text:
@@ -326,7 +326,7 @@ def run(plan: Mapping[str, Any], outcome: Outcome) -> int:
             elif monotonic() > deadline:
                 forced = True
                 break
-        elif plan["followers"] and not output:
+        elif dialogue.chosen and plan["followers"] and not output:
             found = connections(read_tables(), plan["port"])
             if found >= plan["followers"]:
                 settled = None

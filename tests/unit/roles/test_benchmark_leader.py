@@ -144,6 +144,16 @@ def test_followers_that_do_not_come_are_a_failure(tmp_path: Path, port: int) -> 
     assert found["problems"] == ["0 of 1 followers connected within 1 s, expected all of them"]
 
 
+def test_a_leader_that_starts_slowly_has_lost_no_followers(
+    tmp_path: Path, port: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    silence, read = [b""] * 3, leader.Leader.read
+    monkeypatch.setattr(leader.Leader, "read", lambda self, seconds: silence.pop() if silence else read(self, seconds))
+    monkeypatch.setattr(leader, "_SETTLE_SECONDS", 0)
+    leader.run(plan_of("lambdafs", port, followers=1, follower_seconds=0), leader.Outcome(tmp_path / "outcome.json"))
+    assert outcome(tmp_path)["problems"] == ["0 of 1 followers connected within 0 s, expected all of them"]
+
+
 def test_a_lost_follower_is_a_failure(tmp_path: Path, port: int) -> None:
     code, found = run(tmp_path, "loses", port)
     assert code == 1
