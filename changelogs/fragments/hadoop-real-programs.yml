@@ -21,3 +21,4 @@ minor_changes:
   - lab - the stand-in for Hadoop asks what the real NameNodes ask, and fails where they do.
   - lab - ``LAMBDAFS_LAB_HADOOP`` and ``LAMBDAFS_LAB_HOPSFS`` name builds of λFS and HopsFS that the lab runs in the place of its
     stand-ins, with the serverless NameNodes as Java programs in containers.
+  - lab - ``LAMBDAFS_LAB_HOPSFS_BENCHMARK`` names HopsFS's build of the benchmark utility, so that a series measures both systems.

@@ -87,14 +87,15 @@ def write(directory: Path) -> list[str]:
     builds = own_builds.of_this_process()
     directory.mkdir(parents=True, exist_ok=True)
     written = []
-    for name, content in contents(has_client=bool(builds)).items():
+    stand_ins = contents(has_client=bool(builds))
+    for name in own_builds.VARIABLES:
         if name in builds:
             is_new = builds[name].place(directory)
-        elif builds and name not in (own_builds.HADOOP, own_builds.HOPSFS):
+        elif name not in stand_ins or (builds and name not in (own_builds.HADOOP, own_builds.HOPSFS)):
             is_new = own_builds.remove(directory / name)
         else:
             own_builds.note_of(directory / name).unlink(missing_ok=True)
-            is_new = packing.write(directory / name, content)
+            is_new = packing.write(directory / name, stand_ins[name])
         if is_new:
             written.append(name)
     namenode_image.lay_out(builds, directory / NAMENODE_IMAGE)

@@ -24,6 +24,7 @@ VARIABLES = {
     "ndb-client.tar.gz": "LAMBDAFS_LAB_NDB_CLIENT",
     "BasicTest.jar": "LAMBDAFS_LAB_BASIC_TEST",
     "benchmark.tar.gz": "LAMBDAFS_LAB_BENCHMARK",
+    "benchmark-hopsfs.tar.gz": "LAMBDAFS_LAB_HOPSFS_BENCHMARK",
 }
 """Which variable names what comes in the place of an archive."""
 _PROGRAMS = {HADOOP: "bin/hdfs", HOPSFS: "bin/hdfs", JDK: "bin/java"}

@@ -96,7 +96,10 @@ driver_vm_jdk_archive_checksum: >-
 driver_vm_basic_test_archive: "{{ [__lab_state ~ '/hadoop/BasicTest.jar'] | select('exists') | join }}"
 driver_vm_basic_test_archive_checksum: >-
   {{ driver_vm_basic_test_archive and 'sha256:' ~ lookup('file', __lab_state ~ '/hadoop/BasicTest.jar.sha256') }}
-driver_vm_benchmark_archive: "{{ [__lab_state ~ '/hadoop/benchmark.tar.gz'] | select('exists') | join }}"
+# The real utility is built for one file system; the stand-in serves both
+driver_vm_benchmark_archive: >-
+  {{ [__lab_state ~ '/hadoop/benchmark-' ~ driver_vm_system | default('') ~ '.tar.gz', __lab_state ~ '/hadoop/benchmark.tar.gz']
+     | select('exists') | first | default('') }}
 driver_vm_benchmark_archive_checksum: >-
-  {{ driver_vm_benchmark_archive and 'sha256:' ~ lookup('file', __lab_state ~ '/hadoop/benchmark.tar.gz.sha256') }}
+  {{ driver_vm_benchmark_archive and 'sha256:' ~ lookup('file', driver_vm_benchmark_archive ~ '.sha256') }}
 file_system_basic_test: "{{ 'auto' if driver_vm_basic_test_archive else 'never' }}"

@@ -8,11 +8,14 @@ import zipfile
 from pathlib import Path
 
 import pytest
+from ansible.parsing.dataloader import DataLoader
 
 from lab import namenode_jar
 from lab.errors import LabError
 from lab.hadoop import archives, own_builds
 from lab.hadoop.namenode_image import MAIN_CLASS
+from tests.repository import ROOT
+from tests.unit.roles.role_templates import Roles
 
 
 @pytest.fixture
@@ -127,3 +130,24 @@ def test_a_compiler_that_does_not_run_here_is_replaced_by_the_one_on_path(
     archives.write(builds / "archives")
     with zipfile.ZipFile(builds / "archives" / archives.NAMENODE_IMAGE / "runtime.jar") as made:
         assert {"Made.class", "com/google/gson/Gson.class"} < set(made.namelist())
+
+
+def test_each_file_system_gets_its_build_of_the_benchmark_utility(
+    builds: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    file = ROOT / "inventory/lab/group_vars/all/lab.yml"
+    settings = {**DataLoader().load_from_file(str(file), trusted_as_template=True), "__lab_state": str(builds)}
+
+    def installed() -> list[bytes]:
+        archives.write(builds / "hadoop")
+        drivers = [Roles(**settings, driver_vm_system=system) for system in ("lambdafs", "hopsfs")]
+        return [Path(driver.value("driver_vm_benchmark_archive")).read_bytes() for driver in drivers]
+
+    monkeypatch.setenv("LAMBDAFS_LAB_HOPSFS", str(builds / "hadoop-own"))
+    monkeypatch.setenv("LAMBDAFS_LAB_JDK", str(builds / "jdk"))
+    for variable, branch in (("LAMBDAFS_LAB_BENCHMARK", "generic"), ("LAMBDAFS_LAB_HOPSFS_BENCHMARK", "vanilla")):
+        (builds / branch).write_text(branch, encoding="ascii")
+        monkeypatch.setenv(variable, str(builds / branch))
+    assert installed() == [b"generic", b"vanilla"]
+    monkeypatch.delenv("LAMBDAFS_LAB_HOPSFS_BENCHMARK")
+    assert installed() == [b"generic", b"generic"]
