@@ -63,13 +63,13 @@ def _spread(settings: Settings) -> str:
 def _write(system: str, settings: Settings) -> list[str]:
     answers = [_spread(settings), *_directories(settings), str(settings["threads"]), str(settings["operations"])]
     answers.append(str(settings["trials"]))
-    # The paths are what the reading benchmarks want; λFS's branch writes none
-    return [*answers, "y"] if system == HOPSFS else answers
+    # HopsFS's branch offers a second copy of the paths in `output`, in a folder that it may not make
+    return [*answers, "n"] if system == HOPSFS else answers
 
 
-def _mkdir(_system: str, settings: Settings) -> list[str]:
+def _mkdir(system: str, settings: Settings) -> list[str]:
     numbers = [str(settings[key]) for key in ("threads", "operations", "trials")]
-    return [_spread(settings), *_directories(settings), *numbers, "y"]
+    return [_spread(settings), *_directories(settings), *numbers, _yes(system == LAMBDAFS)]
 
 
 def _paths(_system: str, settings: Settings) -> list[str]:

@@ -36,7 +36,8 @@ def test_every_benchmark_has_its_number() -> None:
     ("name", "system", "changes", "answers"),
     [
         ("write", "lambdafs", {}, ["3", "1", "/benchmark", "2", "3", "4"]),
-        ("write", "hopsfs", {}, ["3", "1", "/benchmark", "2", "3", "4", "y"]),
+        ("write", "hopsfs", {}, ["3", "1", "/benchmark", "2", "3", "4", "n"]),
+        ("mkdir", "hopsfs", {}, ["3", "1", "/benchmark", "2", "3", "4", "n"]),
         ("write", "lambdafs", {"paths_file": "/p"}, ["3", "2", "/p", "2", "3", "4"]),
         ("reads_v2", "lambdafs", {"paths_file": "/p"}, ["2", "3", "/p", "y", "4"]),
         ("list_dirs", "hopsfs", {"paths_file": "/p", "shuffle": False}, ["2", "3", "/p", "n", "4"]),
