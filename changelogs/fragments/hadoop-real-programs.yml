@@ -3,6 +3,7 @@ bugfixes:
   - benchmark - the program that works the utility's menu runs on Python 3.8, so on Ubuntu 22.04, and reads the throughput
     that HopsFS's branch of the utility prints.
   - benchmark - a leader that takes more than 5 seconds to show its menu is no longer ended for having lost its followers.
+  - benchmark - λFS's ``random_workload`` has a result with a utility from an archive; it could not write to its directory.
   - driver_vm - Hadoop's own programs get ``HADOOP_CLASSPATH`` and ``JAVA_LIBRARY_PATH``, since its scripts take neither
     ``CLASSPATH`` nor ``LD_LIBRARY_PATH``; commands and benchmarks use HopsFS as its superuser (``driver_vm_hadoop_user``),
     who alone may write in a new file system.

@@ -19,9 +19,10 @@ __benchmark_config:
   followers: "{{ benchmark_followers | map('extract', hostvars, 'private_ip_address') }}"
   user: "{{ lambdafs_ssh_user }}"
 
+# λFS's random workload writes to the utility's own directory; output/.. is that one even where benchmark_dir is a link
 __benchmark_setup: >-
   {%- set found = [] -%}
-  {%- for name in ['output', 'random_workload_data', 'latencies'] -%}
+  {%- for name in ['output', 'output/..', 'random_workload_data', 'latencies'] -%}
   {%-   set _ = found.append({'path': benchmark_dir ~ '/' ~ name, 'state': 'directory', 'mode': '0755',
                               'owner': lambdafs_ssh_user, 'group': lambdafs_ssh_user}) -%}
   {%- endfor -%}
@@ -40,6 +41,8 @@ __benchmark_follower_directories:
       owner: "{{ lambdafs_ssh_user }}"
       group: "{{ lambdafs_ssh_user }}"
   - path: "{{ benchmark_dir }}/random_workload_follower_data"
+    <<: *directory
+  - path: "{{ benchmark_dir }}/output/.."
     <<: *directory
 
 # The settings by the names that the filters take

@@ -92,3 +92,10 @@ def test_the_leader_never_starts_followers_itself(changes: dict[str, Any], optio
     assert plan["argv"][:3] == ["/opt/jdk/bin/java", f"-Xms{heap}g", f"-Xmx{heap}g"]
     assert (plan["number"], plan["answers"]) == (10, ["8", "3072"])
     assert plan["followers"] == len(changes.get("benchmark_followers", ["i-1", "i-2"]))
+
+
+def test_leader_and_followers_may_write_where_they_run() -> None:
+    found = templar("lambdafs", ansible_search_path=[str(ROLE)])
+    for name in ("__benchmark_setup", "__benchmark_follower_directories"):
+        owners = {entry["path"]: entry["owner"] for entry in found.template(trust_as_template("{{ " + name + " }}"))}
+        assert owners["/opt/lambdafs-benchmark/output/.."] == "ubuntu"
