@@ -44,8 +44,7 @@ lab-down: venv ## stop the lab and remove what it made
 
 ##@ Check
 .PHONY: test
-test: BESIDE_LIVE := static
-test: unit unit-second live ## the checks and tests below, less those that take long
+test: lint unit unit-second sanity build live ## the checks and tests below, less those that take long
 
 .PHONY: test-all
 test-all: lint unit unit-second sanity build live-all ## all checks and tests, which takes hours on a slow machine
@@ -54,11 +53,7 @@ test-all: lint unit unit-second sanity build live-all ## all checks and tests, w
 live: venv system-test ## ndb and e2e side by side
 	$(call heading,tests on what runs)
 	@python -m lab image && python -m lab ndb-archive
-	@tools/side_by_side.sh ndb e2e $(BESIDE_LIVE)
-
-.PHONY: static
-static: ## lint, sanity and build, in the processor time that other work leaves
-	@nice $(MAKE) --no-print-directory lint sanity
+	@tools/side_by_side.sh ndb e2e
 
 .PHONY: live-all
 live-all: venv system-test ## ndb, molecule and e2e-all side by side
