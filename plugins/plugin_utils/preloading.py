@@ -30,7 +30,6 @@ KUBERNETES = ("kubernetes.dynamic", "ansible_collections.kubernetes.core.plugins
 FILTERS = ("lambdafs.cluster.as_list", "ansible.utils.ipsubnet")
 
 
-@functools.cache  # once a process, however often it reads inventories
 def preload(kubernetes: bool) -> None:
     """Load what tasks need; with `kubernetes` its client too."""
     keep_bytecode()
@@ -49,6 +48,7 @@ def preload(kubernetes: bool) -> None:
     gc.set_threshold(GARBAGE)
 
 
+@functools.cache  # once a process, however often it reads inventories
 def keep_bytecode() -> None:
     """Let Python keep the code of collections in `__pycache__`: Ansible compiles it at each import."""
     with suppress(ImportError, AttributeError):
@@ -73,6 +73,7 @@ def _read_models_once() -> None:
         sessions.create_loader = functools.cache(sessions.create_loader)
 
 
+@functools.cache
 def find_imports_once() -> None:
     """Search what every module brings to a VM for its imports: each task that packs one would do it anew."""
     with suppress(AttributeError, TypeError):
