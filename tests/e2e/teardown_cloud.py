@@ -6,6 +6,7 @@ the shipped policy, less the actions that the command line names.
 
 from __future__ import annotations
 
+import select
 import sys
 import threading
 from typing import Any
@@ -30,21 +31,20 @@ class Quiet(WSGIRequestHandler):
         pass
 
 
-def settle(ended: threading.Event) -> None:
-    """Let everything that is on its way to a state arrive there, until the event is set."""
-    while not ended.wait(TICK_SECONDS):
-        for instance in list(instances.all_instances()):
-            if instance.state == "pending":
-                instances.finish_start(instance, [])
-            elif instance.state == "shutting-down":
-                instances.finish_termination(instance)
-        for cluster in eks_store.clusters():
-            if cluster.status == "CREATING":
-                cluster.status = "ACTIVE"
-            elif cluster.status == "DELETING":
-                end(cluster)
-        auto_scaling.settle()
-        nat_gateways.settle(utcnow())
+def settle() -> None:
+    """Let everything that is on its way to a state arrive there."""
+    for instance in list(instances.all_instances()):
+        if instance.state == "pending":
+            instances.finish_start(instance, [])
+        elif instance.state == "shutting-down":
+            instances.finish_termination(instance)
+    for cluster in eks_store.clusters():
+        if cluster.status == "CREATING":
+            cluster.status = "ACTIVE"
+        elif cluster.status == "DELETING":
+            end(cluster)
+    auto_scaling.settle()
+    nat_gateways.settle(utcnow())
 
 
 def end(cluster: eks_store.Cluster) -> None:
@@ -58,18 +58,24 @@ def end(cluster: eks_store.Cluster) -> None:
 def main() -> None:
     """Serve."""
     moto_fixes.apply()
-    ended = threading.Event()
     denied = set(sys.argv[1:])
     rights = policy.shipped()
     for statement in rights["Statement"]:
         statement["Action"] = [action for action in listed(statement["Action"]) if action not in denied]
     application = Rights(DomainDispatcherApplication(create_backend_app), rights)
-    server = make_server("127.0.0.1", 0, application, threaded=True, request_handler=Quiet)
+    lock = threading.Lock()  # moto is not made for threads
+
+    def in_turn(environ: Any, start_response: Any) -> list[bytes]:
+        with lock:
+            return list(application(environ, start_response))
+
+    server = make_server("127.0.0.1", 0, in_turn, threaded=True, request_handler=Quiet)
     threading.Thread(target=server.serve_forever, daemon=True).start()
-    threading.Thread(target=settle, args=[ended], daemon=True).start()
     print(f"http://127.0.0.1:{server.server_port}", flush=True)
-    sys.stdin.read()
-    ended.set()
+    # In the main thread, whose error ends the server: playbooks would wait an hour for a cloud that stands still
+    while not select.select([sys.stdin], [], [], TICK_SECONDS)[0]:
+        with lock:
+            settle()
     server.shutdown()
 
 
