@@ -64,7 +64,7 @@ fi
 
 if [ -n "${BASE:-}" ]; then
   python -m lab down >/dev/null
-  env -u CONTAINERS_CONF -u LAMBDAFS_LAB_CLUSTER_SECONDS -u LAMBDAFS_LAB_EKS_SECONDS -u LAMBDAFS_LAB_NAT_SECONDS python -m lab up
+  env -u LAMBDAFS_LAB_CLUSTER_SECONDS -u LAMBDAFS_LAB_EKS_SECONDS -u LAMBDAFS_LAB_NAT_SECONDS python -m lab up
   git worktree add --force --detach build/base "$BASE"
   ln -s "$PWD/.venv" build/base/.venv
   (

@@ -101,6 +101,8 @@ def main(argv: Sequence[str] | None = None) -> int:
     """Run one command; returns the exit status."""
     arguments = parser().parse_args(argv)
     console = Console(stderr=True, highlight=False)
+    if not Path(os.environ.get("CONTAINERS_CONF", "")).is_file():  # of a lab that is down: podman would refuse all
+        os.environ.pop("CONTAINERS_CONF", None)
     try:
         return int(arguments.run(arguments, console))
     except LabError as error:

@@ -6,6 +6,7 @@ import json
 import os
 import subprocess
 import tempfile
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -200,7 +201,8 @@ def restart(name: str) -> None:
 def remove(*names: str) -> None:
     """Remove containers, running or not; one that is gone already is no error."""
     if names:
-        podman("stop", "--ignore", "--time=0", *names)
+        with suppress(LabError):  # only spares `rm` the wait, and refuses those whose removal was cut off
+            podman("stop", "--ignore", "--time=0", *names)
         podman("rm", "--force", "--ignore", "--volumes", *names)
 
 

@@ -85,15 +85,16 @@ class Lab:
 
     @property
     def environment(self) -> dict[str, str]:
-        unwanted = ("AWS_", "LAMBDAFS_LAB_", "CONTAINERS_CONF", "KUBE")
+        unwanted = ("AWS_", "LAMBDAFS_LAB_", "KUBE")
         kept = {
             name: value
             for name, value in os.environ.items()
-            if name in ("LAMBDAFS_LAB_VM", "CONTAINERS_CONF_OVERRIDE") or not name.startswith(unwanted)
+            if name == "LAMBDAFS_LAB_VM" or not name.startswith(unwanted)
         }
         return {
             **kept,
             "XDG_STATE_HOME": str(self.state_root),
+            "CONTAINERS_CONF": str(self.state_dir / "containers.conf"),  # as in a shell that knew an earlier lab
             "LAMBDAFS_LAB_NAT_SECONDS": "2",
             "LAMBDAFS_LAB_EKS_SECONDS": "1",
         }

@@ -1,0 +1,30 @@
+"""Containers whose removal was cut off: podman refuses to stop them, and removes them by force."""
+
+import pytest
+
+from lab import podman
+from lab.errors import LabError
+
+
+def refusing(monkeypatch, *refused):
+    done = []
+
+    def run(command, *_arguments):
+        if command in refused:
+            raise LabError(f"{command}: container state improper")
+        done.append(command)
+
+    monkeypatch.setattr(podman, "podman", run)
+    return done
+
+
+def test_what_cannot_be_stopped_is_removed(monkeypatch):
+    done = refusing(monkeypatch, "stop")
+    podman.remove("vm")
+    assert done == ["rm"]
+
+
+def test_what_cannot_be_removed_is_told(monkeypatch):
+    refusing(monkeypatch, "stop", "rm")
+    with pytest.raises(LabError, match=r"^rm: "):
+        podman.remove("vm")
