@@ -16,6 +16,8 @@ SECOND := .cache/second-venv
 LOCKS := requirements.txt requirements-dev.txt requirements-figures.txt
 SCRIPTS := .ci/run $(wildcard tools/*.sh bench/*.sh lab/*/*/*.sh lab/*/*.sh)
 LAB_ENV = environment="$$(python -m lab env)" && eval "$$environment"
+# A test that hangs fails by its name, and those that build on it do not wait as well
+IN_TIME := --verbose --timeout 1500 --exitfirst
 
 heading = @printf '\n== %s\n' '$(1)'
 
@@ -44,10 +46,19 @@ lab-down: venv ## stop the lab and remove what it made
 
 ##@ Check
 .PHONY: test
-test: lint unit unit-second sanity build live ## the checks and tests below, less those that take long
+test: checks live ## the checks and tests below, less those that take long
 
 .PHONY: test-all
-test-all: lint unit unit-second sanity build live-all ## all checks and tests, which takes hours on a slow machine
+test-all: checks live-all ## all checks and tests, which takes hours on a slow machine
+
+.PHONY: checks
+checks: second-venv ## lint, build and sanity beside the unit tests of both Pythons
+	$(call heading,checks that need no lab)
+	@tools/side_by_side.sh static units
+
+.PHONY: static units
+static: lint sanity
+units: unit unit-second
 
 .PHONY: live
 live: venv system-test ## ndb and e2e side by side
@@ -98,7 +109,7 @@ build: venv ## the collection as a tarball in build/
 .PHONY: ndb
 ndb: venv system ## the NDB modules against a real cluster of plain processes
 	$(call heading,NDB)
-	@archive="$$(python -m lab ndb-archive)" && LAMBDAFS_NDB_ARCHIVE="$$archive" pytest tests/ndb --durations 10
+	@archive="$$(python -m lab ndb-archive)" && LAMBDAFS_NDB_ARCHIVE="$$archive" pytest tests/ndb --durations 10 $(IN_TIME)
 
 .PHONY: molecule
 molecule: venv system ## each role in containers of its own
@@ -114,7 +125,7 @@ E2E = pytest tests/e2e/test_file_systems.py tests/e2e --numprocesses 2 --dist lo
 .PHONY: e2e
 e2e: second-venv system-test ## the playbooks against the lab, less what takes long
 	$(call heading,end-to-end tests)
-	$(E2E) -m 'not long'
+	$(E2E) -m 'not long' $(IN_TIME)
 
 .PHONY: e2e-all
 e2e-all: second-venv system-test ## the playbooks against the lab

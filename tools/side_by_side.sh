@@ -6,7 +6,17 @@ declare -A running=()
 passed=()
 failed=()
 
-trap 'trap - INT TERM; kill 0' INT TERM
+cut_off() {
+  trap 'kill 0' EXIT
+  trap - INT TERM
+  for target in "${running[@]}"; do
+    echo "$target: cut off after $((SECONDS / 60)) min; its last lines:"
+    tail -n 15 "build/$target.log"
+  done
+  exit 1
+}
+
+trap cut_off INT TERM
 mkdir -p build
 for target in "$@"; do
   make --no-print-directory "$target" >"build/$target.log" 2>&1 &
