@@ -74,6 +74,8 @@ REACH = (
 )
 LEFT_OUT = ("left_out", "without_sql_node")
 """Groups that playbooks/vms.yml fills, and that plays exclude."""
+WITHOUT_KUBERNETES = frozenset({"compute", "ndb", "network", "scaling", "zookeeper"})
+"""Tags whose runs would load Kubernetes' client in vain."""
 IDENTITY = {"cluster_name": "lambdafs_cluster_name", "project": "lambdafs_project", "region": "lambdafs_region"}
 
 
@@ -179,4 +181,5 @@ def _speed_up(control_node: Any, settings: Templar) -> None:
     if control_node.implicit:
         control_node.set_variable("ansible_connection", CONNECTION)
         action_loader.add_directory(str(ACTIONS))
-    preload(kubernetes=boolean(settings.template(settings.available_variables["lambdafs_eks"]), strict=False))
+    has_eks = boolean(settings.template(settings.available_variables["lambdafs_eks"]), strict=False)
+    preload(kubernetes=has_eks and not WITHOUT_KUBERNETES.issuperset(context.CLIARGS.get("tags") or ["all"]))
