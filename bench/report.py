@@ -55,13 +55,13 @@ def vms(folder: Path, name: str) -> int:
 def main() -> None:
     """Print the table."""
     folder = Path(sys.argv[1])
-    columns = ("run", "seconds", "of processor", "AWS requests", "seconds / base", "processor / base")
+    columns = ("run", "seconds", "of processor", "AWS requests", "base: seconds", "requests", "seconds / base")
     table = Table(*columns, title="Lab, one machine", title_justify="left")
     for name, title in WORK.items():
         now, base = read(folder, name), read(folder, f"base-{name}")
         if now is not None:
-            ratios = (f"{now.median / base.median:.2f}", f"{now.processor / base.processor:.2f}") if base else ("", "")
-            table.add_row(title, f"{now.median:.1f}", f"{now.processor:.1f}", f"{now.requests:.0f}", *ratios)
+            beside = (f"{base.median:.1f}", f"{base.requests:.0f}", f"{now.median / base.median:.2f}") if base else ()
+            table.add_row(title, f"{now.median:.1f}", f"{now.processor:.1f}", f"{now.requests:.0f}", *beside)
     console = Console(width=120)
     console.print(table)
     first, site, clients = (read(folder, name) for name in ("first", "site", "clients"))
