@@ -28,47 +28,28 @@
       run_once: true
       when: __preflight_host_keys.msg is defined
 
-- name: Ask the ZooKeeper servers
-  hosts: zookeeper
-  become: true
+# Side by side: a VM that does not answer keeps no other tier waiting
+- name: Ask ZooKeeper, NDB and OpenWhisk
+  hosts: ndb_mgmd:ndb_sql:localhost:zookeeper
   gather_facts: false
-  ignore_unreachable: true
-  tags: [status, zookeeper, always]
-  tasks:
-    - name: Ask the ensemble
-      ansible.builtin.import_role:
-        name: lambdafs.cluster.status
-        tasks_from: zookeeper.yml
-
-- name: Ask the nodes of NDB
-  hosts: ndb_mgmd:ndb_sql
-  become: true
-  gather_facts: false
-  ignore_unreachable: true
-  tags: [status, ndb, always]
+  strategy: ansible.builtin.free
+  tags: [status, always]
   roles:
     - role: lambdafs.cluster.members
   tasks:
-    - name: Ask the database
-      ansible.builtin.import_role:
-        name: lambdafs.cluster.status
-        tasks_from: ndb.yml
-
-- name: Ask OpenWhisk
-  hosts: localhost
-  connection: local
-  gather_facts: false
-  tags: [status, openwhisk, always]
-  roles:
-    - role: lambdafs.cluster.values
-  tasks:
-    - name: Ask OpenWhisk
+    - name: Ask the tier of this host
       ansible.builtin.include_role:
         name: lambdafs.cluster.status
-        tasks_from: openwhisk.yml
-        apply:
-          tags: [status, openwhisk, always]
-      when: lambdafs_eks | bool
+        tasks_from: "{{ __lambdafs_tier }}.yml"
+      vars:
+        zookeeper_hosts: "{{ groups['zookeeper'] }}" # those that are to go as well
+        __lambdafs_tiers:
+          zookeeper: "{{ 'zookeeper' in group_names }}"
+          ndb: "{{ 'ndb_mgmd' in group_names or 'ndb_sql' in group_names }}"
+          openwhisk: "{{ inventory_hostname == 'localhost' and lambdafs_eks | bool }}"
+      loop: "{{ __lambdafs_tiers | dict2items | selectattr('value') | map(attribute='key') | difference(ansible_skip_tags) }}"
+      loop_control:
+        loop_var: __lambdafs_tier
 
 - name: Show the cluster
   hosts: localhost

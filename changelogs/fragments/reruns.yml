@@ -18,7 +18,10 @@ minor_changes:
     their way into all clients in one task.
   - hadoop_config_info - a module that tells which files of a Hadoop client are not what they should be.
   - site.yml - clients and HopsFS's NameNodes get their software while EKS makes its cluster.
+  - status.yml - asks ZooKeeper, NDB and OpenWhisk side by side.
 bugfixes:
+  - status.yml - says which servers C(--skip-tags) or C(--limit) left out, and why Helm could not read the release.
+  - Lab - C(up) works in a shell that has the variables of a lab that is down; C(down) finishes one that was cut off.
   - status.yml - asks ZooKeeper and NDB also while a new VM has not told its host key yet.
   - ec2_host_keys - writes the keys that are known, also when it fails for a VM that tells none.
   - status.yml - shows its page with the tag of a tier too.

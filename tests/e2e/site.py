@@ -202,11 +202,11 @@ class Site:
             check=True,
         ).stdout
 
-    def report(self) -> dict[str, Any]:
+    def report(self, *arguments: str) -> dict[str, Any]:
         """What status.yml reports; `report.html` is the same for a browser."""
         file = self.state_root / "report.json"
         files = ("-e", f"status_file={file}", "-e", f"status_html={file.with_suffix('.html')}")
-        self.play("playbooks/status.yml", "-e", "status_format=json", *files).succeeded()
+        self.play("playbooks/status.yml", "-e", "status_format=json", *files, *arguments).succeeded()
         found: dict[str, Any] = json.loads(file.read_text(encoding="utf-8"))
         return found
 

@@ -156,8 +156,10 @@ def test_the_status_page_shows_release_api_and_deployments(site: Site, platform:
     assert shown["release"]["status"] == "deployed"
     assert shown["api_host"] == platform.host()
     assert {item["name"] for item in shown["deployments"]} == names(20)
-    assert znodes(site) == 20 * ZNODES_EACH
     assert "<title>lambdafs answers" in (site.state_root / "report.html").read_text(encoding="utf-8")
+    part = site.report("--skip-tags", "ndb,openwhisk")
+    assert part["zookeeper"]["znodes"]["found"] == 20 * ZNODES_EACH
+    assert part["ndb"]["nodes"][0]["note"] == "not asked, since this run left it out"
 
 
 def test_a_second_run_changes_nothing(site: Site, platform: Platform) -> None:

@@ -6,14 +6,20 @@
 - name: Ask OpenWhisk
   when: __eks_openwhisk_has_cluster
   block:
+    # kubernetes.core.helm_info would start helm again and again, for values and manifests with all keys in them
     - name: Read the release
-      kubernetes.core.helm_info:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
-        name: "{{ lambdafs_openwhisk_release }}"
-        namespace: "{{ lambdafs_openwhisk_namespace }}"
-        release_state: [all]
-      register: __eks_openwhisk_release_info
-      no_log: true
+      ansible.builtin.command:
+        argv:
+          - helm
+          - list
+          - --all
+          - --output=json
+          - --kubeconfig={{ lambdafs_kubeconfig | expanduser }}
+          - --namespace={{ lambdafs_openwhisk_namespace }}
+          - --selector=name={{ lambdafs_openwhisk_release }}
+      register: __eks_openwhisk_listed_releases
+      check_mode: false
+      changed_when: false
 
     - name: Read the keys of the release
       kubernetes.core.k8s_info:

@@ -28,14 +28,14 @@
     msg: "{{ __status_text if __status_result_format == 'yaml' else __status_text.splitlines() }}"
 
 - name: Write the report
-  ansible.builtin.import_tasks: write.yml
+  ansible.builtin.include_tasks: write.yml
   vars:
     __status_path: "{{ status_file }}"
     __status_content: "{{ __status_report | to_nice_json(ensure_ascii=false) }}"
   when: status_format == 'json' and not ansible_check_mode
 
 - name: Write the page for a browser
-  ansible.builtin.import_tasks: write.yml
+  ansible.builtin.include_tasks: write.yml
   vars:
     __status_path: "{{ status_html }}"
     __status_content: "{{ __status_report | lambdafs.cluster.status_html(now(utc=true, fmt='%Y-%m-%d %H:%M UTC')) }}"

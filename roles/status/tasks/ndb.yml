@@ -1,6 +1,8 @@
 ---
 # Runs on the VMs of NDB's management servers and SQL nodes, and leaves the answer of each in __status_ndb_answer
 - name: Ask the database
+  become: true
+  ignore_unreachable: true
   block:
     - name: Look at the SQL node and take over the settings of its role
       ansible.builtin.import_role:

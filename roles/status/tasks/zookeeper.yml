@@ -1,6 +1,8 @@
 ---
 # Runs on the ZooKeeper VMs, and leaves the answer of each in __status_answer
 - name: Ask the ensemble
+  become: true
+  ignore_unreachable: true
   block:
     - name: Look at the server and take over the settings of its role
       ansible.builtin.import_role:

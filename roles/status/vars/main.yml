@@ -21,7 +21,7 @@ __status_ssh_problem: >-
     'no SSH: ' ~ __zookeeper_server.msg | regex_replace('^Task failed: ', '')
     if __zookeeper_server.unreachable | default(false) else ''
   }}
-# Of the VMs that a question came through to, the first
+# Of the VMs that a question has come through to so far, the first
 __status_asker: >-
   {%- set found = [] -%}
   {%- for host in ansible_play_hosts if hostvars[host].__zookeeper_server.installed is defined -%}
@@ -66,15 +66,23 @@ __status_file_systems: >-
                               'inodes': item.inodes, 'unfinished': item.unfinished}) -%}
   {%- endfor -%}
   {{ found }}
+__status_unasked: {problem: 'not asked, since this run left it out', servers: [], nodes: [], wanted: 0, schema: {}}
 __status_ndb_answers: >-
-  {{ groups['ndb_mgmd'] | default([]) | union(groups['ndb_sql'] | default([]))
-     | map('extract', hostvars, '__status_ndb_answer') | select('defined') }}
+  {%- set found = [] -%}
+  {%- for host in groups['ndb_mgmd'] | default([]) | union(groups['ndb_sql'] | default([])) -%}
+  {%-   set _ = found.append(hostvars[host].__status_ndb_answer | default(dict(__status_unasked, name=host))) -%}
+  {%- endfor -%}
+  {{ found }}
 __status_answers: >-
-  {{ groups['zookeeper'] | default([]) | map('extract', hostvars, '__status_answer') | select('defined') }}
+  {%- set found = [] -%}
+  {%- for host in groups['zookeeper'] | default([]) -%}
+  {%-   set _ = found.append(hostvars[host].__status_answer | default(dict(__status_unasked, name=host))) -%}
+  {%- endfor -%}
+  {{ found }}
 __status_openwhisk:
   problem: "{{ __status_openwhisk_problem | default('') }}"
   release: >-
-    {{ __eks_openwhisk_release_info.status | default({}) | dict2items
+    {{ __eks_openwhisk_listed_releases.stdout | default('[]', true) | from_json | first | default({}) | dict2items
        | selectattr('key', 'in', __status_release_keys) | items2dict }}
   api_host: "{{ __eks_openwhisk_found_host | default('') }}"
   wanted: "{{ lambdafs_namenode_deployments }}"

@@ -2,6 +2,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 from pathlib import Path
 
@@ -58,7 +59,8 @@ def test_a_directory_is_refused_by_name(folder: Path) -> None:
 
 def test_servers_are_asked_although_not_all_host_keys_were_learnt(tmp_path: Path) -> None:
     inventory = tmp_path / "hosts"
-    inventory.write_text("[zookeeper]\nserver ansible_ssh_executable=false\n", encoding="ascii")
+    no_way = "ansible_ssh_common_args='-o ProxyCommand=false'"
+    inventory.write_text(f"[zookeeper]\nserver {no_way}\n", encoding="ascii")
     options = ["-i", inventory, "--tags", "zookeeper", "-e", f"lambdafs_state_dir={tmp_path}"]
     done = subprocess.run(
         ["ansible-playbook", ROOT / "playbooks/status.yml", *options],
@@ -69,4 +71,4 @@ def test_servers_are_asked_although_not_all_host_keys_were_learnt(tmp_path: Path
     )
     shown, _, recap = done.stdout.partition("PLAY RECAP")
     assert "profile" in shown.partition("Leave the rest to the page")[2], done.stdout + done.stderr
-    assert "server" in recap.split()
+    assert re.search(r"server .* unreachable=0 +failed=0 .* ignored=1", recap), done.stdout
