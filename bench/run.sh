@@ -48,10 +48,14 @@ repeat_all() { # what the names begin with
   repeat "$1refused" --ignore-failure 'ansible-playbook site.yml -e lambdafs_ndb_replicas=7'
 }
 
-python -m lab ndb-archive >/dev/null
-python -m lab up
-environment=$(python -m lab env)
-eval "$environment"
+start() { # the lab of the working directory
+  python -m lab ndb-archive >/dev/null
+  python -m lab up
+  environment=$(python -m lab env)
+  eval "$environment"
+}
+
+start
 measure first 1 'ansible-playbook site.yml'
 repeat_all ''
 
@@ -64,12 +68,13 @@ fi
 
 if [ -n "${BASE:-}" ]; then
   python -m lab down >/dev/null
-  env -u LAMBDAFS_LAB_CLUSTER_SECONDS -u LAMBDAFS_LAB_EKS_SECONDS -u LAMBDAFS_LAB_NAT_SECONDS python -m lab up
   git worktree add --force --detach build/base "$BASE"
   ln -s "$PWD/.venv" build/base/.venv
   (
     cd build/base
-    export ANSIBLE_CONFIG=$PWD/ansible.cfg ANSIBLE_INVENTORY=$PWD/inventory/lab
+    export ANSIBLE_CONFIG=$PWD/ansible.cfg
+    unset CONTAINERS_CONF LAMBDAFS_LAB_{CLUSTER,EKS,NAT}_SECONDS
+    start # its own lab: later stand-ins refuse what it did wrong
     logged base-made ansible-playbook site.yml
     repeat_all base-
   )
