@@ -4,10 +4,8 @@ from __future__ import annotations
 
 import base64
 import json
-import os
 import ssl
 import subprocess
-from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -85,18 +83,11 @@ class Platform:
 def command_lines() -> Iterator[set[str]]:
     """The command lines of all processes that run meanwhile, as far as a look every few milliseconds sees them."""
     seen: set[str] = set()
-    looks: Counter[str] = Counter()
 
     def look() -> None:
-        processes = set(filter(str.isdigit, os.listdir("/proc")))  # noqa: PTH208 - paths would take a fifth of a core
-        for ended in looks.keys() - processes:
-            del looks[ended]
-        looks.update(processes)
-        for process, count in looks.items():
-            if count < 50 or count % 50 == 0:  # a process gets its command line when it is young
-                with suppress(OSError):
-                    line = Path("/proc", process, "cmdline").read_bytes()
-                    seen.add(line.replace(b"\0", b" ").decode("utf-8", errors="replace"))
+        for process in Path("/proc").glob("[0-9]*/cmdline"):
+            with suppress(OSError):
+                seen.add(process.read_bytes().replace(b"\0", b" ").decode("utf-8", errors="replace"))
 
     with repeatedly(look, 0.02):
         yield seen
