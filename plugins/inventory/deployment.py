@@ -41,7 +41,6 @@ from typing import Any
 
 from ansible import context
 from ansible.errors import AnsibleError, AnsibleParserError
-from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.inventory import BaseInventoryPlugin
 from ansible.plugins.loader import action_loader, inventory_loader
 from ansible.template import Templar
@@ -53,6 +52,7 @@ from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_setting
     partial_settings,
 )
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.preloading import copy_yaml_fast, preload
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.waking import wake_on_results
 
 DEFAULTS = Path(__file__).resolve().parents[2] / "roles" / "settings" / "defaults" / "main.yml"
 FINDER = "amazon.aws.aws_ec2"
@@ -74,8 +74,6 @@ REACH = (
 )
 LEFT_OUT = ("left_out", "without_sql_node")
 """Groups that playbooks/vms.yml fills, and that plays exclude."""
-WITHOUT_KUBERNETES = frozenset({"compute", "ndb", "network", "scaling", "zookeeper"})
-"""Tags whose runs would load Kubernetes' client in vain."""
 IDENTITY = {"cluster_name": "lambdafs_cluster_name", "project": "lambdafs_project", "region": "lambdafs_region"}
 
 
@@ -130,7 +128,7 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
                     self.display.warning(line)
                 if misplaced := [*misplaced_settings(loader, sources, context.CLIARGS.get("args") or [])]:
                     raise AnsibleParserError("; ".join(misplaced))
-                _speed_up(inventory.get_host("localhost"), settings)
+                _speed_up(inventory.get_host("localhost"))
                 copy_yaml_fast({type(value) for value in self._defaults().values()})
         finder = inventory_loader.get(FINDER)
         if finder is None:
@@ -177,9 +175,9 @@ def _value(settings: Templar, name: str) -> str:
         raise AnsibleParserError(f"{name} has no value ({error}); expected str; correct it") from None
 
 
-def _speed_up(control_node: Any, settings: Templar) -> None:
+def _speed_up(control_node: Any) -> None:
     if control_node.implicit:
         control_node.set_variable("ansible_connection", CONNECTION)
         action_loader.add_directory(str(ACTIONS))
-    has_eks = boolean(settings.template(settings.available_variables["lambdafs_eks"]), strict=False)
-    preload(kubernetes=has_eks and not WITHOUT_KUBERNETES.issuperset(context.CLIARGS.get("tags") or ["all"]))
+    preload()
+    wake_on_results()

@@ -40,6 +40,7 @@ class _Cache:
         self._fields: tuple[str, ...] = bits._TEMPLATE_OVERRIDE_FIELD_NAMES
         self._settings = bits._TemplateConfig
         self._last: CodeType | None = None
+        self._read: dict[str, CodeType] = {}  # a task fills in most of its templates several times
 
     def take_over(self) -> None:
         """Put the cache in place."""
@@ -78,7 +79,13 @@ class _Cache:
         context = self._context.current(optional=True)
         settings = [getattr(environment, name) for name in self._fields]
         settings += [context and context.escape_backslashes, self._settings.allow_embedded_templates]
-        bucket = self._store.get_bucket(environment, repr((kind, settings, source)), None, source)
+        name = repr((kind, settings, source))
+        if name not in self._read:
+            self._read[name] = self._stored(name, environment, source, make)
+        return self._read[name]
+
+    def _stored(self, name: str, environment: Any, source: str, make: Callable[[], Any]) -> Any:
+        bucket = self._store.get_bucket(environment, name, None, source)
         if bucket.code is None:
             bucket.code = make()
             with suppress(OSError):  # no room: it will be compiled again

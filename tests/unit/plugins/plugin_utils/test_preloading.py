@@ -41,6 +41,29 @@ sys.addaudithook(lambda event, given: event == "compile" and str(given[1]).endsw
 from ansible_collections.some.other.plugins.module_utils import answer
 print(answer.VALUE)
 """
+FIRST_USE = """
+preloading.preload()
+for action in ("lambdafs.cluster.validate_settings", "lambdafs.cluster.vm_files", "kubernetes.core.k8s_info"):
+    preloading._load_for(action)
+    print(preloading.find_imports_once.cache_info().currsize, "kubernetes" in sys.modules)
+"""
+FILTERS = """
+from ansible.parsing.dataloader import DataLoader
+from ansible.plugins.loader import filter_loader
+from ansible.template import Templar, trust_as_template
+
+def show():
+    print(Templar(DataLoader()).template(trust_as_template("{{ 'a,b' | lambdafs.cluster.as_list | length }}")))
+
+preloading.find_plugins_once()
+searched = []
+search = filter_loader.get_with_context
+filter_loader.get_with_context = lambda name, **options: searched.append(name) or search(name, **options)
+show()
+print(searched)
+filter_loader.add_directory(sys.argv[-1])
+show()
+"""
 
 
 def lines_of(program: str, *collections: Path) -> list[str]:
@@ -66,3 +89,13 @@ def test_code_of_a_collection_is_compiled_again_only_after_a_change(tmp_path: Pa
     assert lines_of(IMPORT, tmp_path) == ["1"]
     file.write_text("VALUE = 22", encoding="ascii")
     assert lines_of(IMPORT, tmp_path) == ["compiled", "22"]
+
+
+def test_what_takes_long_is_loaded_before_the_first_task_that_needs_it() -> None:
+    assert lines_of(FIRST_USE) == ["0 False", "1 False", "1 True"]
+
+
+def test_filters_are_not_searched_again_until_a_role_brings_its_own(tmp_path: Path) -> None:
+    own = "class FilterModule:\n    def filters(self): return {'length': lambda value: 'theirs'}\n"
+    (tmp_path / "own.py").write_text(own, encoding="ascii")
+    assert lines_of(FILTERS, tmp_path) == ["2", "[]", "theirs"]
