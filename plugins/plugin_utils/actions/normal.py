@@ -3,6 +3,7 @@
 """Stands before Ansible's own action `normal`, which runs modules, and spares those that are forked their packing.
 
 Ansible packs a module with all that it imports, as for another machine. A fork of its own process has that already.
+A module that is packed gets a few lines by which the Python of its VM compiles each file once.
 """
 
 from __future__ import annotations
@@ -29,6 +30,13 @@ _CALL = """
 from ansible.module_utils._internal._ansiballz import _loader
 _loader.run_module(json_params={arguments!r}, profile={profile!r}, module_fqn={name!r}, modlib_path="", extensions={{}})
 """
+# Python compiles a file of a zip archive to learn its name, and again to run it: a quarter of a short module's time
+_MAIN = b'\nif __name__ == "__main__":\n'
+_COMPILE_ONCE = b"""
+import functools, zipimport
+if hasattr(zipimport, "_get_module_code"):
+    zipimport._get_module_code = functools.lru_cache(None)(zipimport._get_module_code)
+"""
 
 
 class ActionModule(action_loader.get("ansible.builtin.normal", class_only=True)):  # type: ignore[misc] # no types
@@ -43,7 +51,10 @@ class ActionModule(action_loader.get("ansible.builtin.normal", class_only=True))
         name = str(found.plugin_resolved_name).replace(*_BUILTIN)
         known = found.resolved and name.startswith(("ansible.modules.", "ansible_collections."))
         if not known or not self._is_forked(task_vars) or _respawns(found.plugin_resolved_path):
-            return super()._configure_module(module_name, module_args, task_vars)  # type: ignore[no-any-return]
+            built, path = super()._configure_module(module_name, module_args, task_vars)
+            if built.module_style == "new":
+                built = replace(built, b_module_data=built.b_module_data.replace(_MAIN, _COMPILE_ONCE + _MAIN, 1))
+            return built, path
         # Of the smallest module all is taken but the program
         built, _path = super()._configure_module("ansible.builtin.ping", {}, task_vars)
         profile = built.serialization_profile

@@ -34,6 +34,16 @@ PLAY = """
         content: "{{ [answer.ping, crash, given.stdout, refused.msg, beside.stat.exists] | to_json }}"
         dest: "{{ out }}"
 """
+COUNTING = """#!/usr/bin/python
+import sys
+from ansible.module_utils.basic import AnsibleModule
+
+seen = []
+sys.addaudithook(lambda event, given: event == "compile" and seen.append(str(given[1])))
+from ansible.module_utils import splitter
+
+AnsibleModule({}).exit_json(compiled=sum(name.endswith("splitter.py") for name in seen))
+"""
 
 
 @pytest.mark.parametrize(
@@ -114,3 +124,15 @@ def test_tasks_give_what_the_local_connection_gives(tmp_path: Path) -> None:
     assert logs[1].count("FORK /bin/sh") >= 4
     assert "NOT PACKED" not in logs[1]
     assert logs[2].count("NOT PACKED ansible.modules.") >= 4
+
+
+def test_a_packed_module_compiles_each_of_its_files_once(tmp_path: Path) -> None:
+    (tmp_path / "library").mkdir()
+    (tmp_path / "library" / "counts.py").write_text(COUNTING, encoding="utf-8")
+    play = tmp_path / "play.yml"
+    play.write_text("- {hosts: all, gather_facts: false, tasks: [{counts: {}}]}", encoding="utf-8")
+    command = [sys.executable, "-m", "ansible", "playbook", "-v", "-i", "vm,", "-c", "local", str(play)]
+    command += ["-e", f"ansible_python_interpreter={sys.executable}"]
+    for more, compiled in (({}, 2), ({"ANSIBLE_ACTION_PLUGINS": str(deployment.ACTIONS)}, 1)):
+        done = subprocess.run(command, cwd=ROOT, env=os.environ | more, capture_output=True, text=True, check=True)
+        assert f"compiled: {compiled}" in done.stdout
