@@ -7,6 +7,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
+from functools import cached_property
 from time import monotonic
 from typing import Any
 
@@ -23,21 +24,36 @@ class KubernetesCluster:
     """The namespace of one release; see `helm_release.Cluster`."""
 
     def __init__(self, kubeconfig: str, target: Target) -> None:
-        from kubernetes import client, config
+        from kubernetes import config
 
         connect: Callable[..., Any] = config.new_client_from_config
-        api = connect(kubeconfig, persist_config=False)
-        self._core: Any = client.CoreV1Api(api)
-        self._batch: Any = client.BatchV1Api(api)
+        self._api = connect(kubeconfig, persist_config=False)
         self._target = target
-        apps: Any = client.AppsV1Api(api)
-        self._kinds: dict[str, tuple[Callable[..., Any], Callable[..., Any]]] = {
+
+    # The typed APIs take most of a second to load, and a release that is right needs none of them
+    @cached_property
+    def _core(self) -> Any:
+        from kubernetes.client import CoreV1Api
+
+        return CoreV1Api(self._api)
+
+    @cached_property
+    def _batch(self) -> Any:
+        from kubernetes.client import BatchV1Api
+
+        return BatchV1Api(self._api)
+
+    @cached_property
+    def _kinds(self) -> dict[str, tuple[Callable[..., Any], Callable[..., Any]]]:
+        from kubernetes.client import AppsV1Api
+
+        apps: Any = AppsV1Api(self._api)
+        return {
             "DaemonSet": (apps.delete_namespaced_daemon_set, apps.read_namespaced_daemon_set),
             "Deployment": (apps.delete_namespaced_deployment, apps.read_namespaced_deployment),
             "Job": (self._batch.delete_namespaced_job, self._batch.read_namespaced_job),
             "StatefulSet": (apps.delete_namespaced_stateful_set, apps.read_namespaced_stateful_set),
         }
-        self._plain = api.sanitize_for_serialization
 
     def remove(self, objects: Sequence[Replacement]) -> None:
         """See `Cluster`."""
@@ -72,7 +88,7 @@ class KubernetesCluster:
     def _list(self, call: Callable[..., Any], **options: Any) -> list[dict[str, Any]]:
         with _named_errors():
             found = call(self._target.namespace, _request_timeout=REQUEST_SECONDS, **options)
-        items: list[dict[str, Any]] = self._plain(found)["items"]
+        items: list[dict[str, Any]] = self._api.sanitize_for_serialization(found)["items"]
         return items
 
     def _ask(self, call: Callable[..., Any], name: str, **options: Any) -> Any:
