@@ -12,8 +12,10 @@ version_added: 0.2.0
 author:
   - lambdafs.cluster developers (@lambdafs)
 description:
-  - Prints as P(ansible.builtin.default#callback) does, less the tasks that changed nothing and have nothing to say, and
-    those that were skipped.
+  - Prints a line for each play that does anything, and one for each task that changed something, with its hosts or
+    items.
+  - Failures, warnings, diffs and tasks that are there to say something are printed as
+    P(ansible.builtin.default#callback) prints them.
   - Says every half minute which task the run is at, and for how long already.
   - With C(-v) or more it is P(ansible.builtin.default#callback).
 extends_documentation_fragment:
@@ -29,10 +31,12 @@ from contextlib import contextmanager
 from time import monotonic
 from typing import Any
 
+from ansible import constants
 from ansible.playbook import task_include
 from ansible.plugins.callback.default import CallbackModule as Default
 
 _PAUSE = 30.0
+_MOST_NAMED = 6
 
 
 class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
@@ -44,6 +48,9 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
         super().__init__()
         self._at = ("", 0.0)
         self._ended = threading.Event()
+        self._telling = threading.Lock()
+        self._heading = ""
+        self._changes: dict[str, dict[str, None]] = {}  # by task, where it changed something; not told yet
 
     def set_options(self, *arguments: Any, **options: Any) -> None:
         """Take the options, and hide what is not news."""
@@ -59,14 +66,16 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
         self._ended.set()
+        self._tell_changes()
         super().v2_playbook_on_stats(stats)
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
         if self._display.verbosity > 0:
             super().v2_playbook_on_play_start(play)
         else:
+            self._tell_changes()
             self._play = play
-            self._display.display(f"== {play.get_name().strip()}")
+            self._heading = f"== {play.get_name().strip()}"
 
     def v2_playbook_on_no_hosts_matched(self) -> None:
         if self._display.verbosity > 0:
@@ -83,18 +92,33 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
     def v2_runner_on_ok(self, result: Any) -> None:
         if self._display.verbosity == 0 and isinstance(result.task, task_include.TaskInclude):
             return
-        with self._hearing(result):
-            super().v2_runner_on_ok(result)
+        if not self._is_noted(result):
+            with self._hearing(result):
+                super().v2_runner_on_ok(result)
 
     def v2_runner_item_on_ok(self, result: Any) -> None:
-        with self._hearing(result):
-            super().v2_runner_item_on_ok(result)
+        if not self._is_noted(result):
+            with self._hearing(result):
+                super().v2_runner_item_on_ok(result)
 
     @staticmethod
     def host_label(result: Any) -> str:
         """The host, and the one that a task was delegated to, whose address Ansible has only as the template of it."""
         host, delegate = result.host.get_name(), result.task.delegate_to
         return f"{host} -> {delegate}" if delegate and delegate != host else str(host)
+
+    def _is_noted(self, result: Any) -> bool:
+        """Keep a change for its task's line, unless there is more to print of it."""
+        if result.task.action != "ansible.builtin.validate_argument_spec":
+            self._tell_heading()
+        if self._display.verbosity > 0 or not result.is_changed() or self._run_is_verbose(result) or result.task.diff:
+            return False
+        self._handle_warnings_and_exception(result)
+        if not (result.task.loop and "results" in result.result):  # each item has come by itself
+            item, host = self._get_item_label(result.result), self.host_label(result)
+            place = item if host == "localhost" and isinstance(item, str) and not result.task.no_log else host
+            self._changes.setdefault(result.task.get_name().strip(), {})[place] = None
+        return True
 
     @contextmanager
     def _hearing(self, result: Any) -> Iterator[None]:
@@ -106,8 +130,30 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
         self.set_option("display_ok_hosts", not hidden)
 
     def _task_start(self, task: Any, prefix: str | None = None) -> None:
+        if not self._play.strategy.endswith("free"):  # else other hosts may still come to the same task
+            self._tell_changes()
         super()._task_start(task, prefix)
         self._at = (task.get_name().strip(), monotonic())
+
+    def _print_task_banner(self, task: Any) -> None:
+        self._tell_heading()
+        self._tell_changes()
+        super()._print_task_banner(task)
+
+    def _tell_heading(self) -> None:
+        """Name the play, once."""
+        with self._telling:
+            if self._heading:
+                self._display.display(self._heading)
+            self._heading = ""
+
+    def _tell_changes(self) -> None:
+        changes, self._changes = self._changes, {}
+        for task, places in changes.items():
+            named = ", ".join([*places][:_MOST_NAMED])
+            more = f" and {len(places) - _MOST_NAMED} more" if len(places) > _MOST_NAMED else ""
+            line = f"changed: {task.removeprefix('lambdafs.cluster.')} [{named}{more}]"
+            self._display.display(line, color=constants.COLOR_CHANGED)
 
     def _tell_waits(self) -> None:
         """Until the run has ended, say which task takes long."""
@@ -115,4 +161,5 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
             name, since = self._at
             seconds = int(monotonic() - since)
             if name and seconds >= _PAUSE:
+                self._tell_heading()
                 self._display.display(f"still at it after {seconds // 60}:{seconds % 60:02}: {name}")

@@ -31,6 +31,21 @@ PLAY = """
     - {name: Delegates, ansible.builtin.command: 'true', delegate_to: other}
     - block: [{name: Fails, ansible.builtin.fail: {msg: the cause}}]
       rescue: [{name: Goes on, ansible.builtin.stat: {path: /}}]
+    - name: Makes many
+      ansible.builtin.copy: {dest: "{{ playbook_dir }}/{{ item }}", content: a text}
+      loop: [a, b, c, d, e, f, g, h]
+    - {name: Makes a secret, ansible.builtin.command: 'true {{ item }}', loop: [hidden-word], no_log: true}
+- name: The idle stage
+  hosts: localhost
+  gather_facts: false
+  tasks: [{name: Is skipped too, ansible.builtin.stat: {path: /}, when: false}]
+- name: Side by side
+  hosts: localhost:other
+  gather_facts: false
+  strategy: ansible.builtin.free
+  tasks:
+    - {name: First, ansible.builtin.command: 'true'}
+    - {name: Second, ansible.builtin.command: 'true'}
 """
 
 INVENTORY = """
@@ -68,16 +83,39 @@ def test_what_changed_nothing_is_left_out_unless_asked_for(tmp_path: Path) -> No
         "another",
         "all is well",
         "Waits",
-        "changed: [localhost]",
-        "changed: [localhost -> other]",
+        "[localhost]",
+        "[localhost -> other]",
         "the cause",
         "PLAY RECAP",
     ):
         assert word in short, short
         assert word in long
-    for word in ("TASK [Looks]", "TASK [Is skipped]", "skipping:", "TASK [Includes]", "included:"):
+    for word in ("TASK [Looks]", "TASK [Is skipped]", "skipping:", "TASK [Includes]", "included:", "The idle stage"):
         assert word not in short, short
         assert word in long
+
+
+def test_a_change_is_one_line_below_its_stage(tmp_path: Path) -> None:
+    lines = [line for line in run(tmp_path).splitlines() if line.startswith(("==", "changed:", "TASK [Fails"))]
+    assert [line.split(" *")[0] for line in lines[:7]] == [
+        "== The stage",
+        "changed: Waits [localhost]",
+        "changed: Delegates [localhost -> other]",
+        "TASK [Fails]",
+        "changed: Makes many [a, b, c, d, e, f and 2 more]",
+        "changed: Makes a secret [localhost]",
+        "== Side by side",
+    ]
+    assert [line.replace("other, localhost", "localhost, other") for line in lines[7:]] == [
+        "changed: First [localhost, other]",
+        "changed: Second [localhost, other]",
+    ]
+
+
+def test_a_diff_stands_below_its_task(tmp_path: Path) -> None:
+    shown = run(tmp_path, "--diff").partition("TASK [Makes many]")[2].partition("TASK [")[0]
+    assert "+a text" in shown
+    assert "changed: [localhost] => (item=h)" in shown
 
 
 @pytest.mark.parametrize(("found", "hidden"), [({}, True), ({"warnings": ["odd"]}, False)])
