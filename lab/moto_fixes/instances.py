@@ -8,6 +8,7 @@ from typing import Any
 
 from moto.core.utils import utcnow
 from moto.ec2.models import ec2_backends
+from moto.ec2.models.instance_types import INSTANCE_TYPES
 from moto.ec2.models.instances import Instance, InstanceState, StateReason
 
 from lab.controller import LAB_REASON, Vm
@@ -155,6 +156,13 @@ def _none_after_termination(original: property) -> property:
     return property(value)
 
 
+def _cpu_options(self: Instance) -> dict[str, int]:
+    """What counts against the quota of vCPUs."""
+    found = INSTANCE_TYPES.get(self.instance_type, {}).get("VCpuInfo", {})
+    threads = found.get("DefaultThreadsPerCore", 1)
+    return {"CoreCount": found.get("DefaultVCpus", 1) // threads, "ThreadsPerCore": threads}
+
+
 def apply() -> None:
     """Mend the life cycle of instances."""
     original_init = Instance.__init__
@@ -170,6 +178,7 @@ def apply() -> None:
     _FINISHERS["stop"] = replace(Instance, "stop", _stop)
     _FINISHERS["terminate"] = replace(Instance, "terminate", _terminate)
     replace(Instance, "reboot", _reboot)
+    Instance.cpu_options = property(_cpu_options)  # type: ignore[attr-defined]
     _mend_shown_addresses()
 
 
