@@ -6,4 +6,8 @@ minor_changes:
     than it has.
   - aws_prices_info - keeps AWS's answers for a day, by the option C(path).
   - ec2_host_keys - takes VMs that were listed already, by the option C(instances).
-  - aws_deployment_info - asks for the EKS clusters once, however many kinds need them.
+  - aws_deployment_info - asks for EKS's clusters and for subnets once, however many kinds need them.
+  - iam_roles_info - a module that reads several roles at once; EKS's roles are written only where they differ.
+  - scaling_groups_info - leaves out subnets and security groups, by the option C(network).
+bugfixes:
+  - Lab - instances tell their processors, so that those that run count against the quota of vCPUs.

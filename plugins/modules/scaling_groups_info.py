@@ -23,6 +23,11 @@ options:
     type: list
     elements: str
     required: true
+  network:
+    description: Whether to list the cluster's subnets and security groups too.
+    type: bool
+    default: true
+    version_added: 0.2.0
 extends_documentation_fragment:
   - lambdafs.cluster.deployment
   - lambdafs.cluster.attributes.info
@@ -74,12 +79,12 @@ taken:
       sample: {"Cluster": "other"}
 subnets:
   description: The cluster's subnets.
-  returned: always
+  returned: with O(network=true)
   type: list
   elements: dict
 security_groups:
   description: The cluster's security groups.
-  returned: always
+  returned: with O(network=true)
   type: list
   elements: dict
 """
@@ -89,6 +94,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.groups im
 OPTIONS = {
     "templates": {"type": "list", "elements": "str", "required": True},
     "groups": {"type": "list", "elements": "str", "required": True},
+    "network": {"type": "bool", "default": True},
 }
 
 

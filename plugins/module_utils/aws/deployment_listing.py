@@ -6,6 +6,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from threading import Lock
+from types import SimpleNamespace
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorHandler
@@ -79,7 +80,7 @@ def list_kind(clients: Clients, kind: Kind, owner: Owner) -> list[Resource]:
 
 
 class AskedOnce:
-    """A client of EKS that asks a question once, however many kinds need the answer: each begins with the clusters."""
+    """A client that asks a question once, however many kinds need the answer, as of EKS's clusters or of subnets."""
 
     def __init__(self, client: Any) -> None:
         self._client = client
@@ -87,11 +88,23 @@ class AskedOnce:
         self._answers: dict[str, Any] = {}
 
     def __getattr__(self, operation: str) -> Callable[..., Any]:
+        return self._once(operation, getattr(self._client, operation))
+
+    def can_paginate(self, operation: str) -> bool:
+        """Say whether a listing has pages."""
+        return bool(self._client.can_paginate(operation))
+
+    def get_paginator(self, operation: str) -> Any:
+        """Return what reads all pages of a listing."""
+        pages = self._client.get_paginator(operation)
+        return SimpleNamespace(paginate=self._once(f"pages of {operation}", lambda **given: [*pages.paginate(**given)]))
+
+    def _once(self, name: str, call: Callable[..., Any]) -> Callable[..., Any]:
         def ask(**arguments: Any) -> Any:
-            question = repr((operation, arguments))
+            question = repr((name, arguments))
             with self._asking.setdefault(question, Lock()):
                 if question not in self._answers:
-                    self._answers[question] = getattr(self._client, operation)(**arguments)
+                    self._answers[question] = call(**arguments)
             return self._answers[question]
 
         return ask
@@ -103,7 +116,7 @@ def list_resources(clients: Clients, kinds: Iterable[str], owner: Owner) -> Reso
     Raises AnsibleAWSError when a kind cannot be listed.
     """
     names = list(kinds)
-    clients = {service: AskedOnce(client) if service == "eks" else client for service, client in clients.items()}
+    clients = {service: AskedOnce(client) for service, client in clients.items()}
     with ThreadPoolExecutor(max_workers=THREADS) as pool:
         found = pool.map(lambda name: list_kind(clients, KINDS_BY_NAME[name], owner), names)
         return dict(zip(names, found, strict=True))

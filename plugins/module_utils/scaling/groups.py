@@ -118,7 +118,7 @@ def listing(module: AnsibleAWSModule) -> dict[str, Any]:
     owner = Owner(params["cluster_name"], params["project"])
     clients = connect(module, [TEMPLATES, GROUPS, *PLACES])
     with ThreadPoolExecutor(max_workers=THREADS) as pool:
-        places = pool.submit(list_resources, clients, PLACES, owner)
+        places = pool.submit(list_resources, clients, PLACES if params["network"] else (), owner)
         lists = {
             kind: pool.submit(named, clients, kind, params[option])
             for kind, option in ((TEMPLATES, "templates"), (GROUPS, "groups"))

@@ -32,7 +32,7 @@
   when: __aws_eks_has_entries
 
 - name: Give further principals access by the ConfigMap aws-auth
-  ansible.builtin.import_tasks: aws_auth.yml
+  ansible.builtin.include_tasks: aws_auth.yml
   when:
     - not __aws_eks_has_entries
     - __lambdafs_eks_admins | length > 0

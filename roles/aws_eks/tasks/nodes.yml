@@ -15,18 +15,12 @@
   loop: "{{ __aws_eks_addons | list }}"
   register: __aws_eks_addons_made
 
-- name: Find the role of the nodes
-  amazon.aws.iam_role_info:
-    name: "{{ __aws_eks_roles.node.name }}"
-  register: __aws_eks_node_role
-  when: __aws_eks_made_roles is not defined # else this run knows it
-
 - name: Ask for the node groups
   lambdafs.cluster.eks_nodegroup:
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_eks_cluster_name }}"
     name: "{{ item.name }}"
-    node_role: "{{ __aws_eks_node_arn | default(__aws_eks_unmade, true) }}"
+    node_role: "{{ __aws_eks_arns[__aws_eks_roles.node.name] | default(__aws_eks_unmade) }}"
     subnets: "{{ __aws_eks_node_subnets }}"
     instance_types: ["{{ item.instance_type }}"]
     ami_type: "{{ item.ami_type }}"

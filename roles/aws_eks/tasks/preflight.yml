@@ -35,3 +35,9 @@
       -e confirm_eks_upgrade={{ lambdafs_cluster_name }}.
     quiet: true
   when: __aws_eks_present.version | default(lambdafs_eks_version) != lambdafs_eks_version
+
+- name: Read the roles
+  lambdafs.cluster.iam_roles_info:
+    region: "{{ lambdafs_region }}"
+    names: ["{{ __aws_eks_roles.cluster.name }}", "{{ __aws_eks_roles.node.name }}", "{{ __aws_eks_roles.driver.name }}"]
+  register: __aws_eks_found_roles

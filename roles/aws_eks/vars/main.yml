@@ -10,20 +10,52 @@ __aws_eks_role_name: "{{ lambdafs_cluster_name }}-{{ lambdafs_region }}-eks"
 __aws_eks_roles:
   cluster:
     name: "{{ __aws_eks_role_name }}"
-    trusted: eks.amazonaws.com
+    description: "EKS cluster of cluster {{ lambdafs_cluster_name }}"
+    trust:
+      Version: "2012-10-17"
+      Statement: [{Effect: Allow, Action: "sts:AssumeRole", Principal: {Service: eks.amazonaws.com}}]
     policies:
       - "{{ __aws_eks_policies }}/AmazonEKSClusterPolicy"
   node:
     name: "{{ __aws_eks_role_name }}-node"
-    trusted: ec2.amazonaws.com
+    description: "EKS node of cluster {{ lambdafs_cluster_name }}"
+    trust:
+      Version: "2012-10-17"
+      Statement: [{Effect: Allow, Action: "sts:AssumeRole", Principal: {Service: ec2.amazonaws.com}}]
     policies:
       - "{{ __aws_eks_policies }}/AmazonEKSWorkerNodePolicy"
       - "{{ __aws_eks_policies }}/AmazonEKS_CNI_Policy"
       - "{{ __aws_eks_policies }}/AmazonEC2ContainerRegistryReadOnly"
-
-__aws_eks_node_arn: >-
-  {{ (__aws_eks_made_roles.results | selectattr('item.key', 'eq', 'node') | map(attribute='iam_role.arn', default='') | first)
-     if __aws_eks_made_roles is defined else __aws_eks_node_role.iam_roles | map(attribute='arn') | first | default('') }}
+  driver:
+    name: "{{ __aws_eks_role_name }}-csi"
+    description: "EBS CSI driver of cluster {{ lambdafs_cluster_name }}"
+    trust:
+      Version: "2012-10-17"
+      Statement:
+        - Effect: Allow
+          Action: sts:AssumeRoleWithWebIdentity
+          Principal:
+            Federated: "{{ __aws_eks_provider.provider.arn | default(__aws_eks_unmade) }}"
+          Condition:
+            StringEquals: >-
+              {{ {__aws_eks_issuer_name ~ ':aud': 'sts.amazonaws.com',
+                  __aws_eks_issuer_name ~ ':sub': 'system:serviceaccount:kube-system:' ~ __aws_eks_driver_account} }}
+    policies:
+      - "{{ __aws_eks_policies }}/service-role/AmazonEBSCSIDriverPolicy"
+# Of __aws_eks_wanted_roles those that IAM lacks, or has otherwise
+__aws_eks_differing_roles: >-
+  {%- set right = [] -%}
+  {%- for wanted in __aws_eks_wanted_roles -%}
+  {%-   for role in __aws_eks_found_roles.roles if role.name == wanted.name and role.path == __lambdafs_iam_path
+          and role.description == wanted.description and role.trust | from_json == wanted.trust
+          and wanted.policies is subset(role.policies) and role.tags | combine(__lambdafs_tags) == role.tags -%}
+  {%-     set _ = right.append(role.name) -%}
+  {%-   endfor -%}
+  {%- endfor -%}
+  {{ __aws_eks_wanted_roles | rejectattr('name', 'in', right) }}
+# By name, of the roles that were found or made
+__aws_eks_arns: >-
+  {{ __aws_eks_found_roles.roles | items2dict(key_name='name', value_name='arn') | combine(__aws_eks_made_arns | default({})) }}
 
 # What the roles before this one have listed in this run; ids of subnets and groups stay what they are
 __aws_eks_seen: >-
@@ -74,6 +106,7 @@ __aws_eks_closed_groups: >-
   {%- endfor -%}
   {{ found }}
 __aws_eks_issuer: "{{ __aws_eks_live.identity.oidc.issuer }}"
+__aws_eks_issuer_name: "{{ __aws_eks_issuer | regex_replace('^https://', '') }}"
 __aws_eks_has_entries: "{{ __aws_eks_live.access_config.authentication_mode | default('API') != 'CONFIG_MAP' }}"
 
 __aws_eks_driver_account: ebs-csi-controller-sa
@@ -82,7 +115,7 @@ __aws_eks_addons:
   kube-proxy: {}
   coredns: {}
   aws-ebs-csi-driver:
-    service_account_role_arn: "{{ __aws_eks_driver_role.iam_role.arn | default(__aws_eks_unmade) }}"
+    service_account_role_arn: "{{ __aws_eks_arns[__aws_eks_roles.driver.name] | default(__aws_eks_unmade) }}"
     # Volumes that claims make are found by them when the deployment is torn down
     configuration_values:
       controller:

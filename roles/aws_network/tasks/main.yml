@@ -3,6 +3,19 @@
   ansible.builtin.import_tasks: preflight.yml
   tags: [preflight]
 
+- name: Find the operator's address, unless the settings name it
+  ansible.builtin.include_tasks:
+    file: operator.yml
+    apply:
+      tags: [configure]
+  when: __lambdafs_operator_cidrs | length == 0
+  tags: [configure]
+
+- name: Leave it at that where the network is what it should be
+  ansible.builtin.meta: end_role
+  when: __aws_network_steady
+  tags: [configure]
+
 - name: Make the VPC and its Internet gateway
   ansible.builtin.import_tasks: vpc.yml
   tags: [configure]

@@ -36,7 +36,4 @@
     __aws_network_table_name: "{{ lambdafs_cluster_name }}-private"
     __aws_network_table_subnets: "{{ __aws_network_private_subnet_ids }}"
     __aws_network_table_gateway: "{{ __aws_network_nat_gateway_id if lambdafs_nat_gateway | bool else '' }}"
-    __aws_network_table: >-
-      {{ __aws_network_resources.route_tables | selectattr('name', 'eq', __aws_network_table_name)
-         | map(attribute='id') | first | default('') }}
   when: not __aws_network_routed

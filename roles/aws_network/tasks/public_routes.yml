@@ -11,11 +11,4 @@
         gateway_id: "{{ __aws_network_table_gateway }}"
     tags: "{{ __lambdafs_tags | combine({'Name': __aws_network_table_name}) }}"
     purge_tags: false
-  vars:
-    __aws_network_table_name: "{{ lambdafs_cluster_name }}-public"
-    __aws_network_table_subnets: "{{ __aws_network_public_subnet_ids }}"
-    __aws_network_table_gateway: "{{ __aws_network_internet_gateway_id }}"
-    __aws_network_table: >-
-      {{ __aws_network_resources.route_tables | selectattr('name', 'eq', __aws_network_table_name)
-         | map(attribute='id') | first | default('') }}
   when: not __aws_network_routed

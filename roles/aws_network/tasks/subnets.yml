@@ -8,10 +8,7 @@
     map_public: "{{ item.public }}"
     tags: "{{ item.tags }}"
     purge_tags: false
-  loop: >-
-    {{ {'public': __lambdafs_public_subnet_cidrs, 'private': __lambdafs_private_subnet_cidrs}
-       | lambdafs.cluster.subnet_plan(__aws_network_resources.subnets, preflight_zones, lambdafs_cluster_name,
-                                      __lambdafs_tags) }}
+  loop: "{{ __aws_network_subnet_plan }}"
   loop_control:
     label: "{{ item.cidr }}"
   register: __aws_network_subnets

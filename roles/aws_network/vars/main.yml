@@ -51,6 +51,13 @@ __aws_network_internet_gateway_id: >-
 __aws_network_nat_gateway_id: >-
   {{ __aws_network_available | first
      | default((__aws_network_nat | default({})).nat_gateway_id | default(__aws_network_unmade)) }}
+# The public route table; the task for the private one has other values
+__aws_network_table_name: "{{ lambdafs_cluster_name }}-public"
+__aws_network_table_subnets: "{{ __aws_network_public_subnet_ids }}"
+__aws_network_table_gateway: "{{ __aws_network_internet_gateway_id }}"
+__aws_network_table: >-
+  {{ __aws_network_resources.route_tables | selectattr('name', 'eq', __aws_network_table_name)
+     | map(attribute='id') | first | default('') }}
 # Whether the table __aws_network_table_name leads __aws_network_table_subnets to __aws_network_table_gateway, and nowhere else
 __aws_network_routed: >-
   {%- set found = [] -%}
@@ -67,12 +74,16 @@ __aws_network_routed: >-
                                          if __aws_network_table_gateway else [])) -%}
   {%- endfor -%}
   {{ found == [true] }}
+__aws_network_subnet_plan: >-
+  {{ {'public': __lambdafs_public_subnet_cidrs, 'private': __lambdafs_private_subnet_cidrs}
+     | lambdafs.cluster.subnet_plan(__aws_network_resources.subnets, preflight_zones, lambdafs_cluster_name, __lambdafs_tags) }}
+__aws_network_made_subnets: "{{ (__aws_network_subnets | default({})).results | default([]) }}"
 __aws_network_subnet_ids: >-
   {{ dict((__lambdafs_public_subnet_cidrs + __lambdafs_private_subnet_cidrs)
           | zip_longest([], fillvalue=__aws_network_unmade))
      | combine(__aws_network_resources.subnets | items2dict(key_name='cidr_block', value_name='id'),
-               dict(__aws_network_subnets.results | map(attribute='item.cidr')
-                    | zip(__aws_network_subnets.results | map(attribute='subnet.id', default=__aws_network_unmade)))) }}
+               dict(__aws_network_made_subnets | map(attribute='item.cidr')
+                    | zip(__aws_network_made_subnets | map(attribute='subnet.id', default=__aws_network_unmade)))) }}
 __aws_network_public_subnet_ids: "{{ __lambdafs_public_subnet_cidrs | map('extract', __aws_network_subnet_ids) }}"
 __aws_network_private_subnet_ids: "{{ __lambdafs_private_subnet_cidrs | map('extract', __aws_network_subnet_ids) }}"
 
@@ -129,3 +140,11 @@ __aws_network_is_guarded: >-
   {%-   set _ = found.append(open | sort == wanted | sort) -%}
   {%- endfor -%}
   {{ found == [true] }}
+
+# Whether no task of main.yml has anything to make or mend
+__aws_network_steady: >-
+  {{ (__aws_network_existing | length > 0 or __aws_network_vpc_is_right) and __aws_network_attached | length > 0
+     and __aws_network_subnet_plan | length == 0
+     and (not lambdafs_nat_gateway | bool or __aws_network_resources.elastic_ips | length > 0
+          and __aws_network_available | length > 0)
+     and __aws_network_routed and __aws_network_is_guarded }}

@@ -7,8 +7,12 @@
   when: not __aws_scaling_is_planned
   tags: [preflight]
 
-- name: Make, change and scale the groups
-  ansible.builtin.import_tasks: groups.yml
+- name: Make, change and scale the groups, where the plan has anything to do or say
+  ansible.builtin.include_tasks:
+    file: groups.yml
+    apply:
+      tags: [scaling, configure]
+  when: not __aws_scaling_steady
   tags: [configure]
 
 - name: Replace the VMs that an older template launched

@@ -35,17 +35,26 @@ __aws_scaling_tiers:
 
 # Stands for an id that check mode cannot know
 __aws_scaling_unmade: unmade
+# What the role aws_compute has listed in this run, and whether the network was there by then
+__aws_scaling_seen: "{{ (__aws_compute_found | default({})).resources | default({}) }}"
+__aws_scaling_has_network: >-
+  {{ __lambdafs_public_subnet_cidrs is subset(__aws_scaling_seen.subnets | default([]) | map(attribute='cidr_block'))
+     and lambdafs_security_group_name in __aws_scaling_seen.security_groups | default([]) | map(attribute='group_name') }}
+__aws_scaling_places: "{{ __aws_scaling_found if 'subnets' in __aws_scaling_found else __aws_scaling_seen }}"
 __aws_scaling_network:
   subnets: >-
-    {{ __aws_scaling_found.subnets | selectattr('cidr_block', 'in', __lambdafs_public_subnet_cidrs)
+    {{ __aws_scaling_places.subnets | selectattr('cidr_block', 'in', __lambdafs_public_subnet_cidrs)
        | map(attribute='id')
        | default([__aws_scaling_unmade], true) }}
   security_group: >-
-    {{ __aws_scaling_found.security_groups | selectattr('group_name', 'eq', lambdafs_security_group_name)
+    {{ __aws_scaling_places.security_groups | selectattr('group_name', 'eq', lambdafs_security_group_name)
        | map(attribute='id') | first | default(__aws_scaling_unmade) }}
   key_name: "{{ lambdafs_key_name }}"
 __aws_scaling_is_planned: >-
   {{ __aws_scaling_found is defined and __aws_scaling_network.security_group != __aws_scaling_unmade }}
+__aws_scaling_steady: >-
+  {{ ['changes', 'skipped', 'stale', 'templates', 'retag', 'groups', 'wait'] | map('extract', __aws_scaling_plan)
+     | select | length == 0 }}
 
 # Groups of the tiers that a refresh is asked for: those that exist, and those with VMs to replace
 __aws_scaling_asked_groups: >-

@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+import json
 from typing import Any
 
 import pytest
@@ -208,3 +209,71 @@ def test_a_cluster_that_was_active_and_left_alone_is_not_waited_for(asked: dict[
     assert bool(role.value("__aws_eks_live")) is known
     role.variables["__aws_eks_state"] = {"clusters": [{"status": "DELETING"}]}
     assert role.value("__aws_eks_live.status") == "DELETING"
+
+
+@pytest.mark.parametrize(
+    ("change", "differs"),
+    [
+        ({}, False),
+        ({"name": "theirs"}, True),
+        ({"path": "/"}, True),
+        ({"description": ""}, True),
+        ({"trust": "{}"}, True),
+        ({"policies": ["theirs"]}, True),
+        ({"tags": {"Cluster": "ours"}}, True),
+    ],
+)
+def test_a_role_that_is_right_is_left_alone(change: dict[str, Any], differs: bool) -> None:
+    role = Roles("settings", "values", "aws_eks", lambdafs_cluster_name="ours", lambdafs_region="us-east-1")
+    wanted = role.value("__aws_eks_roles.node")
+    found = wanted | {
+        "arn": "arn",
+        "path": "/LambdaFS/ours/us-east-1/",
+        "trust": json.dumps(wanted["trust"]),
+        "policies": [*wanted["policies"], "theirs"],
+        "tags": {"Project": "LambdaFS", "Cluster": "ours", "Theirs": "1"},
+    }
+    role.variables |= {"__aws_eks_wanted_roles": [wanted], "__aws_eks_found_roles": {"roles": [found | change]}}
+    assert role.value("__aws_eks_differing_roles") == [wanted] * differs
+
+
+STEADY_NETWORK = {
+    "__aws_network_existing": {},
+    "__aws_network_vpc_is_right": True,
+    "__aws_network_attached": ["igw-1"],
+    "__aws_network_subnet_plan": [],
+    "__aws_network_resources": {"elastic_ips": [{}]},
+    "__aws_network_available": ["nat-1"],
+    "__aws_network_routed": True,
+    "__aws_network_is_guarded": True,
+}
+
+
+@pytest.mark.parametrize(
+    ("change", "steady"),
+    [
+        ({}, True),
+        ({"__aws_network_vpc_is_right": False}, False),
+        ({"__aws_network_vpc_is_right": False, "__aws_network_existing": {"id": "theirs"}}, True),
+        ({"__aws_network_attached": []}, False),
+        ({"__aws_network_subnet_plan": [{}]}, False),
+        ({"__aws_network_resources": {"elastic_ips": []}}, False),
+        ({"__aws_network_available": []}, False),
+        ({"__aws_network_available": [], "lambdafs_nat_gateway": "no"}, True),
+        ({"__aws_network_routed": False}, False),
+        ({"__aws_network_is_guarded": False}, False),
+    ],
+)
+def test_a_network_is_left_alone_where_all_its_parts_are_right(change: dict[str, Any], steady: bool) -> None:
+    assert Roles("settings", "aws_network", **STEADY_NETWORK | change).value("__aws_network_steady") is steady
+
+
+def test_scaling_groups_take_the_network_that_this_run_has_listed() -> None:
+    seen = {"subnets": [{"id": "a", "cidr_block": "10.0.1.0/24"}], "security_groups": [{"id": "g", "group_name": "sg"}]}
+    given = {"lambdafs_public_subnet_cidrs": ["10.0.1.0/24"], "lambdafs_security_group_name": "sg"}
+    role = Roles("settings", "aws_scaling", __aws_scaling_found=seen, **given)
+    assert (role.value("__aws_scaling_has_network"), role.value("__aws_scaling_network.subnets")) == (False, ["a"])
+    role.variables |= {"__aws_scaling_found": {}, "__aws_compute_found": {"resources": seen}}
+    assert (role.value("__aws_scaling_has_network"), role.value("__aws_scaling_network.subnets")) == (True, ["a"])
+    role.variables["lambdafs_public_subnet_cidrs"] = ["10.0.1.0/24", "10.0.2.0/24"]
+    assert role.value("__aws_scaling_has_network") is False

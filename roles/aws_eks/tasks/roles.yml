@@ -1,0 +1,23 @@
+---
+- name: Make or mend the roles
+  amazon.aws.iam_role:
+    name: "{{ item.name }}"
+    path: "{{ __lambdafs_iam_path }}"
+    description: "{{ item.description }}"
+    assume_role_policy_document: "{{ item.trust | to_json }}"
+    managed_policies: "{{ item.policies }}"
+    purge_policies: false
+    create_instance_profile: false
+    tags: "{{ __lambdafs_tags }}"
+    purge_tags: false
+  loop: "{{ __aws_eks_differing_roles }}"
+  loop_control:
+    label: "{{ item.name }}"
+  register: __aws_eks_made_roles
+
+- name: Keep their ARNs
+  ansible.builtin.set_fact:
+    __aws_eks_made_arns: >-
+      {{ __aws_eks_made_roles.results | selectattr('iam_role.arn', 'defined') | map(attribute='iam_role')
+         | items2dict(key_name='role_name', value_name='arn') | combine(__aws_eks_made_arns | default({})) }}
+  when: __aws_eks_made_roles is not skipped
