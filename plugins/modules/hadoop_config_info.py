@@ -9,14 +9,14 @@ module: hadoop_config_info
 version_added: 0.2.0
 short_description: Tell which files of a Hadoop client are not what they should be
 description:
-  - Compares in one call what M(lambdafs.cluster.hadoop_config), M(lambdafs.cluster.vm_files) and
-    M(ansible.builtin.lineinfile) would write one by one.
+  - Compares in one call what M(lambdafs.cluster.hadoop_config), M(lambdafs.cluster.vm_files),
+    M(ansible.builtin.lineinfile) and M(ansible.builtin.blockinfile) would write one by one.
   - A file that is missing or cannot be read differs. The module that is to write it says why.
 author:
   - lambdafs.cluster developers (@lambdafs)
 options:
   files:
-    description: What is expected of each file. It has one of C(properties), C(content) and C(line).
+    description: What is expected of each file. It has one of C(properties), C(content), C(line), C(block) and C(state).
     type: list
     elements: dict
     required: true
@@ -41,6 +41,17 @@ options:
       prefix:
         description: The line is the last of those that begin so.
         type: str
+      block:
+        description: Lines that it has, one after the other.
+        type: str
+      state:
+        description: What it is, whatever it holds.
+        type: str
+        choices: [directory, file]
+      secret:
+        description: Whether results hide its text.
+        type: bool
+        default: false
       owner:
         description: Its user, where that matters.
         type: str
@@ -85,7 +96,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
 
 def main() -> None:
     """Compare and report."""
-    kinds = ["properties", "content", "line"]
+    kinds = ["properties", "content", "line", "block", "state"]
     module = AnsibleModule(
         argument_spec={
             "files": {
@@ -99,6 +110,9 @@ def main() -> None:
                     "content": {"type": "str", "no_log": True},
                     "line": {"type": "str"},
                     "prefix": {"type": "str"},
+                    "block": {"type": "str"},
+                    "state": {"type": "str", "choices": ["directory", "file"]},
+                    "secret": {"type": "bool", "default": False, "no_log": False},
                     "owner": {"type": "str"},
                     "group": {"type": "str"},
                     "mode": {"type": "raw"},
@@ -112,6 +126,7 @@ def main() -> None:
     )
     files = module.params["files"]
     hide_secrets_of(module, [file for file in files if file["properties"]])
+    module.no_log_values |= {file["content"] for file in files if file["secret"] and file["content"]}
     module.check_mode = True
     module.exit_json(changed=False, differing=[file["path"] for file in files if differs(module, file)])
 

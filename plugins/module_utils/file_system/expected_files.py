@@ -26,13 +26,18 @@ def differs(module: AnsibleModule, file: Mapping[str, Any]) -> bool:
     try:
         if file["properties"] is not None:
             return bool(write_file(module, file)["changed"])
-        text = path.read_bytes().decode("utf-8", "replace")
+        if file["state"] is not None:
+            holds = path.is_dir() if file["state"] == "directory" else path.is_file()
+        else:
+            holds = _holds(path.read_bytes().decode("utf-8", "replace"), file)
     except (ConfigError, OSError):
         return True
-    return set_attributes(module, path, file["owner"], file["group"], file["mode"], not _holds(text, file))
+    return not holds or set_attributes(module, path, file["owner"], file["group"], file["mode"], False)
 
 
 def _holds(text: str, file: Mapping[str, Any]) -> bool:
+    if file["block"] is not None:
+        return f"\n{file['block']}" in f"\n{text}"
     if file["line"] is None:
         return bool(text == file["content"])
     rivals = [line for line in text.split("\n") if line.startswith(file["prefix"] or file["line"])]

@@ -1,8 +1,5 @@
 ---
-- name: Look for the utility
-  ansible.builtin.stat:
-    path: "{{ benchmark_dir }}/{{ benchmark_jar }}"
-    get_checksum: false
-    get_mime: false
-    get_attributes: false
-  register: __benchmark_jar_found
+- name: Look for the utility, and compare its settings
+  lambdafs.cluster.hadoop_config_info:
+    files: "{{ [{'path': __benchmark_jar, 'state': 'file'}, {'path': __benchmark_key, 'state': 'file'}] + __benchmark_setup }}"
+  register: __benchmark_compared

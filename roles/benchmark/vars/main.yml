@@ -3,7 +3,8 @@ __benchmark_leader_unit: lambdafs-benchmark-leader
 __benchmark_follower_unit: lambdafs-benchmark-follower
 __benchmark_class: com.gmail.benrcarver.distributed.InteractiveTest
 __benchmark_address: "{{ private_ip_address | default(ansible_host) }}"
-__benchmark_installed: "{{ __benchmark_jar_found.stat.exists }}"
+__benchmark_jar: "{{ benchmark_dir }}/{{ benchmark_jar }}"
+__benchmark_installed: "{{ benchmark_jar | basename not in __benchmark_compared.differing | map('basename') }}"
 __benchmark_key: "/home/{{ lambdafs_ssh_user }}/.ssh/id_rsa"
 # λFS's clients ignore the address; HopsFS's have that of a NameNode
 __benchmark_namenode: >-

@@ -6,9 +6,6 @@
       tags: [driver, configure]
   when: not __driver_vm_found.installed or not __driver_vm_found.java_installed
 
-- name: Have the key pair of the deployment
-  ansible.builtin.import_tasks: key.yml
-
 - name: Configure Hadoop
   ansible.builtin.import_tasks: hadoop.yml
 

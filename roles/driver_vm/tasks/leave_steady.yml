@@ -14,14 +14,9 @@
   ansible.builtin.import_tasks: look_at_vm.yml
 
 - name: Compare its files with the deployment
-  lambdafs.cluster.hadoop_config_info:
-    files: "{{ __driver_vm_client_files }}"
-  register: __driver_vm_client
-  when:
-    - __driver_vm_complete and __driver_vm_unfit | length == 0 and not __driver_vm_is_driver
-    - __driver_vm_public_key.stdout is defined
-    - not __driver_vm_runs_chrony or __driver_vm_found.units['chrony.service'].settled
+  ansible.builtin.import_tasks: look_at_files.yml
+  when: not __driver_vm_is_driver
 
 - name: Leave out a client that is what it should be
   ansible.builtin.meta: end_host
-  when: __driver_vm_client.differing is defined and __driver_vm_client.differing | length == 0
+  when: __driver_vm_has_files

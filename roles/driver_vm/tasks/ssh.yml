@@ -8,14 +8,14 @@
 
 - name: Tell SSH how the other VMs are reached
   ansible.builtin.blockinfile:
-    path: "{{ driver_vm_home }}/.ssh/config"
-    block: "{{ lookup('ansible.builtin.template', 'ssh_config.j2') }}"
-    marker: "# {mark} lambdafs.cluster"
+    path: "{{ __driver_vm_ssh_config.path }}"
+    block: "{{ __driver_vm_ssh_config.text }}"
+    marker: "{{ __driver_vm_ssh_config.marker }}"
     insertbefore: BOF
     create: true
     owner: "{{ lambdafs_ssh_user }}"
     group: "{{ lambdafs_ssh_user }}"
-    mode: "0600"
+    mode: "{{ __driver_vm_ssh_config.mode }}"
   when: __driver_vm_is_driver
 
 # Whoever gets at the VM gets at everything else that this key opens

@@ -3,16 +3,14 @@
   ansible.builtin.import_tasks: look.yml
   tags: [driver, health]
 
-- name: Health
-  ansible.builtin.import_tasks: health.yml
-  tags: [driver, health]
-
-- name: Compare Hadoop's configuration with the deployment, unless this run wrote it
+- name: Try what this run has not found right
   ansible.builtin.include_tasks:
-    file: compare.yml
+    file: "{{ item }}"
     apply:
       tags: [driver, health]
-  when: __driver_vm_written is not defined
+  loop: >-
+    {{ ([] if __driver_vm_steady else ['health.yml'])
+       + ([] if __driver_vm_has_files or __driver_vm_written is defined else ['compare.yml']) }}
   tags: [driver, health]
 
 - name: Reach the other VMs by the deployment's key

@@ -111,7 +111,9 @@ __driver_vm_complete: >-
      and __driver_vm_found.outdated_files | length == 0 and __driver_vm_missing_packages | length == 0 }}
 # Whether this run found the VM as it has to be
 __driver_vm_steady: >-
-  {{ __lambdafs_complete | default(false) and not (__driver_vm_written | default({})).changed | default(true) }}
+  {{ __lambdafs_complete | default(false)
+     and (__driver_vm_has_files or not (__driver_vm_written | default({})).changed | default(true)) }}
+__driver_vm_has_files: "{{ (__driver_vm_looked_at | default({})).differing | default(none) == [] }}"
 
 # Hadoop's configuration
 __driver_vm_files:
@@ -190,6 +192,11 @@ __driver_vm_peers: >-
   {%-   set _ = found.append({'id': hostvars[host].instance_id, 'addresses': [hostvars[host].private_ip_address]}) -%}
   {%- endfor -%}
   {{ found }}
+__driver_vm_ssh_config:
+  path: "{{ driver_vm_home }}/.ssh/config"
+  text: "{{ lookup('ansible.builtin.template', 'ssh_config.j2') }}"
+  marker: "# {mark} lambdafs.cluster"
+  mode: "0600"
 __driver_vm_known_hosts_file: "{{ lambdafs_state_dir }}/known_hosts"
 __driver_vm_known_hosts: >-
   {{ (lookup('ansible.builtin.file', __driver_vm_known_hosts_file) if __driver_vm_known_hosts_file is exists else '')
@@ -217,12 +224,24 @@ __driver_vm_time_file:
   content: "{{ driver_vm_time_servers | map('regex_replace', '^(.*)$', 'server \\1 iburst\n') | join }}"
   mode: "0644"
 
-# All that run.yml writes on a client
+# All that run.yml writes, less the operator's own files: a driver that is to have them goes through all its tasks
+__driver_vm_has_operators_files: >-
+  {{ driver_vm_copy_operator_key | bool and __driver_vm_is_driver or driver_vm_kubeconfig | bool and __driver_vm_is_operators }}
 __driver_vm_key_line:
   path: "~{{ lambdafs_ssh_user }}/.ssh/authorized_keys"
   line: "{{ __driver_vm_public_key.stdout.split()[:2] | join(' ') }} lambdafs {{ lambdafs_cluster_name }}"
-__driver_vm_client_files: >-
+__driver_vm_all_files: >-
   {{ __driver_vm_hadoop_files | map('combine', {'owner': 'root'})
      + ([__driver_vm_java_line, __driver_vm_profile] + ([__driver_vm_time_file] if __driver_vm_runs_chrony else []))
        | map('combine', {'owner': 'root', 'group': 'root'})
-     + [__driver_vm_key_line] }}
+     + [__driver_vm_key_line]
+     + (__driver_vm_ssh_files + [__driver_vm_ssh_block] if __driver_vm_is_driver else []) }}
+__driver_vm_ssh_block:
+  path: "{{ __driver_vm_ssh_config.path }}"
+  block: |
+    {{ __driver_vm_ssh_config.marker.format(mark='BEGIN') }}
+    {{ __driver_vm_ssh_config.text | trim }}
+    {{ __driver_vm_ssh_config.marker.format(mark='END') }}
+  owner: "{{ lambdafs_ssh_user }}"
+  group: "{{ lambdafs_ssh_user }}"
+  mode: "{{ __driver_vm_ssh_config.mode }}"

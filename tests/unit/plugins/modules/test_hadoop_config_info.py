@@ -28,6 +28,14 @@ LINE = {"line": "export A=1", "prefix": "export A="}
         (b"# export A=1\n", LINE, True),
         (b"one\ntwo\n", {"line": "one"}, False),
         (b"one more\n", {"line": "one"}, True),
+        (b"one\ntwo\nthree\n", {"block": "one\ntwo\n"}, False),
+        (b"zero\none\ntwo\n", {"block": "one\ntwo\n", "mode": "0644"}, False),
+        (b"one\nbetween\ntwo\n", {"block": "one\ntwo\n"}, True),
+        (b"# one\ntwo\n", {"block": "one\ntwo\n"}, True),
+        (b"hidden-word", {"content": "hidden-word", "secret": True}, False),
+        (b"\xff", {"state": "file"}, False),
+        (b"", {"state": "file", "mode": "0600"}, True),
+        (b"", {"state": "directory"}, True),
     ],
 )
 def test_a_file_is_compared_and_stays(tmp_path, capsys, text, expected, differs):
@@ -41,8 +49,15 @@ def test_a_file_is_compared_and_stays(tmp_path, capsys, text, expected, differs)
     assert "hidden-word" not in str(found)
 
 
-@pytest.mark.parametrize("expected", [PROPERTIES, LINE, {"content": ""}])
+@pytest.mark.parametrize("expected", [PROPERTIES, LINE, {"content": ""}, {"block": ""}, {"state": "file"}])
 def test_what_is_no_file_differs(tmp_path, capsys, expected):
     paths = [str(tmp_path / "missing"), str(tmp_path)]
     assert run(hadoop_config_info, capsys, files=[{"path": path, **expected} for path in paths])["differing"] == paths
     assert list(tmp_path.iterdir()) == []
+
+
+@pytest.mark.parametrize(("mode", "differs"), [("0750", False), ("0755", True)])
+def test_a_directory_is_compared(tmp_path, capsys, mode, differs):
+    tmp_path.chmod(0o750)
+    found = run(hadoop_config_info, capsys, files=[{"path": str(tmp_path), "state": "directory", "mode": mode}])
+    assert found["differing"] == [str(tmp_path)] * differs
