@@ -149,6 +149,10 @@
       when: group_names | intersect(['driver_lambdafs', 'driver_hopsfs']) | length > 0
       tags: [driver, install]
 
+# Its data nodes start while ZooKeeper is configured
+- name: Start NDB
+  ansible.builtin.import_playbook: ndb_start.yml
+
 - name: Configure the ZooKeeper ensemble
   hosts: zookeeper:!left_out
   tags: [configure, zookeeper]
@@ -176,16 +180,18 @@
   roles:
     - role: lambdafs.cluster.values
   tasks:
+    - name: Leave it at that when none is to go
+      ansible.builtin.meta: end_play
+      when: zookeeper_leaving_hosts | length == 0
     - name: Take them out
       ansible.builtin.include_role:
         name: lambdafs.cluster.zookeeper
         tasks_from: remove_member.yml
         apply:
           tags: [configure, zookeeper]
-      when: zookeeper_leaving_hosts | length > 0
 
-- name: Configure NDB
-  ansible.builtin.import_playbook: ndb.yml
+- name: Finish NDB
+  ansible.builtin.import_playbook: ndb_finish.yml
 
 - name: Route the private subnets, which need the NAT gateway
   hosts: localhost

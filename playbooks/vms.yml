@@ -9,13 +9,15 @@
   roles:
     - role: lambdafs.cluster.values
   tasks:
-    - name: Compare the inventory with AWS, unless that was done, or no VM is needed
+    - name: Leave it at that where that was done, or no VM is needed
+      ansible.builtin.meta: end_play
+      when: >-
+        __preflight_vms is defined
+        or ansible_run_tags | difference(['provision', 'network', 'compute', 'scaling', 'eks', 'state']) | length == 0
+    - name: Compare the inventory with AWS
       ansible.builtin.include_role:
         name: lambdafs.cluster.preflight
         tasks_from: vms.yml
         apply:
           tags: [always]
       run_once: true
-      when:
-        - __preflight_vms is not defined
-        - ansible_run_tags | difference(['provision', 'network', 'compute', 'scaling', 'eks', 'state']) | length > 0

@@ -19,6 +19,9 @@ minor_changes:
   - hadoop_config_info - a module that tells which files of a Hadoop client are not what they should be.
   - site.yml - clients and HopsFS's NameNodes get their software while EKS makes its cluster.
   - status.yml - asks ZooKeeper, NDB and OpenWhisk side by side.
+  - site.yml - NDB's data nodes start while ZooKeeper is configured.
+  - Playbooks - a driver whose files are right is left alone, as are a network and scaling groups that are right.
+  - Playbooks - Ansible sleeps until a result arrives, and the Python of a VM compiles the files of a module once.
 bugfixes:
   - status.yml - says which servers C(--skip-tags) or C(--limit) left out, and why Helm could not read the release.
   - Lab - C(up) works in a shell that has the variables of a lab that is down; C(down) finishes one that was cut off.

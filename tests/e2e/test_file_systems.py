@@ -60,6 +60,8 @@ SETTINGS = (
 """The fewest VMs and nodes."""
 HOSTS = 7
 """This machine, and a VM each of ZooKeeper, NDB's manager, two data nodes and two drivers."""
+MOST_REQUESTS = 67
+"""Of a second run, which asks for eight prices too: the first had no directory to keep them in."""
 IMPATIENT = ("-e", "ndb_mgmd_verify_timeout=2", "-e", "ndb_sql_verify_timeout=2")
 MORE_MEMORY = ("-e", "eks_openwhisk_namenode_memory_mb=22000")
 ZNODES_EACH = 5
@@ -124,6 +126,8 @@ def test_site_ends_with_a_file_system_that_answers_and_shows_no_secret(site: Sit
     with command_lines() as seen:
         result = site.play("site.yml", "-vv").succeeded()
     assert "[SUCCESS] basic test of λFS" in result.text
+    steps = ("ndb_datanode : Enable the node", "zookeeper : Start the newcomer", "ndb_datanode : Wait until the nodes")
+    assert sorted(steps, key=result.output.index) == list(steps), "data nodes start while ZooKeeper is configured"
     assert formats(site, DRIVER) + formats(site, HOPSFS_DRIVER) == 1
     assert set(platform.actions()) == names(20)
     assert platform.revisions() == [(1, "superseded"), (2, "deployed")]
@@ -164,12 +168,32 @@ def test_the_status_page_shows_release_api_and_deployments(site: Site, platform:
 
 def test_a_second_run_changes_nothing(site: Site, platform: Platform) -> None:
     before = platform.revisions(), platform.versions()
+    site.lab("calls", "--reset")
     result = site.play("site.yml").succeeded()
+    assert int(re.findall(r"\d+", site.lab("calls"))[-1]) <= MOST_REQUESTS
+    unvisited = ("Make the VPC]", "Make or change the launch templates]", "Write Hadoop's configuration]")
+    assert [task for task in unvisited if task in result.output] == []
     assert len(result.changed) == HOSTS
     assert set(result.changed.values()) == {0}
     assert (platform.revisions(), platform.versions()) == before
     assert "[SUCCESS] basic test of λFS" in result.text
     assert formats(site, DRIVER) + formats(site, HOPSFS_DRIVER) == 1
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "damage",
+    [
+        "sed -i s/IdentitiesOnly.yes/IdentitiesOnly=no/ ~/.ssh/config",
+        "chmod 644 ~/.ssh/id_lambdafs",
+        "rm ~/.ssh/id_rsa ~/.ssh/id_rsa.pub",
+        "rmdir /opt/lambdafs-benchmark/latencies",
+    ],
+)
+def test_a_driver_that_differs_in_one_thing_gets_that_back(site: Site, damage: str) -> None:
+    site.ssh(site.instance(DRIVER), damage)
+    mended = site.play("site.yml", "--tags", "driver", "--skip-tags", "verify").succeeded()
+    assert {host: count for host, count in mended.changed.items() if count} == {DRIVER: 1}
 
 
 @pytest.mark.parametrize(("tier", "host"), [("ndb", "ndb-datanode-type1-0"), ("openwhisk", "localhost")])

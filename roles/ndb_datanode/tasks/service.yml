@@ -1,20 +1,5 @@
 ---
-- name: Look at this VM as it is now
-  ansible.builtin.import_tasks: look_vm.yml
-
-- name: Guard the data
-  ansible.builtin.import_tasks: guard.yml
-
-- name: Enable the node, and start it unless it is new in an established cluster
-  ansible.builtin.systemd_service:
-    name: ndb-datanode.service
-    daemon_reload: true
-    enabled: true
-    state: "{{ omit if __ndb_datanode_is_newcomer else 'started' }}"
-  when:
-    - not __ndb_datanode_service.settled
-    - not ansible_check_mode or __ndb_datanode_service.loaded
-
+# Also for those that were: a node may have failed since, whose group could not bear a restart
 - name: Wait until the nodes are started
   ansible.builtin.include_tasks:
     file: wait.yml
@@ -23,9 +8,7 @@
   vars:
     __ndb_datanode_awaited_ids: "{{ __ndb_datanode_established_play_ids }}"
   run_once: true
-  when:
-    - __ndb_datanode_established_play_ids | length > 0
-    - __ndb_datanode_established_play_ids | difference(__ndb_datanode_started_ids) | length > 0
+  when: __ndb_datanode_established_play_ids | length > 0
 
 - name: Restart the nodes whose unit or configuration has changed
   ansible.builtin.import_tasks: restart_rounds.yml

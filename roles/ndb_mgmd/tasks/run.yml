@@ -12,12 +12,16 @@
   ansible.builtin.import_tasks: configure.yml
   tags: [ndb, configure]
 
-- name: Bring every server to what it should be, unless all are
+- name: Leave it at that where all servers are what they should be
+  ansible.builtin.meta: end_role
+  when: __ndb_mgmd_steady
+  tags: [ndb, service]
+
+- name: Bring every server to what it should be
   ansible.builtin.include_tasks:
     file: service.yml
     apply:
       tags: [ndb, service]
-  when: not __ndb_mgmd_steady
   tags: [ndb, service]
 
 - name: Health

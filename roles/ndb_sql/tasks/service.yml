@@ -25,31 +25,9 @@
   ansible.builtin.set_fact:
     __ndb_sql_restart_pending: "{{ __ndb_sql_service.restart_reasons | length > 0 or __ndb_sql_unknown_data_nodes | int > 0 }}"
 
-- name: Enable and start the server
-  ansible.builtin.systemd_service:
-    name: ndb-sql.service
-    daemon_reload: true
-    enabled: true
-    state: started
-  when:
-    - not __ndb_sql_service.settled
-    - not ansible_check_mode or __ndb_sql_service.loaded
-
-- name: Wait until the servers that were started serve
-  ansible.builtin.include_tasks:
-    file: wait.yml
-    apply:
-      tags: [ndb, service]
-  when: not __ndb_sql_service.running
-
-- name: Restart one server after the other whose settings have changed
-  ansible.builtin.include_tasks:
-    file: restart.yml
-    apply:
-      tags: [ndb, service]
-  loop: "{{ __ndb_sql_pending }}"
-  loop_control:
-    loop_var: __ndb_sql_restarted
+- name: Bring every server to what it should be, unless all are
+  ansible.builtin.include_tasks: bring.yml
+  when: not __ndb_sql_steady
 
 - name: Make the account of the file systems
   ansible.builtin.import_tasks: account.yml

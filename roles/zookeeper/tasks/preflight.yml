@@ -33,19 +33,8 @@
 - name: Look at this VM's server
   ansible.builtin.import_tasks: look.yml
 
-- name: Refresh the package lists, which do not know ZooKeeper
-  ansible.builtin.apt:
-    update_cache: true
-    lock_timeout: 300
-  register: __zookeeper_lists
-  retries: 3
-  delay: 10
-  until: __zookeeper_lists is succeeded
-  changed_when: false
-  when: __zookeeper_package_unknown
-
-- name: Look at the version that they offer
-  ansible.builtin.include_tasks: look.yml
+- name: Find out which ZooKeeper the distribution offers
+  ansible.builtin.include_tasks: package_lists.yml
   when: __zookeeper_package_unknown
 
 - name: Check the VM

@@ -9,9 +9,12 @@
   failed_when: false # what it lacks is the next file's work
   run_once: true
 
-- name: Bring every server to what it should be, unless all are
+- name: Leave it at that where all servers are what they should be
+  ansible.builtin.meta: end_role
+  when: __zookeeper_steady
+
+- name: Bring every server to what it should be
   ansible.builtin.include_tasks:
     file: bring.yml
     apply:
       tags: [zookeeper, service]
-  when: not __zookeeper_steady

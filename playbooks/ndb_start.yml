@@ -1,0 +1,68 @@
+---
+# NDB after its installation, up to the start of its data nodes, which ndb_finish.yml waits for
+- name: VMs
+  ansible.builtin.import_playbook: vms.yml
+
+- name: Make the password of the file systems' account
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [configure, ndb]
+  roles:
+    - role: lambdafs.cluster.values
+  tasks:
+    - name: Make it, unless there is one
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.ndb_sql
+        tasks_from: password.yml
+        apply:
+          tags: [configure, ndb, service]
+      when:
+        - groups['ndb_mgmd'] | default([]) | length > 0 and lambdafs_ndb_password | length == 0
+        - __lambdafs_ndb_password_file is not file
+      tags: [service]
+
+- name: Stop SQL nodes that are to go
+  hosts: without_sql_node
+  <<: &on_vms
+    become: true
+    gather_facts: false
+    any_errors_fatal: true
+    tags: [configure, ndb]
+    roles:
+      - role: lambdafs.cluster.members
+  tasks:
+    - name: Stop the SQL node
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_sql
+        tasks_from: retire.yml
+      tags: [service]
+
+- name: Configure the management servers
+  hosts: ndb_mgmd:!left_out
+  <<: *on_vms
+  tasks:
+    - &guard
+      name: Stop if a VM was lost on the way
+      ansible.builtin.assert:
+        that: ansible_play_hosts_all | difference(ansible_play_hosts) | length == 0
+        fail_msg: >-
+          {{ ansible_play_hosts_all | difference(ansible_play_hosts) | join(', ') }} failed above,
+          expected no failure: mend that and run again
+        quiet: true
+      run_once: true
+      tags: [service, health]
+    - name: Configure and run the servers
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_mgmd
+        tasks_from: run.yml
+
+- name: Start the data nodes that the cluster has
+  hosts: ndb_datanode
+  <<: *on_vms
+  tasks:
+    - *guard
+    - name: Configure all, and start those that the cluster has
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_datanode
+        tasks_from: start.yml

@@ -1,0 +1,15 @@
+---
+- name: Look whether the server is initialised
+  ansible.builtin.stat:
+    path: "{{ ndb_sql_data_dir }}"
+    get_checksum: false
+    get_mime: false
+    get_attributes: false
+  register: __ndb_sql_data
+
+- name: Initialise the server
+  ansible.builtin.include_tasks:
+    file: initialise.yml
+    apply:
+      tags: [ndb, configure]
+  when: not __ndb_sql_data.stat.exists
