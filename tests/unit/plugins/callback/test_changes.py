@@ -31,10 +31,11 @@ PLAY = """
     - {name: Delegates, ansible.builtin.command: 'true', delegate_to: other}
     - block: [{name: Fails, ansible.builtin.fail: {msg: the cause}}]
       rescue: [{name: Goes on, ansible.builtin.stat: {path: /}}]
-    - name: Makes many
-      ansible.builtin.copy: {dest: "{{ playbook_dir }}/{{ item }}", content: a text}
-      loop: [a, b, c, d, e, f, g, h]
-    - {name: Makes a secret, ansible.builtin.command: 'true {{ item }}', loop: [hidden-word], no_log: true}
+    - {name: Makes many, ansible.builtin.set_fact: {made: 1}, changed_when: true, loop: [a, b, c, d, e, f, g, h]}
+    - {name: Makes a secret, ansible.builtin.set_fact: {made: 1}, changed_when: true, loop: [hidden-word], no_log: true}
+    - name: Writes
+      ansible.builtin.lineinfile: {path: "{{ playbook_dir }}/file", line: a text, create: true}
+      tags: [never, file]
 - name: The idle stage
   hosts: localhost
   gather_facts: false
@@ -44,8 +45,8 @@ PLAY = """
   gather_facts: false
   strategy: ansible.builtin.free
   tasks:
-    - {name: First, ansible.builtin.command: 'true'}
-    - {name: Second, ansible.builtin.command: 'true'}
+    - {name: First, ansible.builtin.raw: 'true'}
+    - {name: Second, ansible.builtin.raw: 'true'}
 """
 
 INVENTORY = """
@@ -75,8 +76,13 @@ def run(folder: Path, *options: str) -> str:
     return done.stdout + done.stderr
 
 
-def test_what_changed_nothing_is_left_out_unless_asked_for(tmp_path: Path) -> None:
-    short, long = run(tmp_path), run(tmp_path, "-v")
+@pytest.fixture(scope="module")
+def short(tmp_path_factory: pytest.TempPathFactory) -> str:
+    return run(tmp_path_factory.mktemp("short"))
+
+
+def test_what_changed_nothing_is_left_out_unless_asked_for(tmp_path: Path, short: str) -> None:
+    long = run(tmp_path, "-v")
     for word in (
         "The stage",
         "one word",
@@ -95,8 +101,8 @@ def test_what_changed_nothing_is_left_out_unless_asked_for(tmp_path: Path) -> No
         assert word in long
 
 
-def test_a_change_is_one_line_below_its_stage(tmp_path: Path) -> None:
-    lines = [line for line in run(tmp_path).splitlines() if line.startswith(("==", "changed:", "TASK [Fails"))]
+def test_a_change_is_one_line_below_its_stage(short: str) -> None:
+    lines = [line for line in short.splitlines() if line.startswith(("==", "changed:", "TASK [Fails"))]
     assert [line.split(" *")[0] for line in lines[:7]] == [
         "== The stage",
         "changed: Waits [localhost]",
@@ -113,9 +119,9 @@ def test_a_change_is_one_line_below_its_stage(tmp_path: Path) -> None:
 
 
 def test_a_diff_stands_below_its_task(tmp_path: Path) -> None:
-    shown = run(tmp_path, "--diff").partition("TASK [Makes many]")[2].partition("TASK [")[0]
+    shown = run(tmp_path, "--diff", "--tags", "file").partition("TASK [Writes]")[2]
     assert "+a text" in shown
-    assert "changed: [localhost] => (item=h)" in shown
+    assert "changed: [localhost]" in shown
 
 
 @pytest.mark.parametrize(("found", "hidden"), [({}, True), ({"warnings": ["odd"]}, False)])
