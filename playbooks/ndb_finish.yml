@@ -25,13 +25,7 @@
   <<: *on_vms
   tasks:
     - name: Stop if a VM was lost on the way
-      ansible.builtin.assert:
-        that: ansible_play_hosts_all | difference(ansible_play_hosts) | length == 0
-        fail_msg: >-
-          {{ ansible_play_hosts_all | difference(ansible_play_hosts) | join(', ') }} failed above,
-          expected no failure: mend that and run again
-        quiet: true
-      run_once: true
+      ansible.builtin.import_tasks: tasks/no_vm_lost.yml
       tags: [service, health]
     - name: Configure and run the SQL nodes
       ansible.builtin.import_role:

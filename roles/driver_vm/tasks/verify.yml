@@ -5,12 +5,14 @@
 
 - name: Try what this run has not found right
   ansible.builtin.include_tasks:
-    file: "{{ item }}"
+    file: "{{ __driver_vm_step }}"
     apply:
       tags: [driver, health]
   loop: >-
     {{ ([] if __driver_vm_steady else ['health.yml'])
        + ([] if __driver_vm_has_files or __driver_vm_written is defined else ['compare.yml']) }}
+  loop_control:
+    loop_var: __driver_vm_step
   tags: [driver, health]
 
 - name: Reach the other VMs by the deployment's key

@@ -1,0 +1,9 @@
+---
+- name: Stop if a VM was lost on the way
+  ansible.builtin.assert:
+    that: ansible_play_hosts_all | difference(ansible_play_hosts) | length == 0
+    fail_msg: >-
+      {{ ansible_play_hosts_all | difference(ansible_play_hosts) | join(', ') }} failed above,
+      expected no failure: mend that and run again
+    quiet: true
+  run_once: true
