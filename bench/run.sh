@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Times site.yml from an empty account with waits like AWS's, and what people run again and again on the finished deployment,
-# also with CLIENTS clients (200), in a lab of its own; counts the AWS requests of each. With BASE=COMMIT that commit then makes
+# also with CLIENTS clients (200), in a lab of its own; counts the AWS requests of each. With BASE=COMMIT that commit first makes
 # a deployment of its own, and repeats the same there.
 # Usage: bench/run.sh [RERUNS]   (3)
 set -euo pipefail
@@ -55,27 +55,29 @@ start() { # the lab of the working directory
   eval "$environment"
 }
 
-start
-measure first 1 'ansible-playbook site.yml'
-repeat_all ''
-
-reruns=1 # each of what follows takes minutes
-if [ "$clients" -gt 0 ]; then
-  many="lambdafs_client_count=$clients lambdafs_client_max_count=$clients aws_scaling_timeout=1800"
-  logged scale bench/clients.sh -e "$many"
-  repeat clients "ansible-playbook site.yml -e '$many'"
-fi
-
+# First, so that the runs that are compared lie close together
 if [ -n "${BASE:-}" ]; then
-  python -m lab down >/dev/null
   git worktree add --force --detach build/base "$BASE"
   ln -s "$PWD/.venv" build/base/.venv
   (
     cd build/base
     export ANSIBLE_CONFIG=$PWD/ansible.cfg
     unset CONTAINERS_CONF LAMBDAFS_LAB_{CLUSTER,EKS,NAT}_SECONDS
+    reruns=1 # each takes minutes
     start # its own lab: later stand-ins refuse what it did wrong
     logged base-made ansible-playbook site.yml
     repeat_all base-
   )
+  python -m lab down >/dev/null
+fi
+
+start
+measure first 1 'ansible-playbook site.yml'
+repeat_all ''
+
+if [ "$clients" -gt 0 ]; then
+  reruns=1
+  many="lambdafs_client_count=$clients lambdafs_client_max_count=$clients aws_scaling_timeout=1800"
+  logged scale bench/clients.sh -e "$many"
+  repeat clients "ansible-playbook site.yml -e '$many'"
 fi
