@@ -43,6 +43,13 @@ def results() -> list[Any]:
     return found
 
 
+def forget(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Be as a new process, which has the files of the cache and nothing in memory."""
+    for name in ("compile", "compile_expression"):
+        monkeypatch.setattr(bits.AnsibleEnvironment, name, unwrap(getattr(bits.AnsibleEnvironment, name)))
+    keep_compiled_templates.cache_clear()
+
+
 @pytest.fixture
 def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """A place for the cache, which goes with everything that the test puts in place.
@@ -51,9 +58,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
     monkeypatch.setattr(sys, "dont_write_bytecode", False)
-    for name in ("compile", "compile_expression"):
-        monkeypatch.setattr(bits.AnsibleEnvironment, name, unwrap(getattr(bits.AnsibleEnvironment, name)))
-    keep_compiled_templates.cache_clear()
+    forget(monkeypatch)
     return tmp_path
 
 
@@ -71,6 +76,9 @@ def test_results_are_the_same_from_compiler_and_cache(folder: Path, monkeypatch:
 
     monkeypatch.setattr(bits.AnsibleEnvironment, "_generate", refuse)
     assert results() == plain
+    forget(monkeypatch)
+    keep_compiled_templates()
+    assert results() == plain
 
 
 def test_a_process_that_reads_many_inventories_has_one_cache(folder: Path) -> None:
@@ -80,12 +88,14 @@ def test_a_process_that_reads_many_inventories_has_one_cache(folder: Path) -> No
     assert results() == plain
 
 
-def test_a_damaged_file_is_compiled_again(folder: Path) -> None:
+def test_a_damaged_file_is_compiled_again(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     plain = results()
     keep_compiled_templates()
     results()
     for path in folder.glob("*/ansible_*.cache"):
         path.write_bytes(path.read_bytes()[:-9])
+    forget(monkeypatch)
+    keep_compiled_templates()
     assert results() == plain
 
 
