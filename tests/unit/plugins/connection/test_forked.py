@@ -100,7 +100,9 @@ def test_tasks_give_what_the_local_connection_gives(tmp_path: Path) -> None:
     answers, logs = [], []
     (tmp_path / "beside the playbook").touch()
     unpacked = {"ANSIBLE_ACTION_PLUGINS": str(deployment.ACTIONS)}
-    for number, (name, more) in enumerate([("ansible.builtin.local", {}), (FORKED, {}), (FORKED, unpacked)]):
+    kept = unpacked | {"ANSIBLE_KEEP_REMOTE_FILES": "1", "ANSIBLE_REMOTE_TMP": str(tmp_path / "kept")}
+    ways = [("ansible.builtin.local", {}), (FORKED, {}), (FORKED, unpacked), (FORKED, kept)]
+    for number, (name, more) in enumerate(ways):
         play, out = tmp_path / f"{number}.yml", tmp_path / f"{number}.json"
         play.write_text(PLAY.replace("CONNECTION", name), encoding="utf-8")
         done = subprocess.run(
@@ -114,7 +116,7 @@ def test_tasks_give_what_the_local_connection_gives(tmp_path: Path) -> None:
         assert done.returncode == 0, done.stdout + done.stderr
         answers.append(json.loads(out.read_text(encoding="utf-8")))
         logs.append(done.stdout)
-    assert answers[0] == answers[1] == answers[2]
+    assert answers[0] == answers[1] == answers[2] == answers[3]
     assert answers[1][0] == "hällo"
     assert "boom" in answers[1][1]
     assert answers[1][2] == "a b"
@@ -122,7 +124,7 @@ def test_tasks_give_what_the_local_connection_gives(tmp_path: Path) -> None:
     assert answers[1][4] is True
     assert "FORK /bin/sh" not in logs[0]
     assert logs[1].count("FORK /bin/sh") >= 4
-    assert "NOT PACKED" not in logs[1]
+    assert "NOT PACKED" not in logs[1] + logs[3]
     assert logs[2].count("NOT PACKED ansible.modules.") >= 4
 
 
