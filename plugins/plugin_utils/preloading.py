@@ -9,42 +9,24 @@ from __future__ import annotations
 
 import functools
 import gc
-import io
 from collections.abc import Iterable
 from contextlib import suppress
 from copy import copy, deepcopy
-from datetime import UTC, datetime
 from importlib import import_module
 from importlib.machinery import SourceFileLoader
-from pathlib import Path
 from typing import Any
-from zipfile import ZipFile
 
-from ansible.executor import module_common
-from ansible.executor.process.worker import WorkerProcess
 from ansible.plugins.loader import (
-    action_loader,
-    become_loader,
-    connection_loader,
     filter_loader,
-    lookup_loader,
     test_loader,
 )
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.compiled_templates import keep_compiled_templates
-from jinja2 import filters, tests
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.loading_on_demand import load_before_forks
 
 GARBAGE = 100_000
 """New objects after which Python looks for garbage; its own 700 are few for a program that lives for seconds."""
-KUBERNETES = ("kubernetes.dynamic", "ansible_collections.kubernetes.core.plugins.module_utils.k8s.runner")
 # One of each collection whose filters the playbooks use
 FILTERS = ("lambdafs.cluster.as_list", "ansible.utils.ipsubnet")
-LOOKUPS = ("ansible.builtin.env", "ansible.builtin.file", "ansible.builtin.template", "ansible.builtin.vars", "file")
-CONNECTIONS = ("ssh", "lambdafs.cluster.forked")
-FOR_MODULES = (
-    "ansible.module_utils._internal._json._profiles._module_legacy_c2m",
-    "ansible.module_utils._internal._json._profiles._module_legacy_m2c",
-    "ansible_collections.amazon.aws.plugins.module_utils.modules",
-)
 
 
 def preload() -> None:
@@ -56,72 +38,8 @@ def preload() -> None:
     test_loader.get("ansible.builtin.file")
     _read_models_once()
     keep_compiled_templates()
-    _load_before_forks()
+    load_before_forks()
     gc.freeze()  # Python would look through all of that for garbage, again and again in each fork
-
-
-@functools.cache
-def _load_before_forks() -> None:
-    """A run that ends at a wrong setting, or has no part in Kubernetes, is spared what it would load in vain."""
-    start = WorkerProcess.start
-
-    def load_and_start(worker: Any) -> None:
-        with suppress(AttributeError):
-            _load_for(str(worker._task.action))
-        start(worker)
-
-    WorkerProcess.start = load_and_start
-
-
-@functools.cache
-def _load_for(action: str) -> None:
-    if action.startswith("kubernetes.core."):
-        _import(KUBERNETES)
-    elif not action.startswith("ansible.builtin.") and not action_loader.has_plugin(action):
-        _load_for_modules()
-    gc.freeze()
-
-
-@functools.cache
-def _load_for_modules() -> None:
-    find_imports_once()
-    find_plugins_once()
-    _import(FOR_MODULES)
-    for loader, names in ((connection_loader, CONNECTIONS), (become_loader, ["sudo"]), (lookup_loader, LOOKUPS)):
-        for name in names:
-            loader.get(name, class_only=True)  # reads its documentation, for its options
-
-
-def _import(names: Iterable[str]) -> None:
-    with suppress(ImportError):
-        for name in names:
-            import_module(name)
-
-
-@functools.cache
-def find_plugins_once() -> None:
-    """Remember where filters and tests are: Ansible searches a collection for each, for every host's variables anew."""
-    ours = [f"lambdafs.cluster.{path.stem}" for path in (Path(__file__).parents[1] / "filter").glob("*.py")]
-    for loader, names in ((filter_loader, [*filters.FILTERS, *ours]), (test_loader, tests.TESTS)):
-        _remember(loader)
-        for name in names:
-            with suppress(KeyError):  # such as the test `==`, which Jinja alone has
-                loader.get(name)
-
-
-def _remember(loader: Any) -> None:
-    search = loader.get
-
-    @functools.cache
-    def found(name: str, *_folders: str) -> Any:
-        return search(name)
-
-    def get(name: str, *arguments: Any, **options: Any) -> Any:
-        if arguments or options:
-            return search(name, *arguments, **options)
-        return found(name, *getattr(loader, "_extra_dirs", ()))  # a role may bring a plugin of the same name
-
-    loader.get = get
 
 
 @functools.cache  # once a process, however often it reads inventories
@@ -147,26 +65,6 @@ def _read_models_once() -> None:
     with suppress(ImportError):
         sessions: Any = import_module("botocore.session")
         sessions.create_loader = functools.cache(sessions.create_loader)
-
-
-@functools.cache
-def find_imports_once() -> None:
-    """Search what every module brings to a VM for its imports: each task that packs one would do it anew."""
-    with suppress(AttributeError, TypeError):
-        finder = module_common.ModuleDepFinder
-        search = finder.__init__
-
-        @functools.cache
-        def found(*arguments: Any, **options: Any) -> dict[str, Any]:
-            made = finder.__new__(finder)
-            search(made, *arguments, **options)
-            return dict(vars(made))
-
-        module_common._compile_module_ast = functools.cache(module_common._compile_module_ast)
-        finder.__init__ = lambda self, *arguments, **options: self.__dict__.update(found(*arguments, **options))
-        with ZipFile(io.BytesIO(), "w") as archive:
-            extensions = module_common._builder.ExtensionManager()
-            module_common.recursive_finder("empty", "empty", b"", archive, datetime.now(UTC), extensions)
 
 
 def copy_yaml_fast(kinds: Iterable[Any]) -> None:

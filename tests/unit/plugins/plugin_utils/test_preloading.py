@@ -12,7 +12,7 @@ START = """
 import sys
 from ansible.plugins.loader import init_plugin_loader
 init_plugin_loader(sys.argv[1:])
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils import preloading
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils import loading_on_demand, preloading
 """
 PACK = """
 import datetime, io, zipfile
@@ -32,7 +32,7 @@ def packed():
         return {name: archive.read(name) for name in archive.namelist()}
 
 before = packed()
-preloading.find_imports_once()
+loading_on_demand.find_imports_once()
 print(packed() == before)
 """
 IMPORT = """
@@ -44,8 +44,8 @@ print(answer.VALUE)
 FIRST_USE = """
 preloading.preload()
 for action in ("lambdafs.cluster.validate_settings", "lambdafs.cluster.vm_files", "kubernetes.core.k8s_info"):
-    preloading._load_for(action)
-    print(preloading.find_imports_once.cache_info().currsize, "kubernetes" in sys.modules)
+    loading_on_demand._load_for(action)
+    print(loading_on_demand.find_imports_once.cache_info().currsize, "kubernetes" in sys.modules)
 """
 FILTERS = """
 from ansible.parsing.dataloader import DataLoader
@@ -55,7 +55,7 @@ from ansible.template import Templar, trust_as_template
 def show():
     print(Templar(DataLoader()).template(trust_as_template("{{ 'a,b' | lambdafs.cluster.as_list | length }}")))
 
-preloading.find_plugins_once()
+loading_on_demand.find_plugins_once()
 searched = []
 search = filter_loader.get_with_context
 filter_loader.get_with_context = lambda name, **options: searched.append(name) or search(name, **options)
