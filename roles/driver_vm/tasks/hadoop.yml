@@ -25,4 +25,4 @@
 
 - name: Write the environment of login shells, and what a driver needs to reach other VMs
   lambdafs.cluster.vm_files:
-    files: "{{ [__driver_vm_profile] + (__driver_vm_ssh_files if __driver_vm_is_driver else []) }}"
+    files: "{{ [__driver_vm_profile] + __driver_vm_own_ssh_files }}"

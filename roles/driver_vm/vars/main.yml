@@ -201,13 +201,17 @@ __driver_vm_known_hosts_file: "{{ lambdafs_state_dir }}/known_hosts"
 __driver_vm_known_hosts: >-
   {{ (lookup('ansible.builtin.file', __driver_vm_known_hosts_file) if __driver_vm_known_hosts_file is exists else '')
      | lambdafs.cluster.vm_known_hosts(__driver_vm_peers) }}
-# In check mode before a first run there is no key yet
-__driver_vm_ssh_files: >-
-  {{ ([{'path': driver_vm_ssh_identity, 'mode': '0600', 'secret': true, 'owner': lambdafs_ssh_user,
-        'group': lambdafs_ssh_user, 'content': lookup('ansible.builtin.file', driver_vm_ssh_key, rstrip=false)}]
-      if driver_vm_ssh_key is exists else [])
-     + [{'path': driver_vm_home ~ '/.ssh/known_hosts_lambdafs', 'mode': '0644', 'owner': lambdafs_ssh_user,
-         'group': lambdafs_ssh_user, 'content': __driver_vm_known_hosts}] }}
+# Not by `if` alone: Ansible works out every variable that a template names, so each client would list all others
+__driver_vm_own_ssh_files: "{{ __driver_vm_ssh_files['driver' if __driver_vm_is_driver else 'client'] }}"
+__driver_vm_ssh_files:
+  client: []
+  # In check mode before a first run there is no key yet
+  driver: >-
+    {{ ([{'path': driver_vm_ssh_identity, 'mode': '0600', 'secret': true, 'owner': lambdafs_ssh_user,
+          'group': lambdafs_ssh_user, 'content': lookup('ansible.builtin.file', driver_vm_ssh_key, rstrip=false)}]
+        if driver_vm_ssh_key is exists else [])
+       + [{'path': driver_vm_home ~ '/.ssh/known_hosts_lambdafs', 'mode': '0644', 'owner': lambdafs_ssh_user,
+           'group': lambdafs_ssh_user, 'content': __driver_vm_known_hosts}] }}
 
 # The kubeconfig of the control node, less what belongs to it alone: the path of its aws and its profile
 __driver_vm_kubeconfig: >-
@@ -235,7 +239,7 @@ __driver_vm_all_files: >-
      + ([__driver_vm_java_line, __driver_vm_profile] + ([__driver_vm_time_file] if __driver_vm_runs_chrony else []))
        | map('combine', {'owner': 'root', 'group': 'root'})
      + [__driver_vm_key_line]
-     + (__driver_vm_ssh_files + [__driver_vm_ssh_block] if __driver_vm_is_driver else []) }}
+     + __driver_vm_own_ssh_files + ([__driver_vm_ssh_block] if __driver_vm_is_driver else []) }}
 __driver_vm_ssh_block:
   path: "{{ __driver_vm_ssh_config.path }}"
   block: |

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 import yaml
+from ansible.template import trust_as_template
 
 from tests.repository import ROOT
 from tests.unit.roles.role_templates import Roles
@@ -253,3 +254,11 @@ def test_a_vm_that_has_all_is_looked_at_again_for_other_settings(given: dict[str
     made.variables |= given
     (task,) = yaml.safe_load((ROOT / "roles/driver_vm/tasks/look.yml").read_text(encoding="utf-8"))
     assert made.value(task["when"]) is looks
+
+
+@pytest.mark.parametrize(("host", "lists"), [("driver", True), ("client", False)])
+def test_no_client_lists_all_others(tmp_path: Path, host: str, lists: bool) -> None:
+    """With 200 clients that would be 40,000 looks at a host's variables."""
+    peers = trust_as_template("{{ lookup('ansible.builtin.pipe', 'touch " + f"{tmp_path}/listed" + "') or [] }}")
+    roles(host, __driver_vm_peers=peers).value("__driver_vm_all_files | length")
+    assert (tmp_path / "listed").exists() is lists
