@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import subprocess
 from collections.abc import Iterator
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+from threading import Thread
 
 import pytest
 
@@ -63,6 +66,16 @@ def test_a_key_that_ssh_cannot_load(site: Site, tmp_path: Path) -> None:
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(key)], check=True)
     key.write_bytes(key.read_bytes().replace(b"\n", b"\r\n"))
     assert "it has line ends of Windows" in refused(site, "-e", f"lambdafs_ssh_private_key_file={key}")
+
+
+def test_a_page_in_the_place_of_the_operator_s_address(site: Site, tmp_path: Path) -> None:
+    (tmp_path / "index.html").write_text("<html>Log in to the hotel's network</html>", encoding="ascii")
+    with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=tmp_path)) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        url = f"http://127.0.0.1:{server.server_port}/"
+        text = refused(site, "-e", '{"lambdafs_operator_cidrs": []}', "-e", f"lambdafs_operator_address_url={url}")
+        server.shutdown()
+    assert f"at {url}, expected the IPv4 address of this machine" in text
 
 
 def test_no_inventory_for_the_vms_that_would_be_made(site: Site, tmp_path: Path) -> None:
