@@ -31,5 +31,7 @@
       tags: [scaling]
   post_tasks:
     - name: Find the VMs that were made
-      ansible.builtin.meta: refresh_inventory
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.preflight
+        tasks_from: refresh.yml
       tags: [compute, scaling]

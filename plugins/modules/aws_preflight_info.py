@@ -23,6 +23,18 @@ options:
     description: Value of the tag C(Cluster) of what exists already for this deployment, which is not counted twice.
     type: str
     required: true
+  project:
+    description: Value of the tag C(Project) of the deployment's RV(resources).
+    type: str
+    default: LambdaFS
+    version_added: 0.2.0
+  offers_file:
+    description:
+      - File that keeps for a day which zones and instance types the region offers.
+      - It serves only a deployment whose VMs run, and never decides a problem; otherwise AWS is asked.
+      - It is written, with its folder, where there is no problem, and not in check mode.
+    type: path
+    version_added: 0.2.0
   tiers:
     description: The VMs that the account must be able to run.
     type: list
@@ -157,6 +169,14 @@ instance_types:
   returned: success
   type: dict
   sample: {r5.4xlarge: {memory_mib: 131072, vcpus: 16}}
+resources:
+  description:
+    - What the checks saw of the deployment, by kind, as M(lambdafs.cluster.aws_deployment_info) returns it.
+    - The kinds are C(instances), C(elastic_ips), and the named ones of C(key_pairs) and C(eks_clusters). A kind is left
+      out where none was seen.
+  returned: success
+  type: dict
+  version_added: 0.2.0
 images:
   description: The AMI of each tier; its values are empty where there is none.
   returned: success
@@ -170,22 +190,22 @@ images:
       root_volume_gib: 8
 """
 
+import time
 from dataclasses import asdict
+from pathlib import Path
 
 from ansible.module_utils.common.warnings import warn
 from ansible_collections.amazon.aws.plugins.module_utils.botocore import get_aws_connection_info
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, Refusal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import OWNER_SPEC
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.kept_answers import keep, recall
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight import Tier
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight_api import (
-    Account,
-    Refusal,
-    Report,
-    Wanted,
-    examine,
-)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight_api import Report, Wanted, examine
 
 ARGUMENT_SPEC = {
-    "cluster_name": {"type": "str", "required": True},
+    **OWNER_SPEC,
+    "offers_file": {"type": "path"},
     "tiers": {
         "type": "list",
         "elements": "dict",
@@ -231,11 +251,18 @@ def examine_account(module: AnsibleAWSModule) -> Report:
         eks_version=params["eks_version"],
         eks_authentication_mode=params["eks_authentication_mode"],
         policy=params["policy"],
+        project=params["project"],
     )
     try:
-        return examine(Account(region or "", endpoint_url, connection), wanted)
+        account = Account(region or "", endpoint_url, connection)
     except Refusal as refusal:
         return Report(problems=[str(refusal)])
+    kept = recall(params["offers_file"], account.region, time.time(), "offers")
+    report = examine(account, wanted, kept["offers"])
+    offers = {report.account_id: account.offers}
+    if params["offers_file"] and not report.problems and offers != kept["offers"]:
+        keep(module, Path(params["offers_file"]), {**kept, "offers": offers})
+    return report
 
 
 def main() -> None:
@@ -253,6 +280,7 @@ def main() -> None:
         zones=report.zones,
         images={tier: asdict(image) for tier, image in report.images.items()},
         instance_types=report.instance_types,
+        resources=report.resources,
     )
 
 

@@ -62,7 +62,6 @@ problem:
   sample: ""
 """
 
-import json
 import time
 from pathlib import Path
 from typing import Any
@@ -74,6 +73,7 @@ except ImportError:
     pass  # AnsibleAWSModule reports it
 
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.kept_answers import keep, recall
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import (
     ENDPOINT_REGION,
     OTHER_QUESTIONS,
@@ -81,11 +81,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import
     asked_prices,
     instance_question,
     is_answered,
-    kept_prices,
     volume_question,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import put
 
 
 def main() -> None:
@@ -116,15 +114,15 @@ def prices_of(module: AnsibleAWSModule, questions: list[Question]) -> dict[str, 
     Raises botocore's ClientError or BotoCoreError when AWS's price list cannot be asked.
     """
     region, path = module.region or "", module.params["path"]
-    kept = kept_prices(Path(path), region, time.time()) if path else {"prices": {}}
+    kept = recall(path, region, time.time(), "prices")
     open_questions = [question for question in questions if not is_answered(question, kept["prices"])]
     if not open_questions:
         return dict(kept["prices"])
     patience = Config(connect_timeout=5, read_timeout=15, retries={"total_max_attempts": 2})
     client = module.client("pricing", region=ENDPOINT_REGION, config=patience)
     prices: dict[str, Any] = merged(kept["prices"], asked_prices(client, region, open_questions))
-    if path and Path(path).parent.is_dir() and not module.check_mode:
-        put(module, Path(path), json.dumps({**kept, "prices": prices}).encode("ascii"))
+    if path and Path(path).parent.is_dir():
+        keep(module, Path(path), {**kept, "prices": prices})
     return prices
 
 

@@ -17,6 +17,12 @@ options:
     type: list
     elements: str
     default: []
+  exclude:
+    description: ARNs of principals whose entries are not asked for.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.2.0
   policies:
     description: Whether to tell the access policies, which takes one request more for each entry.
     type: bool
@@ -79,6 +85,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import
 ARGUMENT_SPEC = {
     "cluster_name": {"type": "str", "required": True},
     "principal_arns": {"type": "list", "elements": "str", "default": []},
+    "exclude": {"type": "list", "elements": "str", "default": []},
     "policies": {"type": "bool", "default": True},
 }
 

@@ -50,6 +50,10 @@ options:
     description: Memory of an invoker.
     type: int
     default: 2048
+  offers_file:
+    description: File of M(lambdafs.cluster.aws_preflight_info); EC2 is not asked for an instance type that it has.
+    type: path
+    version_added: 0.2.0
 extends_documentation_fragment:
   - lambdafs.cluster.attributes.info
   - amazon.aws.common.modules
@@ -83,9 +87,12 @@ pool_memory_mb:
   sample: 266666
 """
 
+import time
+
 from ansible_collections.amazon.aws.plugins.module_utils.botocore import get_aws_connection_info
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight_api import Account, Refusal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, Refusal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.kept_answers import recall
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import (
     Nodes,
     Room,
@@ -105,6 +112,7 @@ ARGUMENT_SPEC = {
     "runtimes": {"type": "dict", "default": {}},
     "invokers": {"type": "int", "required": True},
     "invoker_memory_mb": {"type": "int", "default": 2048},
+    "offers_file": {"type": "path"},
 }
 
 
@@ -116,9 +124,13 @@ def nodes_of(module: AnsibleAWSModule) -> Nodes:
     """
     given = module.params
     region, endpoint_url, connection = get_aws_connection_info(module)
-    account = Account(region or "", endpoint_url, connection)
-    wanted = [{"Name": "instance-type", "Values": [given["instance_type"]]}]
-    types = account.read("ec2", "describe_instance_types", "InstanceTypes", Filters=wanted)
+    offers = recall(given["offers_file"], region or "", time.time(), "offers")["offers"].values()
+    known = [item for offer in offers for item in offer["describe_instance_types"]["items"]]
+    types = [item for item in known if item["InstanceType"] == given["instance_type"]]
+    if not types:
+        account = Account(region or "", endpoint_url, connection)
+        wanted = [{"Name": "instance-type", "Values": [given["instance_type"]]}]
+        types = account.read("ec2", "describe_instance_types", "InstanceTypes", Filters=wanted)
     if not types:
         raise Refusal(f"instance type {given['instance_type']} is unknown in {region}; expected one that exists")
     room = room_for_actions(types[0], given["invoker_memory_mb"])

@@ -1,28 +1,26 @@
 # Copyright: (c) lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The AWS calls of the preflight: all of them read, over one boto3 session.
+"""The AWS calls of the preflight: all of them read.
 
 Every failure of a call becomes one line of the report. What the answers mean is judged in ``aws_preflight``.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-try:
-    import boto3
-    import botocore
-    from botocore.config import Config
-    from botocore.exceptions import BotoCoreError, ClientError
-except ImportError:
-    pass  # AnsibleAWSModule reports it
-
-from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import HOME_REGIONS, Account, Refusal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import (
+    KINDS_BY_NAME,
+    Owner,
+    Resources,
+    to_resources,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_services import with_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight import (
-    CREDENTIALS_ADVICE,
     UBUNTU,
     Answer,
     Image,
@@ -30,7 +28,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight imp
     architectures_of,
     choose_images,
     choose_zones,
-    disabled_region_problem,
     elastic_ip_problem,
     has_cluster_tag,
     instance_type_problems,
@@ -39,7 +36,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight imp
     standard_vcpus_asked,
     standard_vcpus_running,
     subnets_without_eks_problem,
-    unknown_region_problem,
     vcpu_problem,
     withdrawn_images_warning,
     zones_by_type,
@@ -68,16 +64,13 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight imp
     version_warning,
 )
 
+__all__ = ["HOME_REGIONS", "Account", "Refusal", "Report", "Wanted", "examine"]
+
 STANDARD_VCPU_QUOTA = "L-1216C47A"
 ELASTIC_IP_QUOTA = "L-0263D0A3"
+RUNNING = ("pending", "running")
 # Canonical's account in each partition
 UBUNTU_OWNERS = {"aws": "099720109477", "aws-cn": "837727238323", "aws-us-gov": "513442679011"}
-# A region of each partition that every account has
-HOME_REGIONS = {"aws": "us-east-1", "aws-cn": "cn-north-1", "aws-us-gov": "us-gov-west-1"}
-
-
-class Refusal(Exception):
-    """A call that failed; the text is the line to report."""
 
 
 @dataclass(frozen=True)
@@ -96,11 +89,16 @@ class Wanted:
     eks_version: str = ""
     eks_authentication_mode: str = ""
     policy: Answer = field(default_factory=dict)
+    project: str = "LambdaFS"
 
 
 @dataclass
 class Report:
-    """What was found: ``problems`` stop the deployment, ``warnings`` do not."""
+    """What was found: ``problems`` stop the deployment, ``warnings`` do not.
+
+    ``resources`` are those of the deployment that were seen on the way, by kind. It ``grows`` where it needs more vCPUs
+    than it runs.
+    """
 
     problems: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
@@ -108,6 +106,8 @@ class Report:
     zones: list[str] = field(default_factory=list)
     images: dict[str, Image] = field(default_factory=dict)
     instance_types: dict[str, dict[str, int]] = field(default_factory=dict)
+    resources: Resources = field(default_factory=dict)
+    grows: bool = True
 
     def add(self, problem: str | None) -> None:
         """Take a judgement's line, if there is one."""
@@ -119,140 +119,36 @@ class Report:
         if warning:
             self.warnings.append(warning)
 
-
-class Account:
-    """Reads of one AWS account in one region."""
-
-    def __init__(self, region: str, endpoint_url: str | None, connection: dict[str, Any]) -> None:
-        """Open a session; nothing is sent.
-
-        Args:
-            region: name of the region.
-            endpoint_url: address that stands for every service, or None for AWS's own.
-            connection: third part of the answer of amazon.aws's get_aws_connection_info.
-
-        Raises:
-            Refusal: the region is unknown, or there are no credentials.
-        """
-        options = dict(connection)
-        try:
-            self._session: Any = boto3.session.Session(profile_name=options.pop("profile_name", None))
-            given = options.get("aws_access_key_id") or self._session.get_credentials()
-        except BotoCoreError as error:
-            raise Refusal(
-                f"AWS credentials cannot be read ({error}); expected a key or a role; {CREDENTIALS_ADVICE}"
-            ) from error
-        if not given:
-            raise Refusal(f"no AWS credentials were found; expected a key or a role; {CREDENTIALS_ADVICE}")
-        defaults = Config(connect_timeout=10, read_timeout=30, retries={"total_max_attempts": 3})
-        options["config"] = defaults.merge(options.pop("aws_config", Config()))
-        self.partition = self._partition_of(region)
-        self._options = {"endpoint_url": endpoint_url, **options}
-        self._clients: dict[tuple[str, str], Any] = {}
-        self._answers: dict[str, list[Any]] = {}
-        self.region = region
-        self.caller = ""
-
-    def _partition_of(self, region: str) -> str:
-        regions: dict[str, str] = {
-            name: partition
-            for partition in self._session.get_available_partitions()
-            for name in self._session.get_available_regions("ec2", partition_name=partition)
-        }
-        if region not in regions:
-            raise Refusal(unknown_region_problem(region, sorted(regions), botocore.__version__))
-        return regions[region]
-
-    def identify(self) -> str:
-        """The account's id. Keeps the ARN of the caller.
-
-        Raises:
-            Refusal: AWS does not accept the credentials, or the region is not enabled for the account.
-        """
-        try:
-            identity = self._client("sts", self.region).get_caller_identity()
-            self.caller = str(identity["Arn"])
-            return str(identity["Account"])
-        except ClientError as error:
-            home = HOME_REGIONS.get(self.partition, self.region)
-            if home != self.region:
-                self._refuse_disabled_region(home)
-            raise Refusal(
-                f"AWS does not accept the credentials ({_words(error)}); expected valid ones; {CREDENTIALS_ADVICE}"
-            ) from error
-        except BotoCoreError as error:
-            raise Refusal(
-                f"AWS gives no answer ({_words(error)}); expected one; check network, proxy and AWS_ENDPOINT_URL"
-            ) from error
-
-    def _refuse_disabled_region(self, home: str) -> None:
-        """A region that is not enabled refuses credentials that others accept: ask one that always is."""
-        try:
-            regions = self._client("ec2", home).describe_regions(AllRegions=True)["Regions"]
-        except (ClientError, BotoCoreError):
-            return  # the credentials are refused there too, which the caller reports
-        problem = disabled_region_problem(self.region, regions)
-        if problem:
-            raise Refusal(problem)
-
-    def _pages(self, service: str, operation: str, key: str, request: dict[str, Any]) -> list[Any]:
-        client = self._client(service, self.region)
-        if client.can_paginate(operation):
-            return [item for page in client.get_paginator(operation).paginate(**request) for item in page[key]]
-        answer = getattr(client, operation)(**request)[key]
-        return answer if isinstance(answer, list) else [answer]
-
-    def read(self, service: str, operation: str, key: str, **request: Any) -> list[Any]:
-        """The items under ``key`` of all pages of an answer. What was asked before is not asked again.
-
-        Raises:
-            Refusal: the call failed; throttled calls have been repeated before.
-        """
-        question = repr((service, operation, key, request))
-        pages = AWSRetry.jittered_backoff(retries=5, delay=1, max_delay=10)(self._pages)
-        try:
-            if question not in self._answers:
-                self._answers[question] = list(pages(service, operation, key, request))
-            return self._answers[question]
-        except (ClientError, BotoCoreError) as error:
-            call = "".join(part.title() for part in operation.split("_"))
-            raise Refusal(
-                f"AWS refuses {service}:{call} ({_words(error)}); expected an answer; allow it for these credentials"
-            ) from error
-
-    def find(self, service: str, operation: str, key: str, **request: Any) -> Answer | None:
-        """What an answer holds under ``key``, or None where there is no such resource.
-
-        Raises:
-            Refusal: as for read.
-        """
-        try:
-            found: Answer = self.read(service, operation, key, **request)[0]
-        except Refusal as refusal:
-            error = refusal.__cause__
-            if isinstance(error, ClientError) and error.response["Error"]["Code"] == "ResourceNotFoundException":
-                return None
-            raise
-        return found
-
-    def client(self, service: str) -> Any:
-        """A boto3 client of a service in the region."""
-        return self._client(service, self.region)
-
-    def _client(self, service: str, region: str) -> Any:
-        if (service, region) not in self._clients:
-            self._clients[service, region] = self._session.client(service, region_name=region, **self._options)
-        return self._clients[service, region]
+    def note(self, wanted: Wanted, kind: str, items: Sequence[Answer]) -> None:
+        """Take those items of a kind that are the deployment's, if there are any."""
+        if own := to_resources(KINDS_BY_NAME[kind], items, Owner(wanted.cluster_name, wanted.project)):
+            self.resources[kind] = own
 
 
-def examine(account: Account, wanted: Wanted) -> Report:
-    """Compare what the account can give with what is wanted. Never raises for what AWS answers."""
-    report = Report()
+def examine(account: Account, wanted: Wanted, offers: Mapping[str, Any] | None = None) -> Report:
+    """Compare what the account can give with what is wanted. Never raises for what AWS answers.
+
+    Args:
+        account: where to ask.
+        wanted: what it must be able to give.
+        offers: by id of an account, its ``offers`` of an earlier run. They serve a deployment that has its VMs and no
+            problem; for any other AWS is asked.
+    """
     try:
-        report.account_id = account.identify()
+        account_id = account.identify()
     except Refusal as refusal:
-        report.add(str(refusal))
-        return report
+        return Report(problems=[str(refusal)])
+    if account_id in (offers := offers or {}):
+        account.offers = dict(offers[account_id])
+        report = _report(account, wanted, account_id)
+        if not report.problems and not report.grows:
+            return report
+        account.offers = {}
+    return _report(account, wanted, account_id)
+
+
+def _report(account: Account, wanted: Wanted, account_id: str) -> Report:
+    report = Report(account_id=account_id)
     for step in (_examine_rights, _examine_zones, _examine_vms, _examine_key_pair, _examine_eks):
         try:
             step(account, wanted, report)
@@ -333,14 +229,16 @@ def _examine_quotas(account: Account, wanted: Wanted, types: list[Answer], repor
     vcpus = standard_vcpus_asked(wanted.tiers, types)
     try:
         if vcpus:
-            states = _filters({"instance-state-name": ["pending", "running"]})
-            reservations = account.read("ec2", "describe_instances", "Reservations", Filters=states)
-            instances = [instance for reservation in reservations for instance in reservation["Instances"]]
-            others = standard_vcpus_running(instances, wanted.cluster_name, wanted.eks_cluster)
-            if others + vcpus > standard_vcpus_running(instances):
+            instances = _instances(account)
+            report.note(wanted, "instances", instances)
+            running = [instance for instance in instances if instance["State"]["Name"] in RUNNING]
+            others = standard_vcpus_running(running, wanted.cluster_name, wanted.eks_cluster)
+            report.grows = others + vcpus > standard_vcpus_running(running)
+            if report.grows:
                 report.add(vcpu_problem(_quota(account, STANDARD_VCPU_QUOTA), others, vcpus))
         if wanted.elastic_ips:
             addresses = account.read("ec2", "describe_addresses", "Addresses")
+            report.note(wanted, "elastic_ips", addresses)
             if sum(has_cluster_tag(address, wanted.cluster_name) for address in addresses) < wanted.elastic_ips:
                 quota = _quota(account, ELASTIC_IP_QUOTA)
                 report.add(elastic_ip_problem(quota, addresses, wanted.cluster_name, wanted.elastic_ips))
@@ -348,10 +246,17 @@ def _examine_quotas(account: Account, wanted: Wanted, types: list[Answer], repor
         report.warnings.append(f"quotas of vCPUs and Elastic IPs were not checked: {refusal}")
 
 
+def _instances(account: Account) -> list[Answer]:
+    states = _filters({"instance-state-name": [*RUNNING, "stopping", "stopped", "shutting-down"]})
+    reservations = account.read("ec2", "describe_instances", "Reservations", Filters=states)
+    return [instance for reservation in reservations for instance in reservation["Instances"]]
+
+
 def _examine_key_pair(account: Account, wanted: Wanted, report: Report) -> None:
     if wanted.key_name:
         filters = _filters({"key-name": [wanted.key_name]})
         pairs = account.read("ec2", "describe_key_pairs", "KeyPairs", IncludePublicKey=True, Filters=filters)
+        report.note(wanted, "key_pairs", pairs)
         report.add(key_pair_problem(wanted.key_name, wanted.public_key, pairs))
 
 
@@ -364,6 +269,8 @@ def _examine_eks(account: Account, wanted: Wanted, report: Report) -> None:
         report.add(authentication_problem(wanted.eks_authentication_mode))
         own = _filters({"tag:Cluster": [wanted.cluster_name]})
         report.add(subnets_without_eks_problem(account.read("ec2", "describe_subnets", "Subnets", Filters=own)))
+    else:
+        report.note(wanted, "eks_clusters", [with_tags(dict(found), {})])
     if found is None or found["version"] != wanted.eks_version:
         versions = account.read("eks", "describe_cluster_versions", "clusterVersions", includeAll=True)
         report.add(version_problem(wanted.eks_version, versions, account.region))
@@ -411,10 +318,3 @@ def _quota(account: Account, code: str) -> float:
 
 def _filters(wanted: dict[str, list[str]]) -> list[dict[str, Any]]:
     return [{"Name": name, "Values": values} for name, values in wanted.items()]
-
-
-def _words(error: Exception) -> str:
-    """The server's own words, or botocore's, on one line."""
-    details = getattr(error, "response", {}).get("Error", {})
-    text = f"{details['Code']}: {details.get('Message', '')}" if "Code" in details else str(error)
-    return " ".join(text.split())

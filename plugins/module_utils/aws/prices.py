@@ -11,7 +11,6 @@ import json
 import re
 from collections.abc import Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -25,7 +24,6 @@ PRICE_FILE = Path(__file__).resolve().parents[3] / "roles" / "aws_prices" / "fil
 # The few regions whose endpoints tell the prices of all
 ENDPOINT_REGION = "us-east-1"
 THREADS = 8
-KEPT_SECONDS = 24 * 60 * 60
 # Sizes below large, as parts of it; an xlarge is twice a large, a 4xlarge eight times. Bare metal has its own prices
 PARTS_OF_LARGE: Mapping[str, float] = {"nano": 1 / 16, "micro": 1 / 8, "small": 1 / 4, "medium": 1 / 2, "large": 1}
 MULTIPLE = re.compile(r"([0-9]*)xlarge")
@@ -94,15 +92,6 @@ def price_of(prices: Prices, kind: str, name: str = "") -> float | None:
     multiple = MULTIPLE.fullmatch(size)
     factor = 2 * int(multiple[1] or 1) if multiple else PARTS_OF_LARGE.get(size)
     return by_type[family] * factor if factor else None
-
-
-def kept_prices(path: Path, region: str, now: float) -> dict[str, Any]:
-    """Return what a file keeps: prices of a region, and since when; none where it is a day old or of another region."""
-    with suppress(OSError, ValueError):
-        kept: dict[str, Any] = json.loads(path.read_text(encoding="ascii"))
-        if kept["region"] == region and 0 <= now - kept["since"] < KEPT_SECONDS:
-            return kept
-    return {"region": region, "since": now, "prices": {}}
 
 
 def is_answered(question: Question, prices: Prices) -> bool:

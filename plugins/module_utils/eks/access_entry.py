@@ -40,6 +40,7 @@ def list_entries(client: Any, params: Params) -> list[Item]:
     """Return the access entries of the named principals, or all of a cluster."""
     cluster = params["cluster_name"]
     wanted = params["principal_arns"] or list_all(client, "list_access_entries", "accessEntries", clusterName=cluster)
+    wanted = [principal for principal in wanted if principal not in params.get("exclude", ())]
     return describe_all(
         lambda principal: describe_entry(client, cluster, principal, params.get("policies", True)), wanted
     )

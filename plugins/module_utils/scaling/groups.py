@@ -70,11 +70,19 @@ def named(clients: Clients, kind_name: str, names: Sequence[str]) -> list[Resour
     return sorted(found, key=lambda resource: (resource["name"], resource["id"]))
 
 
-def with_latest(clients: Clients, template: Resource) -> Resource:
-    """Return a template with the data of its latest version as `latest`."""
-    arguments = {"LaunchTemplateId": template["id"], "Versions": ["$Latest"]}
-    pages = ask(clients["ec2"], "describe_launch_template_versions", arguments)
-    data = pages[0]["LaunchTemplateVersions"][0]["LaunchTemplateData"]
+def latest_versions(clients: Clients) -> dict[str, Any]:
+    """Return the data of the latest version of all templates of the region, by their ids."""
+    pages = ask(clients["ec2"], "describe_launch_template_versions", {"Versions": ["$Latest"]})
+    versions = [version for page in pages for version in page["LaunchTemplateVersions"]]
+    return {version["LaunchTemplateId"]: version["LaunchTemplateData"] for version in versions}
+
+
+def with_latest(clients: Clients, template: Resource, data: Mapping[str, Any] | None = None) -> Resource:
+    """Return a template with the data of its latest version as `latest`, which is asked for unless it is given."""
+    if data is None:
+        arguments = {"LaunchTemplateId": template["id"], "Versions": ["$Latest"]}
+        pages = ask(clients["ec2"], "describe_launch_template_versions", arguments)
+        data = pages[0]["LaunchTemplateVersions"][0]["LaunchTemplateData"]
     return {**template, "latest": camel_dict_to_snake_dict(data)}
 
 
@@ -125,7 +133,8 @@ def listing(module: AnsibleAWSModule) -> dict[str, Any]:
         }
         found = {kind: answer.result() for kind, answer in lists.items()}
         own = [one for one in found[TEMPLATES] if belongs_to(one, owner)]
-        templates = list(pool.map(lambda template: with_latest(clients, template), own))
+        latest = latest_versions(clients) if len(own) > 1 else {}
+        templates = [with_latest(clients, template, latest.get(template["id"])) for template in own]
         return {
             TEMPLATES: templates,
             GROUPS: [one for one in found[GROUPS] if belongs_to(one, owner)],

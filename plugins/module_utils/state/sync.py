@@ -20,6 +20,7 @@ DERIVED = (
     "kubeconfig",
     "lock",
     "monitoring",
+    "offers.json",
     "prices.json",
     "status.json",
 )

@@ -23,15 +23,6 @@
   delay: 2
   when: __aws_compute_plan.leaving | length > 0 and not ansible_check_mode
 
-- name: Reserve the fixed addresses, so that no VM of a scaling group gets the one of a VM that is gone
-  lambdafs.cluster.ec2_address_reservations:
-    region: "{{ lambdafs_region }}"
-    addresses: "{{ __aws_compute_plan.reserve }}"
-    tags: "{{ __lambdafs_tags }}"
-  when:
-    - __aws_compute_plan.reserve | length > 0
-    - __aws_compute_security_group_id != __aws_compute_unmade
-
 - name: Say which VMs would be created, which EC2 cannot tell before their network exists
   ansible.builtin.debug:
     msg: "{{ item.name }}: {{ item.instance_type }} of {{ item.image_id }}"

@@ -9,4 +9,4 @@
     purge_tags: false
   when:
     - lambdafs_ssh_public_key | length > 0 or lambdafs_ssh_public_key_file is file
-    - lambdafs_key_name not in __aws_compute_resources.key_pairs | map(attribute='key_name')
+    - lambdafs_key_name not in __lambdafs_listed.key_pairs | map(attribute='key_name')

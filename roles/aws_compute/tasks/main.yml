@@ -11,6 +11,16 @@
   ansible.builtin.import_tasks: key_pair.yml
   tags: [configure]
 
+- name: Reserve the fixed addresses, so that no VM of a scaling group gets the one of a VM that is gone
+  lambdafs.cluster.ec2_address_reservations:
+    region: "{{ lambdafs_region }}"
+    addresses: "{{ __aws_compute_plan.reserve }}"
+    tags: "{{ __lambdafs_tags }}"
+  when:
+    - __aws_compute_plan.reserve | length > 0
+    - __aws_compute_security_group_id != __aws_compute_unmade
+  tags: [configure]
+
 - name: Create and start the VMs
   ansible.builtin.include_tasks:
     file: instances.yml

@@ -4,7 +4,10 @@
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     region: "{{ lambdafs_region }}"
-    kinds: [instances, subnets, subnet_reservations, security_groups, key_pairs]
+    # The first listing leaves out what the role preflight has just seen
+    kinds: >-
+      {{ ['instances', 'subnets', 'security_groups', 'key_pairs']
+         | difference(__lambdafs_listed if __aws_compute_found is undefined else []) }}
   register: __aws_compute_found
 
 - name: Refuse what contradicts the live VMs

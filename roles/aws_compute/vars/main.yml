@@ -62,33 +62,30 @@ __aws_compute_tiers:
     data_volume_gib: "{{ lambdafs_driver_hopsfs_data_volume_gib | int }}"
     shrink: "{{ 'free' if create_hops_fs_client_vm is undefined else 'confirmed' }}"
 
-__aws_compute_resources: "{{ __aws_compute_found.resources }}"
-
 # Before the network is made its subnets have no ids: the plan is then only looked at, never carried out
 __aws_compute_subnets: >-
   {{ dict(__lambdafs_public_subnet_cidrs | zip(__lambdafs_public_subnet_cidrs))
-     | combine(__aws_compute_resources.subnets | selectattr('cidr_block', 'in', __lambdafs_public_subnet_cidrs)
+     | combine(__lambdafs_listed.subnets | selectattr('cidr_block', 'in', __lambdafs_public_subnet_cidrs)
                | items2dict(key_name='cidr_block', value_name='id')) }}
 __aws_compute_security_group_id: >-
-  {{ __aws_compute_resources.security_groups | selectattr('group_name', 'eq', lambdafs_security_group_name)
+  {{ __lambdafs_listed.security_groups | selectattr('group_name', 'eq', lambdafs_security_group_name)
      | map(attribute='id') | first | default(__aws_compute_unmade) }}
 # Stands for an id that check mode cannot know
 __aws_compute_unmade: unmade
 __aws_compute_plan: >-
   {{ __aws_compute_tiers
-     | lambdafs.cluster.instance_plan(__aws_compute_resources.instances, __aws_compute_subnets,
-                                      confirm_shrink | default('') == lambdafs_cluster_name,
-                                      __aws_compute_resources.subnet_reservations) }}
+     | lambdafs.cluster.instance_plan(__lambdafs_listed.instances, __aws_compute_subnets,
+                                      confirm_shrink | default('') == lambdafs_cluster_name) }}
 __aws_compute_names: >-
   {{ __aws_compute_plan.keep + (__aws_compute_plan.create | map(attribute='name') | list) }}
 # Whether every VM is as it should be
 __aws_compute_settled: >-
   {{ __aws_compute_all_run
-     and ['stale', 'down', 'leaving', 'reserve', 'create', 'start', 'retag'] | map('extract', __aws_compute_plan)
+     and ['stale', 'down', 'leaving', 'create', 'start', 'retag'] | map('extract', __aws_compute_plan)
          | select | length == 0 }}
 __aws_compute_all_run: >-
   {{ __aws_compute_names
-     | difference(__aws_compute_resources.instances | selectattr('state', 'eq', 'running') | map(attribute='name'))
+     | difference(__lambdafs_listed.instances | selectattr('state', 'eq', 'running') | map(attribute='name'))
      | length == 0 }}
 __aws_compute_missing: >-
   {{ __aws_compute_names | difference(__aws_compute_instances.instances | selectattr('state.name', 'eq', 'running')

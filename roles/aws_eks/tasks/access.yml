@@ -11,11 +11,12 @@
   loop: "{{ __lambdafs_eks_admins }}"
   when: __aws_eks_has_entries
 
-- name: List the access entries
+- name: List the access entries, less the one that EKS keeps for the nodes
   lambdafs.cluster.eks_access_entry_info:
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_eks_cluster_name }}"
     policies: false
+    exclude: ["{{ __aws_eks_arns[__aws_eks_roles.node.name] | default(__aws_eks_unmade) }}"]
   register: __aws_eks_entries
   when: __aws_eks_has_entries
 

@@ -6,7 +6,7 @@
     project: "{{ lambdafs_project }}"
     kinds: [subnets, security_groups]
   register: __aws_eks_found
-  when: not __aws_eks_has_network
+  when: not __lambdafs_has_network
 
 - name: Look for the cluster, unless this run found it before
   lambdafs.cluster.eks_cluster_info:

@@ -1,9 +1,10 @@
 ---
-- name: Read the cluster
+- name: Read the cluster, unless this run found it active and left it alone
   lambdafs.cluster.eks_cluster_info:
     region: "{{ lambdafs_region }}"
     names: ["{{ lambdafs_eks_cluster_name }}"]
   register: __aws_eks_state
+  when: __aws_eks_was_active | length == 0
 
 - name: Verify the cluster, unless check mode finds none
   when: __aws_eks_live | length > 0 or not ansible_check_mode

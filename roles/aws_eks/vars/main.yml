@@ -57,17 +57,10 @@ __aws_eks_differing_roles: >-
 __aws_eks_arns: >-
   {{ __aws_eks_found_roles.roles | items2dict(key_name='name', value_name='arn') | combine(__aws_eks_made_arns | default({})) }}
 
-# What the roles before this one have listed in this run; ids of subnets and groups stay what they are
-__aws_eks_seen: >-
-  {{ [__aws_compute_found | default({}), __aws_network_found | default({})] | map(attribute='resources', default={})
-     | combine }}
-__aws_eks_has_network: >-
-  {{ (__lambdafs_private_subnet_cidrs + __lambdafs_public_subnet_cidrs)
-     | difference(__aws_eks_seen.subnets | default([]) | map(attribute='cidr_block')) | length == 0
-     and lambdafs_security_group_name in __aws_eks_seen.security_groups | map(attribute='group_name') }}
+# What this run has listed before; ids of subnets and groups stay what they are
 __aws_eks_own: >-
-  {{ __aws_eks_seen.eks_clusters | default([]) | selectattr('name', 'eq', lambdafs_eks_cluster_name) }}
-__aws_eks_listed: "{{ __aws_eks_found.resources | default(__aws_eks_seen) }}"
+  {{ __lambdafs_listed.eks_clusters | default([]) | selectattr('name', 'eq', lambdafs_eks_cluster_name) }}
+__aws_eks_listed: "{{ __aws_eks_found.resources | default(__lambdafs_listed) }}"
 __aws_eks_subnet_ids: >-
   {{ dict((__lambdafs_public_subnet_cidrs + __lambdafs_private_subnet_cidrs)
           | zip_longest([], fillvalue=__aws_eks_unmade))

@@ -1,21 +1,29 @@
 ---
-- name: List what this deployment has of a network, less what the role aws_compute has just listed
+- name: List what this deployment has of a network, less what this run has just listed
   lambdafs.cluster.aws_deployment_info:
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     region: "{{ lambdafs_region }}"
-    kinds: "{{ __aws_network_kinds | difference(__aws_network_listed) + (['eks_clusters'] if lambdafs_eks | bool else []) }}"
+    kinds: "{{ (__aws_network_kinds + (['eks_clusters'] if lambdafs_eks | bool else [])) | difference(__lambdafs_listed) }}"
   vars:
-    __aws_network_kinds: [vpcs, subnets, internet_gateways, elastic_ips, nat_gateways, route_tables, security_groups]
+    __aws_network_kinds: [subnets, internet_gateways, elastic_ips, nat_gateways, route_tables, security_groups]
   register: __aws_network_found
 
-- name: Look for the VPC to use
+- name: Look for the VPC that the settings name by id, or else the deployment's own
   amazon.aws.ec2_vpc_net_info:
     region: "{{ lambdafs_region }}"
-    filters: "{{ {'vpc-id': __aws_network_known} if __aws_network_known else {'tag:Name': lambdafs_vpc_name} }}"
-  vars:
-    __aws_network_known: "{{ [lambdafs_vpc_id] if lambdafs_vpc_id else __aws_network_resources.vpcs | map(attribute='id') }}"
+    filters: >-
+      {{ {'vpc-id': lambdafs_vpc_id} if lambdafs_vpc_id
+         else {'tag:Cluster': lambdafs_cluster_name, 'tag:Project': lambdafs_project} }}
+  register: __aws_network_known
+
+- name: Look for a VPC of the wanted name, where the deployment has none
+  amazon.aws.ec2_vpc_net_info:
+    region: "{{ lambdafs_region }}"
+    filters:
+      tag:Name: "{{ lambdafs_vpc_name }}"
   register: __aws_network_named
+  when: lambdafs_vpc_id | length == 0 and __aws_network_known.vpcs | length == 0
 
 - name: Refuse a VPC that cannot be told from another
   ansible.builtin.assert:

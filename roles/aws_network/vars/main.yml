@@ -1,19 +1,22 @@
 ---
-__aws_network_listed: "{{ (__aws_compute_found | default({})).resources | default({}) }}"
-__aws_network_resources: "{{ __aws_network_listed | combine(__aws_network_found.resources) }}"
+__aws_network_resources: "{{ __lambdafs_listed | combine(__aws_network_found.resources) }}"
 
-__aws_network_named_vpcs: "{{ __aws_network_named.vpcs | default([]) }}"
+__aws_network_named_vpcs: "{{ __aws_network_named.vpcs | default(__aws_network_known.vpcs) }}"
+__aws_network_own_ids: >-
+  {{ __aws_network_named_vpcs | selectattr('tags.Cluster', 'defined') | selectattr('tags.Project', 'defined')
+     | selectattr('tags.Cluster', 'eq', lambdafs_cluster_name) | selectattr('tags.Project', 'eq', lambdafs_project)
+     | map(attribute='id') }}
 
 # VPCs that may be meant: named by id, or made by this deployment, or of the wanted name and nobody's
 __aws_network_vpc_ids: >-
   {{ [lambdafs_vpc_id] if lambdafs_vpc_id else
-     (__aws_network_resources.vpcs | map(attribute='id')
+     (__aws_network_own_ids
       | union(__aws_network_named_vpcs | rejectattr('tags.Cluster', 'defined') | map(attribute='id'))) }}
 
 # The VPC that is used but not ours to change: {} when the deployment makes its own
 __aws_network_existing: >-
   {{ __aws_network_named_vpcs | selectattr('id', 'in', __aws_network_vpc_ids)
-     | rejectattr('id', 'in', __aws_network_resources.vpcs | map(attribute='id')) | first | default({}) }}
+     | rejectattr('id', 'in', __aws_network_own_ids) | first | default({}) }}
 __aws_network_existing_cidrs: >-
   {{ __aws_network_existing.cidr_block_association_set | default([]) | map(attribute='cidr_block') }}
 
@@ -23,7 +26,7 @@ __aws_network_vpc_id: >-
   {{ __aws_network_vpc_ids | first | default(__aws_network_vpc.vpc.id | default(__aws_network_unmade)) }}
 __aws_network_vpc_is_right: >-
   {%- set found = [] -%}
-  {%- for vpc in __aws_network_named_vpcs if vpc.id in __aws_network_resources.vpcs | map(attribute='id')
+  {%- for vpc in __aws_network_named_vpcs if vpc.id in __aws_network_own_ids
         and vpc.tags | combine(__lambdafs_tags, {'Name': lambdafs_vpc_name}) == vpc.tags
         and vpc.enable_dns_support and vpc.enable_dns_hostnames
         and lambdafs_vpc_cidr in vpc.cidr_block_association_set | selectattr('cidr_block_state.state', 'eq', 'associated')

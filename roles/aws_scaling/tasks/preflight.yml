@@ -6,7 +6,7 @@
     region: "{{ lambdafs_region }}"
     templates: "{{ __aws_scaling_tiers | map(attribute='template') }}"
     groups: "{{ __aws_scaling_tiers | map(attribute='group') }}"
-    network: "{{ not __aws_scaling_has_network }}"
+    network: "{{ not __lambdafs_has_network }}"
   register: __aws_scaling_found
 
 - name: Plan what to do with them

@@ -35,12 +35,7 @@ __aws_scaling_tiers:
 
 # Stands for an id that check mode cannot know
 __aws_scaling_unmade: unmade
-# What the role aws_compute has listed in this run, and whether the network was there by then
-__aws_scaling_seen: "{{ (__aws_compute_found | default({})).resources | default({}) }}"
-__aws_scaling_has_network: >-
-  {{ __lambdafs_public_subnet_cidrs is subset(__aws_scaling_seen.subnets | default([]) | map(attribute='cidr_block'))
-     and lambdafs_security_group_name in __aws_scaling_seen.security_groups | default([]) | map(attribute='group_name') }}
-__aws_scaling_places: "{{ __aws_scaling_found if 'subnets' in __aws_scaling_found else __aws_scaling_seen }}"
+__aws_scaling_places: "{{ __aws_scaling_found if 'subnets' in __aws_scaling_found else __lambdafs_listed }}"
 __aws_scaling_network:
   subnets: >-
     {{ __aws_scaling_places.subnets | selectattr('cidr_block', 'in', __lambdafs_public_subnet_cidrs)

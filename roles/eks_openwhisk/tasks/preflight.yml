@@ -65,6 +65,7 @@
     runtimes: "{{ eks_openwhisk_runtimes }}"
     invokers: "{{ eks_openwhisk_invoker_replicas }}"
     invoker_memory_mb: "{{ eks_openwhisk_invoker_heap_mb }}"
+    offers_file: "{{ __lambdafs_offers_file }}"
   register: __eks_openwhisk_capacity
 
 - name: Check that every image can be pulled

@@ -28,6 +28,8 @@
       lambdafs.cluster.aws_preflight_info:
         region: "{{ lambdafs_region }}"
         cluster_name: "{{ lambdafs_cluster_name }}"
+        project: "{{ lambdafs_project }}"
+        offers_file: "{{ __lambdafs_offers_file }}"
         tiers: "{{ __preflight_tiers }}"
         availability_zones: "{{ __lambdafs_availability_zones }}"
         ubuntu_release: "{{ preflight_ubuntu_release }}"

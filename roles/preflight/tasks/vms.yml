@@ -1,6 +1,6 @@
 ---
 # For one host of a play on localhost:all, so that it is done under --limit too; the work is the control node's
-- name: List the VMs that AWS has of the deployment
+- name: List the VMs that AWS has of the deployment, unless they are those that this run began with
   lambdafs.cluster.aws_deployment_info:
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
@@ -9,6 +9,7 @@
   register: __preflight_vms
   connection: local
   delegate_to: localhost
+  when: not hostvars['localhost'].__preflight_vms_unchanged | default(false)
 
 - name: Refuse to leave out a VM, or to work on another deployment
   ansible.builtin.assert:
@@ -41,5 +42,5 @@
     apply:
       tags: [always]
   vars:
-    __preflight_listed_vms: "{{ __preflight_vms.resources.instances }}"
-  when: __preflight_vms.total > 0
+    __preflight_listed_vms: "{{ __preflight_instances }}"
+  when: __preflight_instances | length > 0

@@ -129,14 +129,31 @@ __preflight_deployment:
   region: "{{ lambdafs_region }}"
 __preflight_other_deployment: >-
   {{ __lambdafs_inventory | default({}) | lambdafs.cluster.other_deployment(__preflight_deployment) }}
+__preflight_instances: >-
+  {{ (hostvars['localhost'].__preflight_account if __preflight_vms is skipped else __preflight_vms).resources.instances }}
 __preflight_vm_problems: >-
-  {{ __preflight_vms.resources.instances
+  {{ __preflight_instances
      | lambdafs.cluster.vm_problems(groups['all'], hostvars, __preflight_deployment, ansible_inventory_sources,
                                     [] if __preflight_makes_vms else __preflight_vm_tiers, ansible_run_tags) }}
 # In check mode, a run that would make or start VMs does not miss them
 __preflight_makes_vms: "{{ ansible_check_mode and '__aws_compute_found' in hostvars['localhost'] }}"
 __preflight_vm_tiers: "{{ __lambdafs_vm_tiers }}"
 __preflight_provisioning_tags: [provision, compute, scaling, network, eks, preflight]
+
+# Whether provision has made, started and replaced no VM, and the inventory has those that the account's check saw running
+__preflight_vms_left_alone: >-
+  {{ __aws_compute_found is defined and __aws_compute_settled
+     and __aws_scaling_plan is defined and __aws_scaling_steady and aws_scaling_refresh | length == 0 }}
+__preflight_inventory_is_current: >-
+  {%- set listed = [] -%}
+  {%- for vm in __preflight_account.resources.instances | default([]) if vm.state in ['pending', 'running'] -%}
+  {%-   set _ = listed.append([vm.id, vm.public_ip_address | default('')]) -%}
+  {%- endfor -%}
+  {%- set known = [] -%}
+  {%- for vm in groups['aws_ec2'] | default([]) | map('extract', hostvars) -%}
+  {%-   set _ = known.append([vm.instance_id | default(''), vm.public_ip_address | default('')]) -%}
+  {%- endfor -%}
+  {{ listed | length > 0 and listed | sort == known | sort }}
 
 # VMs that plays leave out, by group: those beyond the count of their tier and file systems without their database, and those
 # of NDB that have no SQL node

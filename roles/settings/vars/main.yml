@@ -88,3 +88,12 @@ __lambdafs_vm_tiers: >-
 # The `aws` that came with the collection's requirements, else the one on PATH
 __lambdafs_aws_beside: "{{ ansible_playbook_python | dirname }}/aws"
 __lambdafs_aws: "{{ __lambdafs_aws_beside if __lambdafs_aws_beside is file else 'aws' }}"
+
+# What the roles preflight and aws_compute have listed of the deployment in this run, and whether its network was there by then
+__lambdafs_listed: >-
+  {{ [__preflight_account | default({}), __aws_compute_found | default({})] | map(attribute='resources', default={}) | combine }}
+__lambdafs_has_network: >-
+  {{ (__lambdafs_private_subnet_cidrs + __lambdafs_public_subnet_cidrs)
+     is subset(__lambdafs_listed.subnets | default([]) | map(attribute='cidr_block'))
+     and lambdafs_security_group_name in __lambdafs_listed.security_groups | default([]) | map(attribute='group_name') }}
+__lambdafs_offers_file: "{{ lambdafs_state_dir }}/offers.json"

@@ -11,6 +11,7 @@ teardown_state_files:
   - namenode
   - ndb_config.ini
   - ndb_password
+  - offers.json
   - openwhisk
   - prices.json
   - restart_ndb

@@ -36,6 +36,7 @@ argument_specs:
           - namenode
           - ndb_config.ini
           - ndb_password
+          - offers.json
           - openwhisk
           - prices.json
           - restart_ndb

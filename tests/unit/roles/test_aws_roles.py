@@ -121,13 +121,13 @@ GROUP = {
 )
 def test_a_security_group_that_is_right_is_left_alone(change: dict[str, Any], guarded: bool) -> None:
     cluster = {"resources_vpc_config": {"cluster_security_group_id": "sg-2"}}
-    found = {"vpcs": [{"id": "vpc-1"}], "security_groups": [GROUP | change], "eks_clusters": [cluster]}
+    found = {"security_groups": [GROUP | change], "eks_clusters": [cluster]}
     role = Roles(
         "settings",
         "values",
         "aws_network",
         __aws_network_found={"resources": found},
-        __aws_network_named={"vpcs": []},
+        __aws_network_known={"vpcs": [{"id": "vpc-1", "tags": {"Project": "LambdaFS", "Cluster": "ours"}}]},
         lambdafs_cluster_name="ours",
         lambdafs_security_group_name="ours",
         lambdafs_operator_cidrs=["203.0.113.8/32", "203.0.113.7/32"],
@@ -139,7 +139,7 @@ def test_a_security_group_that_is_right_is_left_alone(change: dict[str, Any], gu
     ("change", "right"),
     [
         ({}, True),
-        ({"id": "vpc-2"}, False),
+        ({"tags": {"Project": "Other", "Cluster": "ours", "Name": "net"}}, False),
         ({"enable_dns_hostnames": False}, False),
         ({"tags": {"Project": "LambdaFS", "Cluster": "ours"}}, False),
         ({"cidr_block_association_set": []}, False),
@@ -157,8 +157,7 @@ def test_a_vpc_that_is_right_is_left_alone(change: dict[str, Any], right: bool) 
         "settings",
         "values",
         "aws_network",
-        __aws_network_found={"resources": {"vpcs": [{"id": "vpc-1"}]}},
-        __aws_network_named={"vpcs": [vpc | change]},
+        __aws_network_known={"vpcs": [vpc | change]},
         lambdafs_cluster_name="ours",
         lambdafs_vpc_name="net",
         lambdafs_vpc_cidr="10.0.0.0/16",
@@ -166,7 +165,7 @@ def test_a_vpc_that_is_right_is_left_alone(change: dict[str, Any], right: bool) 
     assert role.value("__aws_network_vpc_is_right") is right
 
 
-def test_what_the_network_s_role_found_is_not_asked_for_again() -> None:
+def test_what_this_run_has_listed_is_not_asked_for_again() -> None:
     subnets = [{"id": f"subnet-{number}", "cidr_block": f"10.0.{number}.0/24"} for number in (1, 2)]
     group = {"id": "sg-1", "group_name": "ours"}
     cluster = {"name": "eks", "version": "1.34", "tags": {"Cluster": "ours"}}
@@ -181,17 +180,15 @@ def test_what_the_network_s_role_found_is_not_asked_for_again() -> None:
         __aws_eks_found={"skipped": True},
         __aws_eks_clusters={"skipped": True},
     )
-    assert (role.value("__aws_eks_has_network"), role.value("__aws_eks_own")) == (False, [])
-    seen = {"subnets": subnets, "security_groups": [group], "eks_clusters": [cluster]}
-    role.variables["__aws_network_found"] = {"resources": seen}
-    assert role.value("__aws_eks_has_network") is True
+    assert (role.value("__lambdafs_has_network"), role.value("__aws_eks_own")) == (False, [])
+    seen = {"subnets": subnets, "security_groups": [group]}
+    role.variables["__preflight_account"] = {"resources": {"eks_clusters": [cluster], "subnets": []}}
+    role.variables["__aws_compute_found"] = {"resources": seen}
+    assert role.value("__lambdafs_has_network") is True
     assert role.value("__aws_eks_control_subnets") == ["subnet-2", "subnet-1"]
     assert (role.value("__aws_eks_vm_group"), role.value("__aws_eks_present")) == ("sg-1", cluster)
-    network = {"resources": {"eks_clusters": [cluster]}}
-    role.variables |= {"__aws_compute_found": {"resources": seen}, "__aws_network_found": network}
-    assert (role.value("__aws_eks_has_network"), role.value("__aws_eks_own")) == (True, [cluster])
     role.variables["__aws_compute_found"] = {"resources": {**seen, "subnets": subnets[:1]}}
-    assert role.value("__aws_eks_has_network") is False
+    assert role.value("__lambdafs_has_network") is False
 
 
 @pytest.mark.parametrize(
@@ -271,9 +268,10 @@ def test_a_network_is_left_alone_where_all_its_parts_are_right(change: dict[str,
 def test_scaling_groups_take_the_network_that_this_run_has_listed() -> None:
     seen = {"subnets": [{"id": "a", "cidr_block": "10.0.1.0/24"}], "security_groups": [{"id": "g", "group_name": "sg"}]}
     given = {"lambdafs_public_subnet_cidrs": ["10.0.1.0/24"], "lambdafs_security_group_name": "sg"}
+    given["lambdafs_private_subnet_cidrs"] = []
     role = Roles("settings", "aws_scaling", __aws_scaling_found=seen, **given)
-    assert (role.value("__aws_scaling_has_network"), role.value("__aws_scaling_network.subnets")) == (False, ["a"])
+    assert (role.value("__lambdafs_has_network"), role.value("__aws_scaling_network.subnets")) == (False, ["a"])
     role.variables |= {"__aws_scaling_found": {}, "__aws_compute_found": {"resources": seen}}
-    assert (role.value("__aws_scaling_has_network"), role.value("__aws_scaling_network.subnets")) == (True, ["a"])
+    assert (role.value("__lambdafs_has_network"), role.value("__aws_scaling_network.subnets")) == (True, ["a"])
     role.variables["lambdafs_public_subnet_cidrs"] = ["10.0.1.0/24", "10.0.2.0/24"]
-    assert role.value("__aws_scaling_has_network") is False
+    assert role.value("__lambdafs_has_network") is False

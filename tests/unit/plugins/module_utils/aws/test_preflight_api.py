@@ -1,6 +1,7 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
@@ -12,6 +13,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight imp
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight_api import (
     Account,
     Refusal,
+    Report,
     Wanted,
     examine,
 )
@@ -133,25 +135,88 @@ def test_a_quota_that_cannot_be_read_is_a_warning() -> None:
     assert "AWS refuses service-quotas:GetServiceQuota (AccessDeniedException: no)" in warning
 
 
-def test_a_quota_is_asked_for_only_where_more_is_needed_than_the_cluster_has() -> None:
-    tags = [{"Key": "Cluster", "Value": "lambdafs"}]
-    vm = {"InstanceType": "r5.large", "CpuOptions": {"CoreCount": 1, "ThreadsPerCore": 2}, "Tags": tags}
-    own = {
-        "describe_instances": {"Reservations": [{"Instances": [vm] * 3}]},
-        "describe_addresses": {"Addresses": [{"Tags": tags}]},
+TAGS = [{"Key": "Cluster", "Value": "lambdafs"}, {"Key": "Project", "Value": "LambdaFS"}]
+
+
+def vms(*states: str) -> dict[str, Any]:
+    """The answer of an account that has VMs of the deployment in these states, and a stranger's that is stopped."""
+    size = {"InstanceType": "r5.large", "CpuOptions": {"CoreCount": 1, "ThreadsPerCore": 2}}
+    own = [
+        {"InstanceId": f"i-{number}", "State": {"Name": state}, "Tags": TAGS, **size}
+        for number, state in enumerate(states)
+    ]
+    return {"Reservations": [{"Instances": [*own, {"InstanceId": "i-x", "State": {"Name": "stopped"}, **size}]}]}
+
+
+def examined(
+    instances: dict[str, Any], asked: list[str], offers: Any = None, quotas: int = 0, wanted: Wanted = WANTED
+) -> tuple[Report, Account]:
+    """What is made of an account where EC2 is asked just that, in that order."""
+    answers = dict(ANSWERS["ec2"]) | {
+        "describe_instances": instances,
+        "describe_addresses": {"Addresses": [{"AllocationId": "eipalloc-1", "Tags": TAGS}]},
     }
     account = Account("us-east-1", None, CONNECTION)
     with (
         Stubber(account._client("sts", "us-east-1")) as sts,
         Stubber(account._client("ec2", "us-east-1")) as ec2,
-        Stubber(account._client("service-quotas", "us-east-1")),  # which has no answer
+        Stubber(account._client("service-quotas", "us-east-1")) as service_quotas,
     ):
         sts.add_response(*ANSWERS["sts"][0])
-        for operation, answer in ANSWERS["ec2"]:
-            ec2.add_response(operation, own.get(operation, answer))
-        report = examine(account, WANTED)
+        for operation in asked:
+            ec2.add_response(operation, answers[operation])
+        for answer in ANSWERS["service-quotas"][:quotas]:
+            service_quotas.add_response(*answer)
+        report = examine(account, wanted, offers)
         ec2.assert_no_pending_responses()
-    assert (report.problems, report.warnings) == ([], [])
+        service_quotas.assert_no_pending_responses()
+    return report, account
+
+
+OFFERS, OTHERS = ([operation for operation, _answer in part] for part in (ANSWERS["ec2"][:3], ANSWERS["ec2"][3:]))
+ALL_RUN = vms("running", "running", "pending")
+
+
+def test_a_quota_is_asked_for_only_where_more_is_needed_than_the_cluster_runs() -> None:
+    for instances, quotas in ((ALL_RUN, 0), (vms("running", "running", "stopped"), 1)):
+        report, _account = examined(instances, OFFERS + OTHERS, quotas=quotas)
+        assert (report.problems, report.warnings) == ([], [])
+
+
+def test_what_was_seen_of_the_deployment_is_told_as_a_listing_would() -> None:
+    report, _account = examined(vms("running", "stopped"), OFFERS + OTHERS, quotas=1)
+    assert {kind: [one["id"] for one in found] for kind, found in report.resources.items()} == {
+        "instances": ["i-0", "i-1"],
+        "elastic_ips": ["eipalloc-1"],
+    }
+    assert report.resources["instances"][1]["state"] == "stopped"
+    assert examined(ALL_RUN, OFFERS + OTHERS, wanted=replace(WANTED, project="Other"))[0].resources == {}
+
+
+def kept_offers() -> dict[str, Any]:
+    """The offers of an earlier run, as a file gives them back."""
+    report, account = examined(ALL_RUN, OFFERS + OTHERS)
+    return dict(json.loads(json.dumps({report.account_id: account.offers})))
+
+
+def test_offers_that_were_kept_serve_a_deployment_whose_vms_run() -> None:
+    assert examined(ALL_RUN, OTHERS, kept_offers())[0] == examined(ALL_RUN, OFFERS + OTHERS)[0]
+
+
+def test_aws_is_asked_what_it_offers_before_a_vm_is_made_or_started() -> None:
+    assert examined(vms("running"), OTHERS + OFFERS, kept_offers(), quotas=1)[0].problems == []
+
+
+def test_offers_that_were_kept_refuse_nothing() -> None:
+    offers = kept_offers()
+    offers["123456789012"]["describe_instance_type_offerings"]["items"] = []
+    assert examined(ALL_RUN, OTHERS + OFFERS, offers)[0].problems == []
+
+
+def test_offers_of_another_account_or_for_other_types_are_not_taken() -> None:
+    assert examined(ALL_RUN, OFFERS + OTHERS, {"1": kept_offers()["123456789012"]})[0].problems == []
+    more = replace(WANTED, tiers=[*WANTED.tiers, Tier("ndb_sql", 0, "t3.small", "ami-1")])
+    assert examined(ALL_RUN, [OFFERS[0], OFFERS[2], *OTHERS], kept_offers(), wanted=more)[0].problems == []
 
 
 POLICY = {"Statement": [{"Effect": "Allow", "Action": ["ec2:RunInstances"], "Resource": "*"}]}

@@ -1,0 +1,171 @@
+# Copyright: (c) lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""Reads of an AWS account over one boto3 session. A call that fails becomes a line for the user."""
+
+from __future__ import annotations
+
+from typing import Any
+
+try:
+    import boto3
+    import botocore
+    from botocore.config import Config
+    from botocore.exceptions import BotoCoreError, ClientError
+except ImportError:
+    pass  # AnsibleAWSModule reports it
+
+from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight import (
+    CREDENTIALS_ADVICE,
+    Answer,
+    disabled_region_problem,
+    unknown_region_problem,
+)
+
+# What a region offers seldom changes
+OFFERS = ("describe_availability_zones", "describe_instance_type_offerings", "describe_instance_types")
+# A region of each partition that every account has
+HOME_REGIONS = {"aws": "us-east-1", "aws-cn": "cn-north-1", "aws-us-gov": "us-gov-west-1"}
+
+
+class Refusal(Exception):
+    """A call that failed; the text is the line to report."""
+
+
+class Account:
+    """Reads of one AWS account in one region."""
+
+    def __init__(self, region: str, endpoint_url: str | None, connection: dict[str, Any]) -> None:
+        """Open a session; nothing is sent.
+
+        Args:
+            region: name of the region.
+            endpoint_url: address that stands for every service, or None for AWS's own.
+            connection: third part of the answer of amazon.aws's get_aws_connection_info.
+
+        Raises:
+            Refusal: the region is unknown, or there are no credentials.
+        """
+        options = dict(connection)
+        try:
+            self._session: Any = boto3.session.Session(profile_name=options.pop("profile_name", None))
+            given = options.get("aws_access_key_id") or self._session.get_credentials()
+        except BotoCoreError as error:
+            raise Refusal(
+                f"AWS credentials cannot be read ({error}); expected a key or a role; {CREDENTIALS_ADVICE}"
+            ) from error
+        if not given:
+            raise Refusal(f"no AWS credentials were found; expected a key or a role; {CREDENTIALS_ADVICE}")
+        defaults = Config(connect_timeout=10, read_timeout=30, retries={"total_max_attempts": 3})
+        options["config"] = defaults.merge(options.pop("aws_config", Config()))
+        self.partition = self._partition_of(region)
+        self._options = {"endpoint_url": endpoint_url, **options}
+        self._clients: dict[tuple[str, str], Any] = {}
+        self._answers: dict[str, list[Any]] = {}
+        self.region = region
+        self.caller = ""
+        self.offers: dict[str, Any] = {}
+        """By operation of OFFERS, the last `request` and its `items`."""
+
+    def _partition_of(self, region: str) -> str:
+        regions: dict[str, str] = {
+            name: partition
+            for partition in self._session.get_available_partitions()
+            for name in self._session.get_available_regions("ec2", partition_name=partition)
+        }
+        if region not in regions:
+            raise Refusal(unknown_region_problem(region, sorted(regions), botocore.__version__))
+        return regions[region]
+
+    def identify(self) -> str:
+        """The account's id. Keeps the ARN of the caller.
+
+        Raises:
+            Refusal: AWS does not accept the credentials, or the region is not enabled for the account.
+        """
+        try:
+            identity = self._client("sts", self.region).get_caller_identity()
+            self.caller = str(identity["Arn"])
+            return str(identity["Account"])
+        except ClientError as error:
+            home = HOME_REGIONS.get(self.partition, self.region)
+            if home != self.region:
+                self._refuse_disabled_region(home)
+            raise Refusal(
+                f"AWS does not accept the credentials ({_words(error)}); expected valid ones; {CREDENTIALS_ADVICE}"
+            ) from error
+        except BotoCoreError as error:
+            raise Refusal(
+                f"AWS gives no answer ({_words(error)}); expected one; check network, proxy and AWS_ENDPOINT_URL"
+            ) from error
+
+    def _refuse_disabled_region(self, home: str) -> None:
+        """A region that is not enabled refuses credentials that others accept: ask one that always is."""
+        try:
+            regions = self._client("ec2", home).describe_regions(AllRegions=True)["Regions"]
+        except (ClientError, BotoCoreError):
+            return  # the credentials are refused there too, which the caller reports
+        problem = disabled_region_problem(self.region, regions)
+        if problem:
+            raise Refusal(problem)
+
+    def _pages(self, service: str, operation: str, key: str, request: dict[str, Any]) -> list[Any]:
+        client = self._client(service, self.region)
+        if client.can_paginate(operation):
+            return [item for page in client.get_paginator(operation).paginate(**request) for item in page[key]]
+        answer = getattr(client, operation)(**request)[key]
+        return answer if isinstance(answer, list) else [answer]
+
+    def read(self, service: str, operation: str, key: str, **request: Any) -> list[Any]:
+        """The items under ``key`` of all pages of an answer. What was asked before is not asked again.
+
+        Raises:
+            Refusal: the call failed; throttled calls have been repeated before.
+        """
+        if self.offers.get(operation, {}).get("request") == request:
+            return list(self.offers[operation]["items"])
+        question = repr((service, operation, key, request))
+        pages = AWSRetry.jittered_backoff(retries=5, delay=1, max_delay=10)(self._pages)
+        try:
+            if question not in self._answers:
+                self._answers[question] = list(pages(service, operation, key, request))
+            if operation in OFFERS:
+                self.offers[operation] = {"request": request, "items": self._answers[question]}
+            return self._answers[question]
+        except (ClientError, BotoCoreError) as error:
+            call = "".join(part.title() for part in operation.split("_"))
+            raise Refusal(
+                f"AWS refuses {service}:{call} ({_words(error)}); expected an answer; allow it for these credentials"
+            ) from error
+
+    def find(self, service: str, operation: str, key: str, **request: Any) -> Answer | None:
+        """What an answer holds under ``key``, or None where there is no such resource.
+
+        Raises:
+            Refusal: as for read.
+        """
+        try:
+            found: Answer = self.read(service, operation, key, **request)[0]
+        except Refusal as refusal:
+            error = refusal.__cause__
+            if isinstance(error, ClientError) and error.response["Error"]["Code"] == "ResourceNotFoundException":
+                return None
+            raise
+        return found
+
+    def client(self, service: str) -> Any:
+        """A boto3 client of a service in the region."""
+        return self._client(service, self.region)
+
+    def _client(self, service: str, region: str) -> Any:
+        if (service, region) not in self._clients:
+            self._clients[service, region] = self._session.client(service, region_name=region, **self._options)
+        return self._clients[service, region]
+
+
+def _words(error: Exception) -> str:
+    """The server's own words, or botocore's, on one line."""
+    details = getattr(error, "response", {}).get("Error", {})
+    text = f"{details['Code']}: {details.get('Message', '')}" if "Code" in details else str(error)
+    return " ".join(text.split())
