@@ -9,9 +9,12 @@
   roles:
     - role: lambdafs.cluster.values
   tasks:
-    - name: Leave out a VM that has run for a while
+    - name: Leave out a VM that has run for a while, or is not of the tiers that the run is for
       ansible.builtin.meta: end_host
-      when: not __lambdafs_is_young
+      when: >-
+        not __lambdafs_is_young
+        or ansible_run_tags is subset(['ndb', 'zookeeper'])
+           and group_names | select('match', ansible_run_tags | join('|')) | length == 0
       tags: [always]
     - name: Wait until the VM answers over SSH
       ansible.builtin.wait_for_connection:

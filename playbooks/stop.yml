@@ -33,11 +33,11 @@
     - name: Look at the disks of the data nodes
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_datanode
-        tasks_from: disk.yml
+        tasks_from: look_vm.yml
         public: true
     - name: Refuse to erase an instance store
       ansible.builtin.assert:
-        that: not __ndb_datanode_disk.temporary
+        that: not __ndb_common_server.data_node.temporary
         fail_msg: >-
           {{ inventory_hostname }} has NDB's data on an instance store, which a stop of the VM erases; expected an EBS
           volume: docs/ndb.md says how to move it. Nothing was stopped.

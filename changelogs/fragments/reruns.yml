@@ -22,6 +22,10 @@ minor_changes:
   - site.yml - NDB's data nodes start while ZooKeeper is configured.
   - Playbooks - a driver whose files are right is left alone, as are a network and scaling groups that are right.
   - Playbooks - Ansible sleeps until a result arrives, and the Python of a VM compiles the files of a module once.
+  - Playbooks - a server of ZooKeeper or NDB that is right is asked once, and a data volume that is mounted is left alone.
+  - ndb_server_info, zookeeper_server_info - tell C(fingerprints) of C(files), which the filter differing_files compares. The
+    first tells of a data node's disk too, the second whether zookeeper_config has anything to do.
+  - ndb_datanode_info - tells how the data volume is mounted, in C(mount).
 bugfixes:
   - status.yml - says which servers C(--skip-tags) or C(--limit) left out, and why Helm could not read the release.
   - Lab - C(up) works in a shell that has the variables of a lab that is down; C(down) finishes one that was cut off.

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """UNITS are the units to look at, RESTART is whether a restart was asked for."""
+    """UNITS and FILES are what to look at, RESTART is whether a restart was asked for."""
 
     UNITS = r"""
 options:
@@ -15,6 +15,16 @@ options:
       - A unit copies them to a directory of its own name in C(/run) before it starts.
     type: dict
     default: {}
+"""
+
+    FILES = r"""
+options:
+  files:
+    description: Paths of files and directories whose RV(fingerprints) are wanted.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.2.0
 """
 
     RESTART = r"""

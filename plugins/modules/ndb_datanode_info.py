@@ -66,56 +66,28 @@ device:
   description: Block device of the data volume; empty where there is none.
   returned: success
   type: str
+mount:
+  description: Source, path, type and options of O(data_dir) in C(/etc/fstab); none unless RV(device) is mounted there.
+  returned: success
+  type: list
+  elements: str
+  sample: [LABEL=ndb-data, /data/ndb, xfs, "defaults,noatime,nofail"]
+  version_added: 0.2.0
 temporary:
   description: Whether the data node's data is on an instance store, which a stop of the VM erases.
   returned: success
   type: bool
 """
 
-from collections.abc import Sequence
-from pathlib import Path
-
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.data_volume import (
-    INSTANCE_DATA,
-    data_volume,
-    is_temporary,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_state import has_file_system, known_ids
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_disk import OPTIONS, describe_disk
 
 
 def main() -> None:
     """Look and report."""
-    module = AnsibleModule(
-        argument_spec={
-            "node_id": {"type": "int", "default": 0},
-            "data_dir": {"type": "path", "required": True},
-            "known_file": {"type": "path", "required": True},
-            "device": {"type": "str", "default": "auto"},
-            "label": {"type": "str", "default": "ndb-data"},
-        },
-        supports_check_mode=True,
-    )
-    values = module.params
-    data_dir = Path(values["data_dir"])
-    instance_data = read_text(INSTANCE_DATA) or ""
-
-    def run(command: Sequence[str]) -> str:
-        output: str = module.run_command(list(command), check_rc=True)[1]
-        return output
-
+    module = AnsibleModule(argument_spec=OPTIONS, supports_check_mode=True)
     try:
-        has_data = has_file_system(data_dir, values["node_id"])
-        device, warning = data_volume(values["device"], run, instance_data, values["label"], has_data)
-        if warning:
-            module.warn(warning)
-        module.exit_json(
-            has_data=has_data,
-            known_ids=known_ids(Path(values["known_file"])),
-            device=device,
-            temporary=has_data and is_temporary(data_dir, run, instance_data),
-        )
+        module.exit_json(**describe_disk(module, module.params))
     except ValueError as error:
         module.fail_json(msg=str(error))
 

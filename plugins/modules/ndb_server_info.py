@@ -48,8 +48,34 @@ options:
     type: str
     default: ''
     version_added: 0.2.0
+  data_node:
+    description: The options of M(lambdafs.cluster.ndb_datanode_info), to have its answer too as RV(data_node).
+    type: dict
+    version_added: 0.2.0
+    suboptions:
+      node_id:
+        description: Id of the data node.
+        type: int
+        default: 0
+      data_dir:
+        description: Its C(DataDir).
+        type: path
+        required: true
+      known_file:
+        description: File with the ids of the data nodes that have been started once.
+        type: path
+        required: true
+      device:
+        description: Block device of the data volume, V(auto), or empty for none.
+        type: str
+        default: auto
+      label:
+        description: Label of the data volume's file system.
+        type: str
+        default: ndb-data
   units: {}
 extends_documentation_fragment:
+  - lambdafs.cluster.vm.files
   - lambdafs.cluster.vm.restart
   - lambdafs.cluster.vm.units
   - lambdafs.cluster.attributes.info
@@ -150,6 +176,17 @@ units:
   returned: success
   type: dict
   sample: {ndb-datanode.service: {running: true, settled: true, restart_reasons: []}}
+data_node:
+  description: What M(lambdafs.cluster.ndb_datanode_info) returns.
+  returned: with O(data_node)
+  type: dict
+  version_added: 0.2.0
+fingerprints:
+  description: Of each of O(files) that there is, what P(lambdafs.cluster.differing_files#filter) compares.
+  returned: success
+  type: dict
+  sample: {/etc/example: {state: directory, sha256: "", owner: root, group: root, mode: "0755"}}
+  version_added: 0.2.0
 memory_mb:
   description: The VM's memory in MiB.
   returned: success
@@ -180,7 +217,9 @@ apt:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_disk import OPTIONS, describe_disk
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.server import METHODS, Layout, describe
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import fingerprints
 
 
 def main() -> None:
@@ -194,7 +233,9 @@ def main() -> None:
             "archive_home": {"type": "str", "default": ""},
             "user": {"type": "str", "default": "mysql"},
             "keyring": {"type": "str", "default": "", "no_log": False},
+            "data_node": {"type": "dict", "options": OPTIONS},
             "units": {"type": "dict", "default": {}},
+            "files": {"type": "list", "elements": "str", "default": []},
             "restart_asked_ago": {"type": "float", "default": 0},
         },
         supports_check_mode=True,
@@ -216,9 +257,11 @@ def main() -> None:
             values["restart_asked_ago"],
             values["keyring"],
         )
+        if values["data_node"]:
+            found["data_node"] = describe_disk(module, values["data_node"])
     except ValueError as error:
         module.fail_json(msg=str(error))
-    module.exit_json(**found)
+    module.exit_json(**found, fingerprints=fingerprints(values["files"]))
 
 
 if __name__ == "__main__":

@@ -80,59 +80,9 @@ files:
   elements: str
 """
 
-from pathlib import Path
-
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.files import (
-    IdentityChanged,
-    WantedFile,
-    check_identity,
-    wanted_directories,
-    wanted_files,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.server import read_data
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.write import (
-    make_directory,
-    take_over,
-    write_file,
-)
-
-
-def log_dir(module: AnsibleModule) -> Path:
-    """Where transaction logs are."""
-    return Path(module.params["data_log_dir"] or module.params["settings"]["dataDir"])
-
-
-def plan(module: AnsibleModule) -> list[WantedFile]:
-    """The files that the arguments ask for; ends the module where the VM is another server already."""
-    values = module.params
-    data_dir = Path(str(values["settings"]["dataDir"]))
-    zoo_cfg = Path(values["path"])
-    data = read_data(data_dir, log_dir(module))
-    check_identity(data, values["server_id"], configured=zoo_cfg.exists())
-    return wanted_files(
-        zoo_cfg,
-        data_dir / "myid",
-        Path(values["super_password_file"]),
-        values["settings"],
-        values["server_id"],
-        values["members"],
-    )
-
-
-def apply(module: AnsibleModule, files: list[WantedFile]) -> list[str]:
-    """Make the directories and files; returns the paths of those that differed."""
-    owner, group = module.params["owner"], module.params["group"]
-    password_dir = Path(module.params["super_password_file"]).parent
-    made = [password_dir] if make_directory(module, password_dir, "root", "root", "0755") else []
-    made += [
-        path
-        for path in wanted_directories(files, log_dir(module))
-        if make_directory(module, path, owner, group, "0750")
-    ]
-    data = sorted({Path(str(module.params["settings"]["dataDir"])) / "version-2", log_dir(module) / "version-2"})
-    made += [path for path in data if take_over(module, path, owner, group)]
-    return [str(path) for path in made] + [str(file.path) for file in files if write_file(module, file, owner, group)]
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.configuration import apply, plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.files import IdentityChanged
 
 
 def main() -> None:
@@ -151,10 +101,10 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        files = plan(module)
+        files = plan(module.params)
     except (IdentityChanged, ValueError, KeyError) as error:
         module.fail_json(msg=str(error))
-    made = apply(module, files)
+    made = apply(module, module.params, files)
     changed = [file for file in files if str(file.path) in made]
     module.exit_json(changed=bool(made), files=made, diff=[file.diff for file in changed])
 

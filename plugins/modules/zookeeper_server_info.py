@@ -49,7 +49,33 @@ options:
     description: The user that the server runs as.
     type: str
     default: zookeeper
+  expected:
+    description: What M(lambdafs.cluster.zookeeper_config) is to write besides, to have RV(configured).
+    type: dict
+    version_added: 0.2.0
+    suboptions:
+      settings:
+        description: The settings of C(zoo.cfg).
+        type: dict
+        required: true
+      prometheus_settings:
+        description: Further settings, which count with RV(prometheus_provider).
+        type: dict
+        default: {}
+      server_id:
+        description: The server's id.
+        type: int
+        required: true
+      super_password_file:
+        description: The file with the super user's password.
+        type: path
+        required: true
+      group:
+        description: The group of the server's files.
+        type: str
+        default: zookeeper
 extends_documentation_fragment:
+  - lambdafs.cluster.vm.files
   - lambdafs.cluster.vm.restart
   - lambdafs.cluster.attributes.info
 """
@@ -105,6 +131,11 @@ configuration:
   returned: success
   type: dict
   sample: {exists: true, members: ["server.0=10.0.8.233:2888:3888:participant;2181"], member_ids: [0]}
+configured:
+  description: Whether M(lambdafs.cluster.zookeeper_config) would find nothing to do for O(expected).
+  returned: with O(expected)
+  type: bool
+  version_added: 0.2.0
 running:
   description: Whether C(zookeeper.service) has a process.
   returned: success
@@ -153,6 +184,12 @@ foreign_pids:
   returned: success
   type: list
   elements: int
+fingerprints:
+  description: Of each of O(files) that there is, what P(lambdafs.cluster.differing_files#filter) compares.
+  returned: success
+  type: dict
+  sample: {/etc/example: {state: directory, sha256: "", owner: root, group: root, mode: "0755"}}
+  version_added: 0.2.0
 memory_mb:
   description: The VM's memory in MiB.
   returned: success
@@ -178,6 +215,8 @@ apt:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import fingerprints
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.configuration import is_configured
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.server import Layout, describe_server
 
 
@@ -197,12 +236,23 @@ def main() -> None:
             "log_dir": {"type": "path", "required": True},
             "exporter": {"type": "path", "required": True},
             "user": {"type": "str", "default": "zookeeper"},
+            "expected": {
+                "type": "dict",
+                "options": {
+                    "settings": {"type": "dict", "required": True},
+                    "prometheus_settings": {"type": "dict", "default": {}},
+                    "server_id": {"type": "int", "required": True},
+                    "super_password_file": {"type": "path", "required": True, "no_log": False},
+                    "group": {"type": "str", "default": "zookeeper"},
+                },
+            },
+            "files": {"type": "list", "elements": "str", "default": []},
             "restart_asked_ago": {"type": "float", "default": 0},
         },
         supports_check_mode=True,
     )
     values = dict(module.params)
-    restart_asked_ago = values.pop("restart_asked_ago")
+    restart_asked_ago, files, expected = (values.pop(name) for name in ("restart_asked_ago", "files", "expected"))
     layout = Layout(
         method=values.pop("method"),
         user=values.pop("user"),
@@ -214,7 +264,11 @@ def main() -> None:
         )
     except ValueError as error:
         module.fail_json(msg=str(error))
-    module.exit_json(**found)
+    if expected:
+        settings = {**expected["settings"], **(expected["prometheus_settings"] if found["prometheus_provider"] else {})}
+        places = {"path": layout.conf_dir / "zoo.cfg", "data_log_dir": layout.log_dir, "owner": layout.user}
+        found["configured"] = is_configured(module, {**expected, **places, "settings": settings})
+    module.exit_json(**found, fingerprints=fingerprints(files))
 
 
 if __name__ == "__main__":

@@ -17,6 +17,8 @@ WIPEFS = ("wipefs", "--noheadings", "--output", "TYPE")
 INSTANCE_STORE_MODEL = "Amazon EC2 NVMe Instance Storage"
 # Where cloud-init keeps what EC2 says of the VM: disks of older instance types have no model
 INSTANCE_DATA = Path("/run/cloud-init/instance-data.json")
+MOUNTS = Path("/proc/mounts")
+FSTAB = Path("/etc/fstab")
 
 
 def mapped_instance_stores(text: str) -> list[str]:
@@ -193,3 +195,14 @@ def is_temporary(directory: Path, run: Callable[[Sequence[str]], str], instance_
     devices = json.loads(run(LSBLK))["blockdevices"]
     temporary = find_disks(devices, "", mapped_instance_stores(instance_data)).temporary
     return any(one["path"] == source for disk in devices if disk["path"] in temporary for one in every_device([disk]))
+
+
+def mount_of(device: str, directory: Path, mounts: Path = MOUNTS, fstab: Path = FSTAB) -> list[str]:
+    """Source, path, type and options of a directory in fstab; none unless the device is mounted there."""
+
+    def entry(table: Path) -> list[str]:
+        lines = table.read_text(encoding="utf-8", errors="replace").splitlines() if table.is_file() else []
+        rows = [line.split()[:4] for line in lines if not line.lstrip().startswith("#")]
+        return next((row for row in reversed(rows) if row[1:2] == [str(directory)]), [])
+
+    return entry(fstab) if entry(mounts)[:1] == [str(Path(device).resolve())] else []

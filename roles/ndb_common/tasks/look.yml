@@ -9,5 +9,7 @@
     user: "{{ ndb_common_user }}"
     keyring: "{{ __ndb_common_keyring }}"
     units: "{{ __ndb_common_units | default({}) }}"
+    files: "{{ __ndb_common_files | default([]) | map(attribute='path') }}"
+    data_node: "{{ __ndb_common_data_node | default(omit) }}"
     restart_asked_ago: "{{ now().timestamp() - ndb_common_restart_asked | int if ndb_common_restart_asked | int else 0 }}"
   register: __ndb_common_server

@@ -1,12 +1,13 @@
 ---
-- name: Prepare the data volume
+- name: Prepare the data volume, unless it is mounted
   ansible.builtin.include_tasks:
     file: volume.yml
     apply:
       tags: [ndb, configure]
-  when: __ndb_datanode_disk.device | length > 0
+  when: __ndb_datanode_lacks_volume
 
 - name: Write the unit, and what it needs
   lambdafs.cluster.vm_files:
     files: "{{ __ndb_datanode_files }}"
   register: __ndb_datanode_unit_written
+  when: __ndb_datanode_files | lambdafs.cluster.differing_files(__ndb_common_server.fingerprints) | length > 0

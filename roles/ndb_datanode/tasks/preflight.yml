@@ -1,14 +1,13 @@
 ---
-- name: Check the cluster and the VM
+- name: Check the cluster, the VM and its data
   ansible.builtin.import_role:
     name: lambdafs.cluster.ndb_common
     tasks_from: preflight.yml
   vars:
     ndb_common_programs: "{{ __ndb_datanode_programs }}"
     __ndb_common_units: "{{ __ndb_datanode_units }}"
-
-- name: Look at this VM's data
-  ansible.builtin.import_tasks: disk.yml
+    __ndb_common_files: "{{ __ndb_datanode_files }}"
+    __ndb_common_data_node: "{{ __ndb_datanode_disk }}"
 
 - name: Check the settings
   ansible.builtin.assert:

@@ -13,20 +13,19 @@
 
 - name: Make the file system, unless the disk has one
   community.general.filesystem:
-    dev: "{{ __ndb_datanode_disk.device }}"
+    dev: "{{ __ndb_common_server.data_node.device }}"
     fstype: "{{ ndb_datanode_filesystem }}"
     opts: "-L {{ __ndb_datanode_label }}"
     force: false
 
-# A volume that is gone must keep the node from starting, not the VM
 - name: Mount the data volume
   ansible.posix.mount:
-    src: LABEL={{ __ndb_datanode_label }}
-    path: "{{ ndb_common_datanode_data_dir }}"
-    fstype: "{{ ndb_datanode_filesystem }}"
-    opts: defaults,noatime,nofail
+    src: "{{ __ndb_datanode_mount.src }}"
+    path: "{{ __ndb_datanode_mount.path }}"
+    fstype: "{{ __ndb_datanode_mount.fstype }}"
+    opts: "{{ __ndb_datanode_mount.opts }}"
     state: mounted
   when: not ansible_check_mode
 
 - name: Look at the data on the volume
-  ansible.builtin.include_tasks: disk.yml
+  ansible.builtin.import_tasks: look_vm.yml

@@ -24,6 +24,21 @@ __ndb_datanode_unit_file:
 __ndb_datanode_programs: [ndbmtd]
 __ndb_datanode_units:
   ndb-datanode.service: ["{{ __ndb_datanode_unit }}"]
+__ndb_datanode_disk:
+  node_id: "{{ __ndb_datanode_id }}"
+  data_dir: "{{ ndb_common_datanode_data_dir }}"
+  known_file: "{{ ndb_datanode_known_file }}"
+  device: "{{ ndb_datanode_data_device }}"
+  label: "{{ __ndb_datanode_label }}"
+# A volume that is gone must keep the node from starting, not the VM
+__ndb_datanode_mount:
+  src: LABEL={{ __ndb_datanode_label }}
+  path: "{{ ndb_common_datanode_data_dir }}"
+  fstype: "{{ ndb_datanode_filesystem }}"
+  opts: defaults,noatime,nofail
+__ndb_datanode_lacks_volume: >-
+  {{ __ndb_common_server.data_node.device | length > 0
+     and __ndb_common_server.data_node.mount != ['src', 'path', 'fstype', 'opts'] | map('extract', __ndb_datanode_mount) | list }}
 # Whether what this run has seen of the VM before still holds
 __ndb_datanode_seen: >-
   {{ __lambdafs_complete | default(false) and 'ndb-datanode.service' in __ndb_common_server.units }}
@@ -40,7 +55,7 @@ __ndb_datanode_started_ids: >-
   {{ __ndb_datanode_cluster.nodes | selectattr('kind', '==', 'datanode') | selectattr('state', '==', 'started')
      | map(attribute='id') }}
 __ndb_datanode_known_ids: >-
-  {{ (ansible_play_hosts | map('extract', hostvars, '__ndb_datanode_disk') | map(attribute='known_ids') | flatten)
+  {{ (ansible_play_hosts | map('extract', hostvars, ['__ndb_common_server', 'data_node', 'known_ids']) | flatten)
      | union(__ndb_datanode_manager_disks.results | map(attribute='known_ids') | flatten)
      | union(__ndb_datanode_started_ids) | sort }}
 __ndb_datanode_known_entry:
@@ -60,7 +75,7 @@ __ndb_datanode_is_newcomer: "{{ __ndb_datanode_id in __ndb_datanode_newcomer_ids
 __ndb_datanode_present: >-
   {%- set found = [] -%}
   {%- for node in __ndb_datanode_nodes if node.name in ansible_play_hosts -%}
-  {%-   set _ = found.append([node.id, hostvars[node.name].__ndb_datanode_disk.has_data]) -%}
+  {%-   set _ = found.append([node.id, hostvars[node.name].__ndb_common_server.data_node.has_data]) -%}
   {%- endfor -%}
   {{ found | items2dict(key_name=0, value_name=1) }}
 __ndb_datanode_lost_groups: >-
@@ -80,7 +95,7 @@ __ndb_datanode_unsettled: >-
   {%-   set vm = hostvars[host] -%}
   {%-   set unit = vm.__ndb_common_server.units['ndb-datanode.service'] -%}
   {%-   if not unit.settled or unit.restart_reasons or (vm.__ndb_datanode_unit_written | default({})).changed | default(false)
-           or __ndb_datanode_known_ids | difference(vm.__ndb_datanode_disk.known_ids) -%}
+           or __ndb_datanode_known_ids | difference(vm.__ndb_common_server.data_node.known_ids) -%}
   {%-     set _ = found.append(host) -%}
   {%-   endif -%}
   {%- endfor -%}

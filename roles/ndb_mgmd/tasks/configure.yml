@@ -3,6 +3,7 @@
   lambdafs.cluster.vm_files:
     files: "{{ __ndb_mgmd_files }}"
   register: __ndb_mgmd_written
+  when: __ndb_mgmd_files | lambdafs.cluster.differing_files(__ndb_common_server.fingerprints) | length > 0
 
 - name: Configure the cluster, unless it runs with this configuration
   ansible.builtin.include_tasks:

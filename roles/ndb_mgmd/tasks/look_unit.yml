@@ -6,3 +6,4 @@
   vars:
     ndb_common_programs: [ndb_mgmd]
     __ndb_common_units: "{{ __ndb_mgmd_units }}"
+    __ndb_common_files: "{{ __ndb_mgmd_files }}"

@@ -6,6 +6,7 @@
   vars:
     ndb_common_programs: "{{ __ndb_mgmd_programs }}"
     __ndb_common_units: "{{ __ndb_mgmd_units }}"
+    __ndb_common_files: "{{ __ndb_mgmd_files }}"
 
 - name: Look at the data nodes' VMs
   ansible.builtin.import_tasks: look_data_nodes.yml

@@ -12,15 +12,17 @@
   run_once: true
   tags: [ndb, health]
 
-- name: Wait until management servers and SQL nodes are connected
+- name: Wait until management servers and SQL nodes are connected, unless that answer said so
   lambdafs.cluster.ndb_cluster_info:
     connectstring: "{{ __ndb_common_connectstring }}"
     wait_for: connected
-    node_ids: "{{ __ndb_common_nodes | rejectattr('kind', '==', 'datanode') | map(attribute='id') }}"
+    node_ids: "{{ __ndb_mgmd_other_ids }}"
     timeout: "{{ 1 if not __ndb_mgmd_data_nodes.met else ndb_mgmd_verify_timeout }}"
   register: __ndb_mgmd_others
   failed_when: false # the check below names every node
   run_once: true
+  when: >-
+    __ndb_mgmd_other_ids is not subset(__ndb_mgmd_data_nodes.nodes | default([]) | selectattr('connected') | map(attribute='id'))
   tags: [ndb, health]
 
 - name: Check that every node is as it should be

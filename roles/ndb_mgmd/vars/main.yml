@@ -122,10 +122,11 @@ __ndb_mgmd_given:
   TimeBetweenEpochs: "{{ ndb_mgmd_time_between_epochs }}"
   TimeBetweenGlobalCheckpoints: "{{ ndb_mgmd_time_between_global_checkpoints }}"
 
+__ndb_mgmd_other_ids: "{{ __ndb_common_nodes | rejectattr('kind', '==', 'datanode') | map(attribute='id') }}"
 # What verify finds wrong with the nodes
 __ndb_mgmd_node_problems: >-
   {{ ([] if __ndb_mgmd_data_nodes.met else [__ndb_mgmd_data_nodes.msg])
-     + ([] if __ndb_mgmd_others.met else [__ndb_mgmd_others.msg])
+     + ([] if __ndb_mgmd_others is skipped or __ndb_mgmd_others.met else [__ndb_mgmd_others.msg])
      + (__ndb_mgmd_data_nodes.newcomer_ids | default([])
         | map('regex_replace', '^(.*)$', 'data node \\1 has no node group yet, expected one'))
      + (__ndb_mgmd_data_nodes.outdated_ids | default([])

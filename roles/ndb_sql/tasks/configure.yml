@@ -3,6 +3,7 @@
   lambdafs.cluster.vm_files:
     files: "{{ __ndb_sql_files }}"
   register: __ndb_sql_written
+  when: __ndb_sql_files | lambdafs.cluster.differing_files(__ndb_common_server.fingerprints) | length > 0
 
 - name: Let AppArmor's profile of the server have its directories
   ansible.builtin.include_tasks: apparmor.yml

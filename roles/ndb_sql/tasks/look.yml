@@ -7,3 +7,4 @@
     ndb_common_programs: "{{ __ndb_sql_programs }}"
     __ndb_common_units:
       ndb-sql.service: ["{{ __ndb_sql_my_cnf }}", "{{ __ndb_sql_init_file }}", "{{ __ndb_sql_unit }}"]
+    __ndb_common_files: "{{ __ndb_sql_files }}"

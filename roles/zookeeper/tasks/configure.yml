@@ -16,8 +16,10 @@
     owner: "{{ __zookeeper_owner }}"
     group: "{{ __zookeeper_owner_group }}"
   register: __zookeeper_configured
+  when: not __zookeeper_server.configured
 
 - name: Write the units of the server and its metrics exporter
   lambdafs.cluster.vm_files:
     files: "{{ __zookeeper_files }}"
   register: __zookeeper_units
+  when: __zookeeper_files | lambdafs.cluster.differing_files(__zookeeper_server.fingerprints) | length > 0

@@ -81,7 +81,7 @@ __zookeeper_reserved_settings: >-
   {{ zookeeper_extra_settings | select('match', '(server|weight|group)\\.|clientPort$|dynamicConfigFile$')
      | union(zookeeper_extra_settings | intersect(__zookeeper_fixed_settings)) }}
 __zookeeper_needed_words: [conf, mntr, srvr]
-__zookeeper_settings: >-
+__zookeeper_common_settings: >-
   {{ zookeeper_extra_settings
      | combine({
          'tickTime': zookeeper_tick_time,
@@ -95,8 +95,16 @@ __zookeeper_settings: >-
          'autopurge.purgeInterval': zookeeper_autopurge_interval,
          '4lw.commands.whitelist': zookeeper_four_letter_words,
        },
-       __zookeeper_metrics_settings if zookeeper_metrics | bool and __zookeeper_server.prometheus_provider else {},
        __zookeeper_fixed_settings) }}
+__zookeeper_expected:
+  settings: "{{ __zookeeper_common_settings }}"
+  prometheus_settings: "{{ __zookeeper_metrics_settings if zookeeper_metrics | bool else {} }}"
+  server_id: "{{ __zookeeper_own.id }}"
+  super_password_file: "{{ zookeeper_super_password_file }}"
+  group: "{{ zookeeper_group }}"
+__zookeeper_settings: >-
+  {{ __zookeeper_common_settings
+     | combine(__zookeeper_expected.prometheus_settings if __zookeeper_server.prometheus_provider else {}) }}
 
 # A server is established when it has been part of a quorum, its list of members names it, and no live
 # ensemble goes on without it. Any other server is a newcomer and starts with a list that is made for it.

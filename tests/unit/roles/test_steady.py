@@ -30,9 +30,8 @@ ENSEMBLE = {
     "servers": [{"id": 0, "name": "a"}, {"id": 1, "name": "b"}],
 }
 DATA_NODE = {
-    "__ndb_common_server": {"units": {"ndb-datanode.service": SETTLED}},
+    "__ndb_common_server": {"units": {"ndb-datanode.service": SETTLED}, "data_node": {"known_ids": [3, 4]}},
     "__ndb_datanode_unit_written": {"changed": False},
-    "__ndb_datanode_disk": {"known_ids": [3, 4]},
 }
 CLUSTER = {
     "nodes": [{"id": number, "kind": "datanode", "state": "started"} for number in (3, 4)],
@@ -104,7 +103,7 @@ def test_an_ensemble_that_lacks_a_member_is_not_steady(change: dict[str, Any]) -
         ("__ndb_common_server/units/ndb-datanode.service/settled", False, False),
         ("__ndb_common_server/units/ndb-datanode.service/restart_reasons", ["the unit"], False),
         ("__ndb_datanode_unit_written/changed", True, False),
-        ("__ndb_datanode_disk/known_ids", [3], False),
+        ("__ndb_common_server/data_node/known_ids", [3], False),
     ],
 )
 def test_data_nodes(path: str, value: Any, steady: bool) -> None:
@@ -160,3 +159,40 @@ def test_management_servers(path: str, value: Any, steady: bool) -> None:
 )
 def test_sql_nodes(path: str, value: Any, steady: bool) -> None:
     assert is_steady("ndb_sql", SQL_NODE, path, value) is steady
+
+
+MOUNT = ["LABEL=ndb-data", "/data/ndb", "xfs", "defaults,noatime,nofail"]
+
+
+@pytest.mark.parametrize(
+    ("device", "mount", "lacks"),
+    [("", [], False), ("/dev/sdb", MOUNT, False), ("/dev/sdb", [], True), ("/dev/sdb", [*MOUNT[:3], "defaults"], True)],
+)
+def test_a_data_volume_that_is_mounted_is_left_alone(device: str, mount: list[str], lacks: bool) -> None:
+    given = {"ndb_common_datanode_data_dir": "/data/ndb", "ndb_datanode_filesystem": "xfs"}
+    role = Roles("ndb_datanode", __ndb_common_server={"data_node": {"device": device, "mount": mount}}, **given)
+    assert role.value("__ndb_datanode_lacks_volume") is lacks
+
+
+RUNNING = {"id": "i-1", "state": "running", "public_ip_address": "203.0.113.1"}
+
+
+@pytest.mark.parametrize(
+    ("listed", "current"),
+    [
+        ([RUNNING], True),
+        ([RUNNING, {"id": "i-2", "state": "stopped"}], True),
+        ([RUNNING, {"id": "i-2", "state": "pending"}], False),
+        ([RUNNING | {"public_ip_address": "203.0.113.2"}], False),
+        ([RUNNING | {"id": "i-2"}], False),
+        ([], False),
+    ],
+)
+def test_an_inventory_is_read_again_unless_it_has_the_vms_that_run(listed: list[Any], current: bool) -> None:
+    role = Roles(
+        "preflight",
+        groups={"aws_ec2": ["a"]},
+        hostvars={"a": {"instance_id": "i-1", "public_ip_address": "203.0.113.1"}},
+        __preflight_account={"resources": {"instances": listed}},
+    )
+    assert role.value("__preflight_inventory_is_current") is current

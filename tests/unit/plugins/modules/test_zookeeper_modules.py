@@ -81,6 +81,38 @@ def test_config_is_written_once(tmp_path: Path, capsys: pytest.CaptureFixture[st
     assert not run(zookeeper_config, capsys, **config(tmp_path))["changed"]
 
 
+@pytest.mark.skipif(Path.home() != Path("/root"), reason="files belong to root")
+def test_server_info_tells_whether_config_has_anything_to_do(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(basic.AnsibleModule, "run_command", lambda *_args, **_options: (0, "LoadState=not-found\n", ""))
+    wanted = config(tmp_path)
+    places = {"conf_dir": "conf", "data_dir": "data", "log_dir": "logs", "exporter": "none", "archive_home": "home"}
+
+    def configured(**change: Any) -> bool:
+        expected = {name: wanted[name] for name in ("settings", "server_id", "super_password_file", "group")}
+        paths = {option: str(tmp_path / name) for option, name in places.items()}
+        found = run(zookeeper_server_info, capsys, **paths, method="archive", user="root", expected=expected | change)
+        return bool(found["configured"])
+
+    assert not configured()
+    assert list(tmp_path.iterdir()) == []
+    run(zookeeper_config, capsys, **wanted)
+    assert configured()
+    for change in (
+        {"server_id": 2},
+        {"group": "daemon"},
+        {"group": "none"},
+        {"settings": wanted["settings"] | {"a": 1}},
+    ):
+        assert not configured(**change)
+    assert configured(prometheus_settings={"a": 1})
+    (tmp_path / "home/lib").mkdir(parents=True)
+    (tmp_path / "home/lib/zookeeper-prometheus-metrics-3.9.1.jar").touch()
+    assert not configured(prometheus_settings={"a": 1})
+    assert not run(zookeeper_config, capsys, **wanted)["changed"]
+
+
 def test_the_ensemble_is_asked_for_what_the_state_says() -> None:
     live = parse_members(LINE)
     present = zookeeper_ensemble.planner({"state": "present", "members": [LINE.replace("server.1", "server.2")]})

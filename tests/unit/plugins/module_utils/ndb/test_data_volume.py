@@ -149,3 +149,23 @@ def test_data_on_an_instance_store_is_found_by_its_mount(source: str, temporary:
 @pytest.mark.parametrize("text", ["", "{", "[]", '{"ds": null}', '{"ds": {"meta_data": {"block-device-mapping": []}}}'])
 def test_without_cloud_inits_mapping_no_disk_is_mapped(text: str) -> None:
     assert volume.mapped_instance_stores(text) == []
+
+
+@pytest.mark.parametrize(
+    ("mounts", "fstab", "source"),
+    [
+        ("/dev/sdb /data xfs rw 0 0\n", "# /dev/old /data xfs\n\nLABEL=d\t/data  xfs nofail 0 0\n", "LABEL=d"),
+        ("/dev/sdb /data xfs rw 0 0\n", "#LABEL=d /data xfs nofail 0 0\n", None),
+        ("/dev/sdb /data xfs rw 0 0\n", None, None),
+        ("/dev/sdb /other xfs rw 0 0\n", "LABEL=d /data xfs nofail 0 0\n", None),
+        ("/dev/sdb /data xfs rw 0 0\ntmpfs /data tmpfs rw 0 0\n", "LABEL=d /data xfs nofail 0 0\n", None),
+    ],
+)
+def test_a_volume_is_mounted_where_kernel_and_fstab_have_it(
+    tmp_path: Path, mounts: str, fstab: str | None, source: str | None
+) -> None:
+    (tmp_path / "mounts").write_text(mounts, encoding="ascii")
+    if fstab:
+        (tmp_path / "fstab").write_text(fstab, encoding="ascii")
+    found = volume.mount_of("/dev/sdb", Path("/data"), tmp_path / "mounts", tmp_path / "fstab")
+    assert found == ([source, "/data", "xfs", "nofail"] if source else [])

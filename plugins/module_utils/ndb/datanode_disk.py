@@ -1,0 +1,55 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""All that a VM has on disk of its data node, as modules tell it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.data_volume import (
+    INSTANCE_DATA,
+    data_volume,
+    is_temporary,
+    mount_of,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_state import has_file_system, known_ids
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
+
+if TYPE_CHECKING:
+    from ansible.module_utils.basic import AnsibleModule
+
+OPTIONS: dict[str, dict[str, Any]] = {
+    "node_id": {"type": "int", "default": 0},
+    "data_dir": {"type": "path", "required": True},
+    "known_file": {"type": "path", "required": True},
+    "device": {"type": "str", "default": "auto"},
+    "label": {"type": "str", "default": "ndb-data"},
+}
+
+
+def describe_disk(module: AnsibleModule, values: Mapping[str, Any]) -> dict[str, Any]:
+    """What the module `ndb_datanode_info` returns for the values of OPTIONS.
+
+    Raises:
+        ValueError: the data volume cannot be told, or the file of known nodes cannot be read.
+    """
+    data_dir = Path(values["data_dir"])
+    instance_data = read_text(INSTANCE_DATA) or ""
+
+    def run(command: Sequence[str]) -> str:
+        output: str = module.run_command(list(command), check_rc=True)[1]
+        return output
+
+    has_data = has_file_system(data_dir, values["node_id"])
+    device, warning = data_volume(values["device"], run, instance_data, values["label"], has_data)
+    if warning:
+        module.warn(warning)
+    return {
+        "has_data": has_data,
+        "known_ids": known_ids(Path(values["known_file"])),
+        "device": device,
+        "mount": mount_of(device, data_dir) if device else [],
+        "temporary": has_data and is_temporary(data_dir, run, instance_data),
+    }

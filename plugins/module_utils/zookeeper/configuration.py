@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Brings a server's files and directories to what the options of the module `zookeeper_config` ask for."""
+
+from __future__ import annotations
+
+import grp
+import pwd
+from collections.abc import Mapping
+from copy import copy
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.files import (
+    IdentityChanged,
+    WantedFile,
+    check_identity,
+    wanted_directories,
+    wanted_files,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.server import read_data
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.write import (
+    make_directory,
+    take_over,
+    write_file,
+)
+
+if TYPE_CHECKING:
+    from ansible.module_utils.basic import AnsibleModule
+
+
+def plan(values: Mapping[str, Any]) -> list[WantedFile]:
+    """The files that the options ask for.
+
+    Raises:
+        IdentityChanged: the VM is another server already.
+        ValueError, KeyError: a file or the settings cannot be read.
+    """
+    data_dir = Path(str(values["settings"]["dataDir"]))
+    zoo_cfg = Path(values["path"])
+    check_identity(read_data(data_dir, _log_dir(values)), values["server_id"], configured=zoo_cfg.exists())
+    return wanted_files(
+        zoo_cfg,
+        data_dir / "myid",
+        Path(values["super_password_file"]),
+        values["settings"],
+        values["server_id"],
+        values.get("members"),
+    )
+
+
+def apply(module: AnsibleModule, values: Mapping[str, Any], files: list[WantedFile]) -> list[str]:
+    """Make the directories and files unless in check mode; returns the paths of those that differed."""
+    owner, group, log_dir = values["owner"], values["group"], _log_dir(values)
+    password_dir = Path(values["super_password_file"]).parent
+    made = [password_dir] if make_directory(module, password_dir, "root", "root", "0755") else []
+    made += [path for path in wanted_directories(files, log_dir) if make_directory(module, path, owner, group, "0750")]
+    data = sorted({Path(str(values["settings"]["dataDir"])) / "version-2", log_dir / "version-2"})
+    made += [path for path in data if take_over(module, path, owner, group)]
+    return [str(path) for path in made] + [str(file.path) for file in files if write_file(module, file, owner, group)]
+
+
+def is_configured(module: AnsibleModule, values: Mapping[str, Any]) -> bool:
+    """Whether apply() would find nothing to do and nothing to refuse. Changes nothing."""
+    looking = copy(module)
+    looking.check_mode = True
+    try:
+        pwd.getpwnam(values["owner"])  # Ansible warns of a user or group that is not there yet
+        grp.getgrnam(values["group"])
+        return not apply(looking, values, plan(values))
+    except (IdentityChanged, ValueError, KeyError, OSError):
+        return False
+
+
+def _log_dir(values: Mapping[str, Any]) -> Path:
+    return Path(values["data_log_dir"] or values["settings"]["dataDir"])
