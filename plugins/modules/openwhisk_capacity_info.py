@@ -125,7 +125,7 @@ def nodes_of(module: AnsibleAWSModule) -> Nodes:
     given = module.params
     region, endpoint_url, connection = get_aws_connection_info(module)
     offers = recall(given["offers_file"], region or "", time.time(), "offers")["offers"].values()
-    known = [item for offer in offers for item in offer["describe_instance_types"]["items"]]
+    known = [item for offer in offers for item in offer.get("describe_instance_types", {}).get("items", [])]
     types = [item for item in known if item["InstanceType"] == given["instance_type"]]
     if not types:
         account = Account(region or "", endpoint_url, connection)
