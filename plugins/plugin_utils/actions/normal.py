@@ -68,7 +68,7 @@ class ActionModule(action_loader.get("ansible.builtin.normal", class_only=True))
         """Whether the connection will run the module in a fork of this process."""
         if not isinstance(self._connection, Connection) or self._connection.become or self._task.async_val:
             return False
-        if not self._connection.is_pipelining_enabled():  # as with ANSIBLE_KEEP_REMOTE_FILES
+        if not self._is_pipelining_enabled("new"):  # as with ANSIBLE_KEEP_REMOTE_FILES
             return False
         host = self._task.delegate_to
         own = task_vars["ansible_delegated_vars"][host] if host else task_vars
