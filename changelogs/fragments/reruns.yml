@@ -26,6 +26,9 @@ minor_changes:
   - ndb_server_info, zookeeper_server_info - tell C(fingerprints) of C(files), which the filter differing_files compares. The
     first tells of a data node's disk too, the second whether zookeeper_config has anything to do.
   - ndb_datanode_info - tells how the data volume is mounted, in C(mount).
+security_fixes:
+  - zookeeper - a password in C(zookeeper_extra_settings), such as C(ssl.keyStore.password), is no longer shown in diffs, in the
+    reasons for a restart or in the VM's log.
 bugfixes:
   - status.yml - says which servers C(--skip-tags) or C(--limit) left out, and why Helm could not read the release.
   - Lab - C(up) works in a shell that has the variables of a lab that is down; C(down) finishes one that was cut off.

@@ -83,6 +83,7 @@ files:
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.configuration import apply, plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.files import IdentityChanged
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.settings import secrets_of
 
 
 def main() -> None:
@@ -90,7 +91,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "path": {"type": "path", "required": True},
-            "settings": {"type": "dict", "required": True},
+            "settings": {"type": "dict", "required": True, "no_log": True},
             "server_id": {"type": "int", "required": True},
             "data_log_dir": {"type": "path"},
             "super_password_file": {"type": "path", "required": True, "no_log": False},
@@ -100,6 +101,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
+    module.no_log_values = secrets_of(module.params["settings"])  # results hide secrets alone
     try:
         files = plan(module.params)
     except (IdentityChanged, ValueError, KeyError) as error:

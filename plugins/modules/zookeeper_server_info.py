@@ -218,6 +218,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import fingerprints
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.configuration import is_configured
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.server import Layout, describe_server
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.settings import secrets_of
 
 
 def main() -> None:
@@ -239,7 +240,7 @@ def main() -> None:
             "expected": {
                 "type": "dict",
                 "options": {
-                    "settings": {"type": "dict", "required": True},
+                    "settings": {"type": "dict", "required": True, "no_log": True},
                     "prometheus_settings": {"type": "dict", "default": {}},
                     "server_id": {"type": "int", "required": True},
                     "super_password_file": {"type": "path", "required": True, "no_log": False},
@@ -253,6 +254,7 @@ def main() -> None:
     )
     values = dict(module.params)
     restart_asked_ago, files, expected = (values.pop(name) for name in ("restart_asked_ago", "files", "expected"))
+    module.no_log_values = secrets_of(expected["settings"] if expected else {})  # results hide secrets alone
     layout = Layout(
         method=values.pop("method"),
         user=values.pop("user"),

@@ -43,9 +43,19 @@ def super_digest(password: str) -> str:
     return f"{SUPER_USER}:{base64.b64encode(digest).decode('ascii')}"
 
 
+def is_secret(name: str) -> bool:
+    """Whether a setting is the super user's digest, or a password such as `ssl.keyStore.password`."""
+    return name == SUPER_DIGEST_KEY or name.lower().endswith("password")
+
+
+def secrets_of(given: Mapping[str, Any]) -> set[str]:
+    """The values that no result may show."""
+    return {value for name, value in written(given).items() if is_secret(name) and value}
+
+
 def masked(settings: Mapping[str, str]) -> dict[str, str]:
-    """The settings with the super user's digest hidden, fit for a diff."""
-    return {name: "(hidden)" if name == SUPER_DIGEST_KEY else value for name, value in settings.items()}
+    """The settings with their secrets hidden, fit for a diff."""
+    return {name: "(hidden)" if is_secret(name) else value for name, value in settings.items()}
 
 
 def differences(running: Mapping[str, str], wanted: Mapping[str, str]) -> list[str]:
@@ -53,7 +63,7 @@ def differences(running: Mapping[str, str], wanted: Mapping[str, str]) -> list[s
     found: list[str] = []
     for name in sorted({*running, *wanted} - {DYNAMIC_FILE_KEY}):
         before, now = running.get(name), wanted.get(name)
-        if before != now and name == SUPER_DIGEST_KEY:
+        if before != now and is_secret(name):
             found.append(f"{name} changed")
         elif before != now:
             found.append(f"{name}: {before or 'unset'} -> {now or 'unset'}")

@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 from ansible.module_utils import basic
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.members import parse_members
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.settings import differences
 from ansible_collections.lambdafs.cluster.plugins.modules import (
     zookeeper_config,
     zookeeper_ensemble,
@@ -111,6 +112,26 @@ def test_server_info_tells_whether_config_has_anything_to_do(
     (tmp_path / "home/lib/zookeeper-prometheus-metrics-3.9.1.jar").touch()
     assert not configured(prometheus_settings={"a": 1})
     assert not run(zookeeper_config, capsys, **wanted)["changed"]
+
+
+@pytest.mark.skipif(Path.home() != Path("/root"), reason="files belong to root")
+def test_a_password_among_the_settings_is_written_and_shown_nowhere(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    logged: list[str] = []
+    monkeypatch.setattr(basic.AnsibleModule, "log", lambda _self, *texts, **_more: logged.extend(map(str, texts)))
+    monkeypatch.setattr(basic.AnsibleModule, "run_command", lambda *_args, **_options: (0, "LoadState=not-found\n", ""))
+    wanted, results = config(tmp_path), []
+    for password in ("hunter2-old", "hunter2-new"):
+        wanted["settings"]["ssl.keyStore.password"] = password
+        results.append(run(zookeeper_config, capsys, **wanted))
+    paths = {name: str(tmp_path / name) for name in ("conf_dir", "data_dir", "log_dir", "exporter")}
+    expected = {name: wanted[name] for name in ("settings", "server_id", "super_password_file")}
+    results.append(run(zookeeper_server_info, capsys, **paths, expected=expected))
+    assert "ssl.keyStore.password=hunter2-new" in (tmp_path / "conf/zoo.cfg").read_text(encoding="ascii")
+    assert "tickTime=1000" in results[1]["diff"][0]["after"]
+    assert len(logged) == len(results)
+    assert "hunter2" not in str([results, logged, differences({"a.password": "hunter2"}, {})])
 
 
 def test_the_ensemble_is_asked_for_what_the_state_says() -> None:
