@@ -31,7 +31,7 @@ options:
   offers_file:
     description:
       - File that keeps for a day which zones and instance types the region offers.
-      - It serves only a deployment whose VMs run, and never decides a problem; otherwise AWS is asked.
+      - AWS is asked anew where the deployment needs more vCPUs than it runs, and before any problem is told.
       - It is written, with its folder, where there is no problem, and not in check mode.
     type: path
     version_added: 0.2.0

@@ -131,8 +131,8 @@ def examine(account: Account, wanted: Wanted, offers: Mapping[str, Any] | None =
     Args:
         account: where to ask.
         wanted: what it must be able to give.
-        offers: by id of an account, its ``offers`` of an earlier run. They serve a deployment that has its VMs and no
-            problem; for any other AWS is asked.
+        offers: by id of an account, its ``offers`` of an earlier run. They serve a deployment that does not grow and
+            has no problem; for any other AWS is asked.
     """
     try:
         account_id = account.identify()

@@ -16,7 +16,7 @@
     owner: "{{ __zookeeper_owner }}"
     group: "{{ __zookeeper_owner_group }}"
   register: __zookeeper_configured
-  when: not __zookeeper_server.configured
+  when: not __zookeeper_server.configured | default(false)
 
 - name: Write the units of the server and its metrics exporter
   lambdafs.cluster.vm_files:

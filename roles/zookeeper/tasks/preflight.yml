@@ -32,6 +32,8 @@
 
 - name: Look at this VM's server
   ansible.builtin.import_tasks: look.yml
+  vars:
+    __zookeeper_compares: true
 
 - name: Find out which ZooKeeper the distribution offers
   ansible.builtin.include_tasks: package_lists.yml
