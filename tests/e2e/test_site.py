@@ -132,8 +132,9 @@ def test_host_keys_are_pinned_by_instance(site: Site) -> None:
 def test_a_forged_host_key_is_refused(site: Site) -> None:
     """Where a VM shows another key than the one that its console told, which a tag keeps."""
     ec2 = site.client("ec2")
-    found = ec2.describe_tags(Filters=[{"Name": "key", "Values": [TAG]}])["Tags"]
-    true_keys = {tag["ResourceId"]: tag["Value"] for tag in found}
+    found = ec2.describe_instances(Filters=[{"Name": "instance-state-name", "Values": ["running"]}])["Reservations"]
+    running = [vm for reservation in found for vm in reservation["Instances"]]
+    true_keys = {vm["InstanceId"]: tag["Value"] for vm in running for tag in vm["Tags"] if tag["Key"] == TAG}
     assert len(set(true_keys.values())) == 4
 
     def pin(keys: Iterable[str]) -> None:
