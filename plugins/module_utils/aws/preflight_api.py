@@ -63,12 +63,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight imp
     version_problem,
     version_warning,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.inventory import LIVE
 
 __all__ = ["HOME_REGIONS", "Account", "Refusal", "Report", "Wanted", "examine"]
 
 STANDARD_VCPU_QUOTA = "L-1216C47A"
 ELASTIC_IP_QUOTA = "L-0263D0A3"
-RUNNING = ("pending", "running")
 # Canonical's account in each partition
 UBUNTU_OWNERS = {"aws": "099720109477", "aws-cn": "837727238323", "aws-us-gov": "513442679011"}
 
@@ -231,7 +231,7 @@ def _examine_quotas(account: Account, wanted: Wanted, types: list[Answer], repor
         if vcpus:
             instances = _instances(account)
             report.note(wanted, "instances", instances)
-            running = [instance for instance in instances if instance["State"]["Name"] in RUNNING]
+            running = [instance for instance in instances if instance["State"]["Name"] in LIVE]
             others = standard_vcpus_running(running, wanted.cluster_name, wanted.eks_cluster)
             report.grows = others + vcpus > standard_vcpus_running(running)
             if report.grows:
@@ -247,7 +247,7 @@ def _examine_quotas(account: Account, wanted: Wanted, types: list[Answer], repor
 
 
 def _instances(account: Account) -> list[Answer]:
-    states = _filters({"instance-state-name": [*RUNNING, "stopping", "stopped", "shutting-down"]})
+    states = _filters({"instance-state-name": [*LIVE, "stopping", "stopped", "shutting-down"]})
     reservations = account.read("ec2", "describe_instances", "Reservations", Filters=states)
     return [instance for reservation in reservations for instance in reservation["Instances"]]
 
