@@ -22,7 +22,7 @@ from tests.e2e.site import CLUSTER, Site, running_site
 pytestmark = [pytest.mark.e2e, pytest.mark.long]
 
 MONITORING = "playbooks/monitoring.yml"
-SUBNET = "10.29.0.0/16"
+SUBNET = "10.28.0.0/16"
 # With alerts for whatever is used at all
 SETTINGS = (
     "lambdafs_zookeeper_count=1",

@@ -18,7 +18,7 @@ COMPOSED = ("instance_id", "lambdafs_cluster", "lambdafs_component", "lambdafs_i
 
 @pytest.fixture(scope="module")
 def first(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    with running_site("second", "10.13.0.0/16", tmp_path_factory.mktemp("second"), *ONLY_ZOOKEEPER) as made:
+    with running_site("second", "10.15.0.0/16", tmp_path_factory.mktemp("second"), *ONLY_ZOOKEEPER) as made:
         yield made
 
 

@@ -248,3 +248,11 @@ def test_what_runs_on_vms_keeps_to_the_oldest_python_that_ansible_takes_there(on
 
 def test_what_runs_on_vms_has_new_types_in_annotations_only(on_vms: list[Path]) -> None:
     assert [place for path in on_vms for place in new_types(path)] == []
+
+
+def test_labs_of_tests_that_run_in_parallel_have_their_own_subnets() -> None:
+    named = re.compile(r'(?:^SUBNET\b.*?|running_site\("\w+", )"(10\.[\d.]+/16)"', re.MULTILINE)
+    files = (ROOT / "tests" / "e2e").glob("test_*.py")
+    subnets = [subnet for path in files for subnet in set(named.findall(path.read_text(encoding="utf-8")))]
+    assert len(subnets) > 10
+    assert sorted(subnets) == sorted(set(subnets))
