@@ -56,6 +56,17 @@ def test_stop_leaves_ndb_running_when_a_data_node_with_an_instance_store_is_unre
     assert "aws_compute" not in output
 
 
+def test_an_experiment_stays_unfinished_if_the_inventory_has_lost_a_driver(tmp_path: Path) -> None:
+    playbook = plays_of(tmp_path, "experiment", "Draw the figure")
+    saved = tmp_path / "groups.json"
+    saved.write_text("{}", encoding="ascii")
+    given = {"experiment_dir": str(tmp_path), "__experiment_first_drivers": ["driver", "gone"]}
+    code, output = play(playbook, write_inventory(tmp_path, _GROUPS), "-e", json.dumps(given))
+    assert code != 0
+    assert "The inventory has lost gone, expected" in output, output
+    assert saved.exists()
+
+
 @pytest.mark.parametrize(
     ("limit", "shown"),
     [("all,localhost", "UNREACHABLE"), ("localhost,other", "Refusing to terminate surplus instances")],

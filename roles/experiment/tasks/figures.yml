@@ -1,4 +1,13 @@
 ---
+# Plays skip a host that a refresh of the inventory has lost, without an error
+- name: Check that the drivers are still in the inventory
+  ansible.builtin.assert:
+    that: __experiment_first_drivers is subset(__experiment_drivers)
+    fail_msg: >-
+      The inventory has lost {{ __experiment_first_drivers | difference(__experiment_drivers) | join(', ') }}, expected to
+      restore the configuration there: run the same command again when status.yml shows the drivers
+    quiet: true
+
 - name: Remove the saved sizes of the Auto Scaling groups
   ansible.builtin.file:
     path: "{{ __experiment_groups_file }}"

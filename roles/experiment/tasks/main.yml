@@ -57,6 +57,7 @@
       {{ (lookup('ansible.builtin.file', __experiment_groups_file) | from_json) if __experiment_groups_file is file
          else __experiment_groups_found }}
     __experiment_cut_off: "{{ __experiment_groups_file is file }}"
+    __experiment_first_drivers: "{{ __experiment_drivers }}"
 
 - name: List the billable resources
   lambdafs.cluster.aws_deployment_info:

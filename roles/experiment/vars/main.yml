@@ -86,7 +86,6 @@ __experiment_part: "{{ hostvars['localhost'].__experiment.plan.systems[__experim
 __experiment_paths: >-
   {{ (__experiment_prepared | default(hostvars['localhost'].__experiment)).paths[__experiment_system] }}
 __experiment_settings: "{{ hostvars['localhost'].__experiment.defaults | combine(__experiment_run.settings) }}"
-__experiment_problems: >-
-  {{ (groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([]))
-     | map('extract', hostvars, '__experiment_problem') | select('defined') }}
+__experiment_drivers: "{{ groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([]) }}"
+__experiment_problems: "{{ __experiment_drivers | map('extract', hostvars, '__experiment_problem') | select('defined') }}"
 __experiment_no_figure: "{{ '; ' ~ __experiment_report.problem if __experiment_report.problem else '' }}"
