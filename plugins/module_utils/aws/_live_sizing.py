@@ -8,25 +8,14 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._sizing import SIZE, Sizing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import FIXED, SCALED, Tier
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._volume_plan import attached_volumes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import Resource, Resources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.instance_plan import tier_instances
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import recorded_disk_size
 
 KINDS = ("instances", "volumes", "eks_clusters", "eks_nodegroups", "auto_scaling_groups")
-_TIERS = {
-    "zookeeper": "ZooKeeperVM",
-    "ndb_mgmd": "NDB_MGM_VM",
-    "ndb_datanode": "NDB_DataNodeVM",
-    "ndb_sql": "NDB_SQL_VM",
-    "driver_lambdafs": "PrimaryLambdaFSClientVM",
-    "driver_hopsfs": "PrimaryHopsFSClientVM",
-}
-_SCALING_GROUPS = {
-    "LambdaFSClientVM": "client",
-    "HopsFSClientVM": "hopsfs_client",
-    "HopsFSNameNodeVM": "hopsfs_namenode",
-}
+_SCALING_GROUPS = {tier.component: tier.setting for tier in SCALED}
 _NODE_GROUPS = {"core-nodes": "eks_core", "invoker-nodes": "eks_invoker"}
 _SIZES = ("paper", "trial")
 
@@ -43,7 +32,7 @@ def live_sizing(
     """
     if not resources["instances"]:
         return {}
-    parts = {tier: _tier(tier, resources["instances"], resources["volumes"]) for tier in _TIERS}
+    parts = {tier.setting: _tier(tier, resources["instances"], resources["volumes"]) for tier in FIXED}
     # The instance with the highest index may be lost, and is then created again
     if parts["zookeeper"]["count"]:
         parts["zookeeper"]["count"] |= 1
@@ -61,8 +50,8 @@ def live_sizing(
     return found | {SIZE: size, "lambdafs_eks": bool(resources["eks_clusters"])}
 
 
-def _tier(name: str, instances: Sequence[Resource], volumes: Sequence[Resource]) -> dict[str, Any]:
-    found, _problems = tier_instances({"name": name, "component": _TIERS[name]}, instances)
+def _tier(tier: Tier, instances: Sequence[Resource], volumes: Sequence[Resource]) -> dict[str, Any]:
+    found, _problems = tier_instances({"name": tier.setting, "component": tier.component}, instances)
     if not found:
         return {"count": 0}
     attached = [attached_volumes(instance, volumes) for instance in found.values()]

@@ -5,30 +5,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
-Settings = Mapping[str, Any]
-
-
-class _Tier(NamedTuple):
-    """A tier of VMs. Its settings are named lambdafs_<setting>_*."""
-
-    name: str
-    setting: str
-    title: str
-
-
-_TIERS = (
-    _Tier("zookeeper", "zookeeper", "ZooKeeper"),
-    _Tier("ndb_mgmd", "ndb_mgmd", "NDB manager"),
-    _Tier("ndb_datanode_type1", "ndb_datanode", "NDB data nodes"),
-    _Tier("ndb_sql", "ndb_sql", "NDB SQL nodes"),
-    _Tier("driver_lambdafs", "driver_lambdafs", "λFS driver"),
-    _Tier("driver_hopsfs", "driver_hopsfs", "HopsFS driver"),
-    _Tier("client_lambdafs", "client", "λFS clients"),
-    _Tier("client_hopsfs", "hopsfs_client", "HopsFS clients"),
-    _Tier("namenode_hopsfs", "hopsfs_namenode", "HopsFS NameNodes"),
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import (
+    FIXED,
+    SCALED,
+    Settings,
+    number,
+    settings_of,
 )
+
 _NODE_GROUPS = ("core", "invoker")
 
 
@@ -45,14 +31,14 @@ def tier_plan(settings: Settings, context: Mapping[str, Any]) -> dict[str, Any]:
 
 def _tiers(settings: Settings, context: Mapping[str, Any]) -> list[dict[str, Any]]:
     tiers = []
-    for tier in _TIERS:
-        own = _settings_of(tier.setting, settings)
+    for tier in FIXED + SCALED:
+        own = settings_of(tier.setting, settings)
         # An Auto Scaling group without a count keeps its size, so it needs no new instances
-        count = _number(own["count"])
+        count = number(own["count"])
         if tier.setting == "ndb_datanode":
             parts = _data_nodes(count, context["datanode_amis"], context["datanode_memory_mib"])
         else:
-            parts = [{"name": tier.name, "count": count, "image_id": own["ami"]}]
+            parts = [{"name": tier.images[0], "count": count, "image_id": own["ami"]}]
         tiers += [
             {
                 **part,
@@ -62,8 +48,8 @@ def _tiers(settings: Settings, context: Mapping[str, Any]) -> list[dict[str, Any
             for part in parts
         ]
     for group in _NODE_GROUPS:
-        own = _settings_of(f"eks_{group}", settings)
-        count = _number(own["count"]) if context["eks"] else 0
+        own = settings_of(f"eks_{group}", settings)
+        count = number(own["count"]) if context["eks"] else 0
         tiers.append({"name": f"eks_{group}", "count": count, "instance_type": own["instance_type"], "managed": True})
     return tiers
 
@@ -79,15 +65,15 @@ def _data_nodes(count: int, amis: Sequence[str], memory_mib: int) -> list[dict[s
 
 def _billed(settings: Settings, context: Mapping[str, Any]) -> list[dict[str, Any]]:
     billed = []
-    for tier in _TIERS:
-        own = _settings_of(tier.setting, settings)
-        image_gib = _number(context["images"].get(tier.name, {}).get("root_volume_gib"))
+    for tier in FIXED + SCALED:
+        own = settings_of(tier.setting, settings)
+        image_gib = number(context["images"].get(tier.images[0], {}).get("root_volume_gib"))
         billed.append(
             {
                 "name": tier.title,
-                "count": len(context["groups"].get(tier.name, [])) if own["count"] == "" else _number(own["count"]),
+                "count": len(context["groups"].get(tier.images[0], [])) if own["count"] == "" else number(own["count"]),
                 "instance_type": own["instance_type"],
-                "volume_gib": max(_number(own["root_volume_gib"]), image_gib) + _number(own.get("data_volume_gib")),
+                "volume_gib": max(number(own["root_volume_gib"]), image_gib) + number(own.get("data_volume_gib")),
                 "public_address": 1,
             }
         )
@@ -96,22 +82,13 @@ def _billed(settings: Settings, context: Mapping[str, Any]) -> list[dict[str, An
     if context["eks"]:
         billed.append({"name": "EKS", "eks_clusters": 1, "load_balancers": 1})
         for group in _NODE_GROUPS:
-            own = _settings_of(f"eks_{group}", settings)
+            own = settings_of(f"eks_{group}", settings)
             billed.append(
                 {
                     "name": f"EKS {group}-nodes",
-                    "count": _number(own["count"]),
+                    "count": number(own["count"]),
                     "instance_type": own["instance_type"],
-                    "volume_gib": _number(own["disk_gib"]),
+                    "volume_gib": number(own["disk_gib"]),
                 }
             )
     return billed
-
-
-def _settings_of(tier: str, settings: Settings) -> dict[str, Any]:
-    prefix = f"lambdafs_{tier}_"
-    return {name.removeprefix(prefix): settings[name] for name in settings if name.startswith(prefix)}
-
-
-def _number(value: Any) -> int:
-    return int(float(value or 0))

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import FIXED, SCALED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import endpoint_warning, support_warning
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE, FIRST_ID, MGMD, SQL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import is_leaving, launched_by
@@ -18,17 +19,7 @@ Report = dict[str, Any]
 Resource = Mapping[str, Any]
 Resources = Mapping[str, list[Resource]]
 
-TIERS: Mapping[str, str] = {
-    "ZooKeeperVM": "ZooKeeper",
-    "NDB_MGM_VM": "NDB manager",
-    "NDB_DataNodeVM": "NDB data nodes",
-    "NDB_SQL_VM": "NDB SQL nodes",
-    "PrimaryLambdaFSClientVM": "λFS driver",
-    "PrimaryHopsFSClientVM": "HopsFS driver",
-    "LambdaFSClientVM": "λFS clients",
-    "HopsFSClientVM": "HopsFS clients",
-    "HopsFSNameNodeVM": "HopsFS NameNodes",
-}
+TIERS: Mapping[str, str] = {tier.component: tier.title for tier in FIXED + SCALED}
 OTHER_TIER = "other VMs"
 SOON_DAYS = 30
 # The VM tags that the collection sets, and the prefix of the tags that AWS sets

@@ -85,7 +85,6 @@
     kinds: ["{{ eks_openwhisk_namenode_kind }}", "nodejs:default"]
     kubernetes_version: "{{ lambdafs_eks_version }}"
     timeout: "{{ eks_openwhisk_image_check_timeout }}"
-  register: __eks_openwhisk_images
   when:
     - eks_openwhisk_image_check | bool
     - ansible_run_tags | intersect(['all', 'preflight', 'eks', 'openwhisk', 'install']) | length > 0

@@ -6,7 +6,6 @@
     ca_file: "{{ __eks_openwhisk_ca }}"
     invokers: "{{ eks_openwhisk_invoker_replicas }}"
     timeout: "{{ eks_openwhisk_probe_timeout }}"
-  register: __eks_openwhisk_probe
   connection: "{{ __eks_openwhisk_client_connection }}"
   delegate_to: "{{ eks_openwhisk_client }}"
   when: __eks_openwhisk_answers

@@ -17,9 +17,7 @@ __preflight_published_images:
 # The instances to check, and the resources that are billed by the hour once all of them exist
 __preflight_tiers: "{{ __preflight_plan.tiers }}"
 __preflight_paid: "{{ __preflight_plan.billed }}"
-__preflight_plan: "{{ __preflight_settings | lambdafs.cluster._tier_plan(__preflight_context) }}"
-__preflight_settings: "{{ dict(__preflight_setting_names | zip(query('ansible.builtin.vars', *__preflight_setting_names))) }}"
-__preflight_setting_names: "{{ query('ansible.builtin.varnames', '^lambdafs_.+_(count|instance_type|ami|gib)$') }}"
+__preflight_plan: "{{ __lambdafs_tier_settings | lambdafs.cluster._tier_plan(__preflight_context) }}"
 __preflight_context:
   eks: "{{ lambdafs_eks | bool }}"
   nat_gateway: "{{ lambdafs_nat_gateway | bool }}"

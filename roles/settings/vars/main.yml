@@ -112,31 +112,16 @@ __lambdafs_availability_zones: "{{ lambdafs_availability_zones | lambdafs.cluste
 __lambdafs_public_subnet_cidrs: "{{ lambdafs_public_subnet_cidrs | lambdafs.cluster.as_list }}"
 __lambdafs_private_subnet_cidrs: "{{ lambdafs_private_subnet_cidrs | lambdafs.cluster.as_list }}"
 __lambdafs_operator_cidrs: "{{ lambdafs_operator_cidrs | lambdafs.cluster.as_list }}"
-__lambdafs_zookeeper_private_ips: "{{ lambdafs_zookeeper_private_ips | lambdafs.cluster.as_list }}"
-__lambdafs_ndb_mgmd_private_ips: "{{ lambdafs_ndb_mgmd_private_ips | lambdafs.cluster.as_list }}"
-__lambdafs_ndb_datanode_private_ips: "{{ lambdafs_ndb_datanode_private_ips | lambdafs.cluster.as_list }}"
-__lambdafs_ndb_sql_private_ips: "{{ lambdafs_ndb_sql_private_ips | lambdafs.cluster.as_list }}"
-__lambdafs_driver_lambdafs_private_ips: "{{ lambdafs_driver_lambdafs_private_ips | lambdafs.cluster.as_list }}"
-__lambdafs_driver_hopsfs_private_ips: "{{ lambdafs_driver_hopsfs_private_ips | lambdafs.cluster.as_list }}"
 __lambdafs_ndb_datanode_amis: "{{ lambdafs_ndb_datanode_amis | lambdafs.cluster.as_list }}"
 __lambdafs_eks_endpoint_cidrs: "{{ lambdafs_eks_endpoint_cidrs | lambdafs.cluster.as_list }}"
 __lambdafs_eks_logging: "{{ lambdafs_eks_logging | lambdafs.cluster.as_list }}"
 __lambdafs_eks_admins: "{{ lambdafs_eks_admins | lambdafs.cluster.as_list }}"
 
-# The tiers of the role aws_compute, for plays without that role. "types" is the number of a tier's AMIs
-__lambdafs_vm_tiers:
-  - {name: zookeeper, component: ZooKeeperVM, vm_name: "lambdafs-zookeeper-{index}", types: 1,
-     count: "{{ lambdafs_zookeeper_count | int }}"}
-  - {name: ndb_mgmd, component: NDB_MGM_VM, vm_name: "ndb-manager-node-{index}", types: 1,
-     count: "{{ lambdafs_ndb_mgmd_count | int }}"}
-  - {name: ndb_datanode, component: NDB_DataNodeVM, vm_name: "ndb-datanode-type{type}-{index}", types: 2,
-     count: "{{ lambdafs_ndb_datanode_count | int }}"}
-  - {name: ndb_sql, component: NDB_SQL_VM, vm_name: "ndb-sql-node-{index}", types: 1,
-     count: "{{ lambdafs_ndb_sql_count | int }}"}
-  - {name: driver_lambdafs, component: PrimaryLambdaFSClientVM, vm_name: "lambda-fs-client-driver-{index}", types: 1,
-     count: "{{ lambdafs_driver_lambdafs_count | int }}"}
-  - {name: driver_hopsfs, component: PrimaryHopsFSClientVM, vm_name: "hops-fs-client-driver-{index}", types: 1,
-     count: "{{ lambdafs_driver_hopsfs_count | int }}"}
+__lambdafs_vm_tiers: "{{ __lambdafs_tier_settings | lambdafs.cluster._vm_tiers(preflight_images | default({})) }}"
+__lambdafs_tier_settings: "{{ dict(__lambdafs_tier_names | zip(query('ansible.builtin.vars', *__lambdafs_tier_names))) }}"
+__lambdafs_tier_names: >-
+  {{ query('ansible.builtin.varnames', '^lambdafs_.+_(count|instance_type|ami|gib|private_ips|iops|throughput)$',
+           '^create_.+_fs_client_vm$') }}
 
 # The `aws` that came with the collection's requirements, else the one on PATH
 __lambdafs_aws_beside: "{{ ansible_playbook_python | dirname }}/aws"

@@ -93,9 +93,28 @@ def test_the_descriptions_give_the_table_of_sizes() -> None:
         assert f"V({paper}) by default, V({sizes['trial'][name]}) with " in " ".join(option["description"])
 
 
-def test_the_shared_tiers_are_those_that_are_created() -> None:
-    roles = Roles("settings", "aws_compute", groups={}, preflight_images=dict.fromkeys(IMAGES, "ami-1"))
-    assert roles.value("__lambdafs_vm_tiers") == [
-        {key: tier[key] for key in ("name", "component", "vm_name", "count")} | {"types": len(tier["images"])}
-        for tier in roles.value("__aws_compute_tiers")
-    ]
+def test_a_tier_takes_its_settings_as_they_are_typed() -> None:
+    settings = Roles(
+        "settings",
+        groups={},
+        preflight_images={name: {"id": f"ami-{name}"} for name in IMAGES},
+        lambdafs_size="trial",
+        lambdafs_ndb_datanode_count="6",
+        lambdafs_ndb_datanode_private_ips="10.0.1.4, 10.0.1.5",
+        lambdafs_ndb_datanode_root_volume_gib="40",
+        lambdafs_data_volume_iops=4000,
+    )
+    assert settings.value("__lambdafs_vm_tiers[2]") == {
+        "name": "ndb_datanode",
+        "component": "NDB_DataNodeVM",
+        "vm_name": "ndb-datanode-type{type}-{index}",
+        "types": 2,
+        "images": [{"id": "ami-ndb_datanode_type1"}, {"id": "ami-ndb_datanode_type2"}],
+        "instance_type": "m5.large",
+        "private_ips": ["10.0.1.4", "10.0.1.5"],
+        "count": 6,
+        "root_volume_gib": 40,
+        "data_volume_gib": 32,
+        "performance": {"root": {"iops": 0, "throughput": 0}, "data": {"iops": 4000, "throughput": 0}},
+        "shrink": "never",
+    }

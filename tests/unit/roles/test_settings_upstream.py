@@ -142,7 +142,7 @@ def test_a_driver_that_is_not_to_be_made_stays_where_it_is_there() -> None:
 @pytest.mark.parametrize(("given", "shrink"), [({}, "free"), ({"create_hops_fs_client_vm": False}, "confirmed")])
 def test_a_stopped_driver_goes_only_where_that_is_confirmed(given: dict[str, Any], shrink: str) -> None:
     compute = Roles("settings", "aws_compute", groups={}, **given)
-    assert compute.value("(__aws_compute_tiers | last).shrink") == shrink
+    assert compute.value("(__lambdafs_vm_tiers | last).shrink") == shrink
 
 
 def test_the_manual_has_the_same_names() -> None:

@@ -3,11 +3,9 @@
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.inventory import (
     INVENTORY,
     absence_problems,
@@ -115,10 +113,3 @@ def test_another_deployment_is_told_apart_without_asking_aws() -> None:
 def test_hosts_are_read_from_their_variables() -> None:
     variables = {"a": {"instance_id": "i-1", "lambdafs_cluster": "prod", "private_ip_address": "10.0.0.1"}, "b": {}}
     assert hosts_of(["a", "b"], variables) == [host("a", "i-1", address="10.0.0.1"), host("b", cluster="")]
-
-
-def test_the_names_of_vms_are_where_preflight_reads_them() -> None:
-    made = yaml.safe_load((Path(INVENTORY).parents[1] / "roles/aws_compute/vars/main.yml").read_text(encoding="utf-8"))
-    for tier in made["__aws_compute_tiers"]:
-        assert tier["component"]
-        assert tier["vm_name"].format(index=1, type=len(tier["images"]))

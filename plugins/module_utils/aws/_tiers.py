@@ -1,0 +1,97 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The tiers of a deployment's VMs, and what the settings make of them. Makes no AWS calls."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.text import as_list
+
+Settings = Mapping[str, Any]
+
+
+class Tier(NamedTuple):
+    """VMs with one job. Their settings are named lambdafs_<setting>_*, and their tag Component is `component`."""
+
+    setting: str
+    title: str
+    component: str
+    images: tuple[str, ...]
+    """The keys of its images in `preflight_images`. For an Auto Scaling group also its inventory group."""
+    vm_name: str = ""
+    shrink: str = "free"
+
+
+FIXED = (
+    Tier("zookeeper", "ZooKeeper", "ZooKeeperVM", ("zookeeper",), "lambdafs-zookeeper-{index}", "never_below_quorum"),
+    Tier("ndb_mgmd", "NDB manager", "NDB_MGM_VM", ("ndb_mgmd",), "ndb-manager-node-{index}", "confirmed"),
+    Tier(
+        "ndb_datanode",
+        "NDB data nodes",
+        "NDB_DataNodeVM",
+        ("ndb_datanode_type1", "ndb_datanode_type2"),
+        "ndb-datanode-type{type}-{index}",
+        "never",
+    ),
+    Tier("ndb_sql", "NDB SQL nodes", "NDB_SQL_VM", ("ndb_sql",), "ndb-sql-node-{index}"),
+    Tier(
+        "driver_lambdafs",
+        "λFS driver",
+        "PrimaryLambdaFSClientVM",
+        ("driver_lambdafs",),
+        "lambda-fs-client-driver-{index}",
+    ),
+    Tier(
+        "driver_hopsfs", "HopsFS driver", "PrimaryHopsFSClientVM", ("driver_hopsfs",), "hops-fs-client-driver-{index}"
+    ),
+)
+"""The tiers whose instances the role aws_compute creates."""
+
+SCALED = (
+    Tier("client", "λFS clients", "LambdaFSClientVM", ("client_lambdafs",)),
+    Tier("hopsfs_client", "HopsFS clients", "HopsFSClientVM", ("client_hopsfs",)),
+    Tier("hopsfs_namenode", "HopsFS NameNodes", "HopsFSNameNodeVM", ("namenode_hopsfs",)),
+)
+"""The tiers that are Auto Scaling groups."""
+
+# In upstream's configuration file, false means "do not create a driver", never "terminate it"
+_UPSTREAM_SWITCHES = {"driver_lambdafs": "create_lambda_fs_client_vm", "driver_hopsfs": "create_hops_fs_client_vm"}
+
+
+def vm_tiers(settings: Settings, images: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the FIXED tiers as instance_plan() takes them.
+
+    Args:
+        settings: the tiers' variables by name. Numbers and lists may be strings.
+        images: the images that the preflight has selected; empty in playbooks that create no VM.
+    """
+    return [_vm_tier(tier, settings, images) for tier in FIXED]
+
+
+def _vm_tier(tier: Tier, settings: Settings, images: Mapping[str, Any]) -> dict[str, Any]:
+    own = settings_of(tier.setting, settings)
+    return {
+        "name": tier.setting,
+        "component": tier.component,
+        "vm_name": tier.vm_name,
+        "types": len(tier.images),
+        "images": [images[key] for key in tier.images if key in images],
+        "instance_type": own["instance_type"],
+        "private_ips": as_list(own["private_ips"]),
+        **{name: number(own[name]) for name in ("count", "root_volume_gib", "data_volume_gib")},
+        "performance": {kind: settings_of(f"{kind}_volume", settings) for kind in ("root", "data")},
+        "shrink": "confirmed" if _UPSTREAM_SWITCHES.get(tier.setting) in settings else tier.shrink,
+    }
+
+
+def settings_of(part: str, settings: Settings) -> dict[str, Any]:
+    """Return the settings lambdafs_<part>_* by the rest of their names."""
+    prefix = f"lambdafs_{part}_"
+    return {name.removeprefix(prefix): settings[name] for name in settings if name.startswith(prefix)}
+
+
+def number(value: Any) -> int:
+    """Return a setting as an integer; 0 if it is empty."""
+    return int(float(value or 0))
