@@ -38,6 +38,7 @@ SETTINGS = (
     "lambdafs_driver_hopsfs_count=0",
     "lambdafs_eks_core_count=1",
     "lambdafs_ndb_datanode_instance_type=m5d.large",  # has an instance store
+    "driver_vm_install_method=archive",  # the AMIs have Hadoop, which would leave nothing to install
 )
 
 
