@@ -50,7 +50,9 @@
   ignore_unreachable: true
   tags: [ndb]
   vars:
-    __stop_ids: "{{ hostvars['localhost'].__stop_unsure | selectattr('name', 'eq', inventory_hostname) | map(attribute='id') }}"
+    # Ansible validates a role's arguments whatever the tags, so this is also read when NDB is skipped
+    __stop_ids: >-
+      {{ hostvars['localhost'].__stop_unsure | default([]) | selectattr('name', 'eq', inventory_hostname) | map(attribute='id') }}
   roles:
     - role: lambdafs.cluster.members
   tasks:

@@ -56,6 +56,13 @@ def test_stop_leaves_ndb_running_when_a_data_node_with_an_instance_store_is_unre
     assert "aws_compute" not in output
 
 
+@pytest.mark.parametrize("selection", ["--tags=openwhisk", "--skip-tags=ndb"])
+def test_a_stop_without_ndb_does_not_inspect_the_data_nodes(tmp_path: Path, selection: str) -> None:
+    playbook = plays_of(tmp_path, "stop", "Check where those data nodes store their data")
+    code, output = play(playbook, write_inventory(tmp_path, _GROUPS), selection, "-e", "lambdafs_index=0")
+    assert code == 0, output
+
+
 def test_an_experiment_stays_unfinished_if_the_inventory_has_lost_a_driver(tmp_path: Path) -> None:
     playbook = plays_of(tmp_path, "experiment", "Draw the figure")
     saved = tmp_path / "groups.json"
