@@ -97,11 +97,11 @@ def test_a_volume_grows_and_does_not_shrink(site: Site) -> None:
     size = root_volume(site)["Size"]
     faster = "lambdafs_root_volume_iops=4000", "lambdafs_root_volume_throughput=500"
     settings = " ".join((f"lambdafs_zookeeper_root_volume_gib={size + 8}", *faster))
-    every_task = {"ANSIBLE_STDOUT_CALLBACK": "default"}
-    result = site.play("site.yml", "--tags", "compute", "-e", settings, environment=every_task).succeeded()
+    result = provision(site, settings, tags="compute").succeeded()
     volume = root_volume(site)
     assert (volume["Size"], volume["Iops"], volume["Throughput"]) == (size + 8, 4000, 500)
-    assert re.search(r"aws_compute : Grow the file systems\] \** (ok|changed): ", result.text), result.output[-3000:]
+    # The lab's VMs are containers; test_file_system_growth.py grows a file system
+    assert re.search(r"Grow the file systems\] \** \[WARNING\]: This host has no disks of its own", result.text)
     assert {"Key": "FileSystemGrowth", "Value": "done"} in volume["Tags"]
     refused = provision(site, f"lambdafs_zookeeper_root_volume_gib={size}", tags="compute")
     assert (refused.code != 0, "EBS volumes cannot shrink" in refused.text) == (True, True), refused.output[-3000:]
