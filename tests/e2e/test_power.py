@@ -38,7 +38,6 @@ SETTINGS = (
     "lambdafs_driver_hopsfs_count=0",
     "lambdafs_eks_core_count=1",
     "lambdafs_ndb_datanode_instance_type=m5d.large",  # has an instance store
-    "driver_vm_install_method=archive",  # the AMIs have Hadoop, which would leave nothing to install
 )
 
 
@@ -48,8 +47,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     folder = tmp_path_factory.mktemp("power")
     Site("power", SUBNET, 0, folder).lab("ndb-archive")
     with running_site("power", SUBNET, folder, *SETTINGS) as made:
-        first = made.play("site.yml", "-e", "lambdafs_client_count=1").succeeded()
-        (folder / "first.log").write_text(first.output, encoding="utf-8")
+        made.play("site.yml", "-e", "lambdafs_client_count=1").succeeded()
         yield made
 
 
@@ -75,12 +73,6 @@ def nodes(site: Site) -> list[int]:
     names = sorted(eks.list_nodegroups(clusterName=cluster)["nodegroups"])
     groups = [eks.describe_nodegroup(clusterName=cluster, nodegroupName=name)["nodegroup"] for name in names]
     return [group["scalingConfig"]["desiredSize"] for group in groups]
-
-
-def test_the_client_was_installed_while_eks_made_its_cluster(site: Site) -> None:
-    first = (site.state_root / "first.log").read_text(encoding="utf-8")
-    unpacking = [re.findall(r"archive\.yml for i-", part) for part in first.split("PLAY [Finish the EKS cluster]")]
-    assert [bool(found) for found in unpacking] == [True, False]
 
 
 def test_a_node_group_that_was_scaled_to_zero_is_reported_and_started(site: Site) -> None:

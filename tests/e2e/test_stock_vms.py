@@ -38,6 +38,7 @@ SMALLEST = (
     "lambdafs_ndb_replicas=1",
     "lambdafs_eks_core_count=1",
     "lambdafs_namenode_deployments=1",
+    "lambdafs_client_count=1",
     "lambdafs_connection=bastion",
     f"lambdafs_bastion=ubuntu@{BASTION}",
 )
@@ -123,6 +124,8 @@ def abroad(site, tmp_path_factory):
 def test_the_bundle_deploys_on_stock_vms_through_a_bastion(site, abroad, bundle):
     result = abroad.play("site.yml", "-e", f"lambdafs_software='{bundle}'").succeeded()
     assert "[SUCCESS] basic test of λFS" in result.text
+    unpacking = ["archive.yml for i-" in part for part in result.output.split("PLAY [Finish the EKS cluster]")]
+    assert unpacking == [True, False], "the client is installed while EKS creates its cluster"
     # amazon.aws.iam_role warns of that return value on every call
     deprecations = re.findall(r"\[DEPRECATION WARNING\]: (.*)", result.output)
     assert [line for line in deprecations if "assume_role_policy_document_raw" not in line] == []
@@ -139,6 +142,6 @@ def test_the_bundle_deploys_on_stock_vms_through_a_bastion(site, abroad, bundle)
 def test_a_second_run_with_the_bundle_at_a_url_changes_nothing(abroad, bundle):
     with serving(bundle, GATEWAY) as url:
         result = abroad.play("site.yml", "-e", f"lambdafs_software={url}").succeeded()
-    assert len(result.changed) == 6
+    assert len(result.changed) == 7
     assert set(result.changed.values()) == {0}
     assert "[SUCCESS] basic test of λFS" in result.text
