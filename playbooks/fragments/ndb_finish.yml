@@ -1,6 +1,6 @@
 ---
 # NDB after ndb_start.yml, in the order that its protocol demands
-- name: Wait for the existing data nodes
+- name: Wait for the data nodes to start
   hosts: ndb_datanode
   <<: &on_vms
     become: true
@@ -50,7 +50,7 @@
           tags: [configure, ndb, service]
       tags: [service]
 
-- name: Redistribute data to new data nodes
+- name: Redistribute data to added data nodes, if any
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
   <<: *on_vms
   tasks:

@@ -52,7 +52,7 @@
         name: lambdafs.cluster.ndb_mgmd
         tasks_from: run.yml
 
-- name: Start the existing data nodes
+- name: Start the data nodes, except those added to a running cluster
   hosts: ndb_datanode
   <<: *on_vms
   tasks:

@@ -8,7 +8,7 @@
     - name: End the run if a host has failed
       ansible.builtin.import_tasks: tasks/no_vm_lost.yml
 
-- name: Discard the old database password
+- name: Discard the old database password, if any
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
   become: true
   gather_facts: false

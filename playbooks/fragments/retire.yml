@@ -62,7 +62,7 @@
       when: __retire_unit.rc == 0
     - *checked
 
-- name: Terminate surplus VMs
+- name: Terminate surplus VMs, if any
   hosts: localhost
   connection: local
   gather_facts: false

@@ -129,7 +129,7 @@ def test_a_resize_fails_when_it_cannot_check_a_data_node(tmp_path, changed, unre
         ("rolling_restart", "Restart the SQL nodes", "restart NDB's nodes"),
         ("upgrade", "Check that the upgrade may begin", "upgrade NDB"),
         ("fragments/drivers", "Format new file systems", "format the file system again"),
-        ("fragments/old_password", "Discard the old database password", "discard the old password"),
+        ("fragments/old_password", "Discard the old database password, if any", "discard the old password"),
     ],
 )
 def test_a_step_refuses_without_its_check(tmp_path: Path, playbook: str, name: str, refusal: str) -> None:
