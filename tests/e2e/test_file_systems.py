@@ -551,7 +551,7 @@ def test_an_interrupted_experiment_restores_the_release_of_openwhisk(
     too_large, _folder = experiment(site, tmp_path / "large.yml", LAMBDAFS_ALONE + SHORT_WRITE + axis % 30000)
     wanted, folder = experiment(site, tmp_path / "cpu.yml", LAMBDAFS_ALONE + SHORT_WRITE + axis % 2000)
     revisions = platform.revisions()
-    assert "expected room for 20 deployments" in site.play("playbooks/experiment.yml", *too_large).text
+    assert "expected capacity for 20 deployments" in site.play("playbooks/experiment.yml", *too_large).text
     overridden = site.play("playbooks/experiment.yml", *wanted, "-e", "eks_openwhisk_namenode_millicpus=3000")
     assert "eks_openwhisk_namenode_millicpus is passed with -e" in overridden.text
     assert platform.revisions() == revisions
