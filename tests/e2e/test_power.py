@@ -220,9 +220,8 @@ def test_openwhisk_goes_to_a_chart_from_git_and_stays_there(site: Site, tmp_path
     assert "nothing was changed: claim owdev-" in refused.text
     assert platform.revisions() == before
     upgraded = site.play(UPGRADE, *settings).succeeded()
-    assert re.search(
-        rf"-1.0.1 at commit \w+ will be upgraded to openwhisk-1.0.2 at commit {commit[:12]}", upgraded.text
-    )
+    plan = rf"openwhisk-1\.0\.1 at commit [0-9a-f]{{12}} will be upgraded to openwhisk-1\.0\.2 at commit {commit[:12]}"
+    assert re.search(plan, upgraded.text)
     assert len(platform.revisions()) == len(before) + 1
     assert platform.versions() == actions
     again = site.play(UPGRADE, *settings).succeeded()
