@@ -39,7 +39,7 @@ def parser() -> argparse.ArgumentParser:
     which.add_argument(
         "--port", type=int, help=f"loopback port of its AWS API (LAMBDAFS_LAB_PORT, {settings.DEFAULT_PORT})"
     )
-    top = argparse.ArgumentParser(prog="python -m lab", description="The cloud on one machine.", parents=[which])
+    top = argparse.ArgumentParser(prog="python -m lab", description="Emulate AWS on one machine.", parents=[which])
     commands = top.add_subparsers(dest="command", required=True)
 
     def add(name: str, text: str, run: Callable[[argparse.Namespace, Console], int]) -> argparse.ArgumentParser:
@@ -47,19 +47,19 @@ def parser() -> argparse.ArgumentParser:
         command.set_defaults(run=run)
         return command
 
-    add("up", "bring the lab up", _up)
-    add("down", "remove every trace of the lab", _down).add_argument(
+    add("up", "start the lab", _up)
+    add("down", "stop the lab and remove everything it created", _down).add_argument(
         "--purge", action="store_true", help="remove the VM image and its cache too"
     )
-    add("status", "show what exists and how it is", _status).add_argument("--json", action="store_true")
+    add("status", "show the lab's components and their state", _status).add_argument("--json", action="store_true")
     add("env", "print shell variables that point at the lab", _env).add_argument("--json", action="store_true")
     add("calls", "count the AWS API requests so far", _calls).add_argument(
-        "--reset", action="store_true", help="begin to count anew after printing"
+        "--reset", action="store_true", help="reset the counters after printing"
     )
-    add("image", "make the VM image if it is missing, and print its name", _image)
-    add("ndb-archive", "build the archive of NDB if it is missing, and print its path", _ndb_archive)
-    add("second-python", "unpack a Python of another series if it is missing, and print its path", _second_python)
-    add("hadoop-archives", "pack the stand-in for Hadoop, and print the directory", _hadoop_archives).add_argument(
+    add("image", "build the VM image if it is missing, and print its name", _image)
+    add("ndb-archive", "build the NDB archive if it is missing, and print its path", _ndb_archive)
+    add("second-python", "unpack a second Python version if it is missing, and print its path", _second_python)
+    add("hadoop-archives", "package the fake Hadoop, and print the directory", _hadoop_archives).add_argument(
         "--dir", type=Path, help="where to write the archives (the lab's state directory)"
     )
     add("containers-conf", "write a containers.conf that fits this machine", _containers_conf).add_argument(

@@ -62,13 +62,13 @@ def up(lab: LabSettings, report: Report) -> None:
         kubernetes = packages.ensure(report)
         zookeeper_distribution.ensure(report)
         chart_repository.write(lab.files)
-        report("packing the stand-in for Hadoop")
+        report("packaging the fake Hadoop")
         archives.write(lab.files.hadoop_archives)
         if _serves(lab):
             network.ensure(lab)
             return
         process.end(lab.files.pid)
-        report("making the network")
+        report("creating the network")
         podman.remove(*(container.name for container in podman.containers(lab.name)))
         _end_clusters(lab.name, lab.files)
         network.ensure(lab)
@@ -87,7 +87,7 @@ def down(name: str, purge: bool, report: Report) -> None:
     """
     files = LabFiles(state_root() / name)
     with exclusive(files.state_dir):
-        report("ending the server")
+        report("stopping the API server")
         process.end(files.pid)
         _end_clusters(name, files)
         containers_conf.write(files.containers_conf)
@@ -117,7 +117,7 @@ def _refuse_other_settings(lab: LabSettings) -> None:
     if known is not None and known != lab and process.recorded(lab.files.pid):
         raise LabError(
             f"lab {lab.name} runs with subnet {known.subnet}, port {known.port} and VMs of {known.vm}, "
-            f"asked for {lab.subnet}, {lab.port} and {lab.vm}; "
+            f"but you requested {lab.subnet}, {lab.port} and {lab.vm}; "
             f"run `python -m lab --name {lab.name} down` first, or choose another --name"
         )
 

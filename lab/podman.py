@@ -103,7 +103,7 @@ def _run(arguments: tuple[str, ...], stdin: IO[bytes] | None = None) -> subproce
         raise LabError("podman was not found in PATH; run `apt-get install podman runc`") from error
     except subprocess.TimeoutExpired as error:
         raise LabError(
-            f"`{shown}` gave no answer in {TIMEOUT_SECONDS} s; look at the machine's load, then run again"
+            f"`{shown}` did not finish within {TIMEOUT_SECONDS} s; check the machine's load, then run again"
         ) from error
     require_success(done, shown)
     return done

@@ -42,7 +42,7 @@ def check_machine() -> None:
         )
     if os.geteuid() != 0:
         raise LabError(
-            f"running as user id {os.geteuid()}, the lab needs root (it makes a network bridge): "
+            f"running as user id {os.geteuid()}, the lab needs root (it creates a network bridge): "
             "put `sudo -E` before the same command"
         )
     if missing := missing_packages():
@@ -138,6 +138,6 @@ def check_port(port: int) -> None:
             probe.bind(("127.0.0.1", port))
         except OSError as error:
             raise LabError(
-                f"127.0.0.1:{port} is taken by another program ({error.strerror}); "
+                f"127.0.0.1:{port} is in use by another program ({error.strerror}); "
                 "expected a free port: choose another with --port"
             ) from error

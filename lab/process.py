@@ -84,7 +84,7 @@ def end(pid_file: Path, grace_seconds: float = 10.0) -> bool:
         return True
     finally:
         os.close(descriptor)
-    raise LabError(f"process {process.pid} did not end within {grace_seconds} s of SIGKILL; look at it with ps")
+    raise LabError(f"process {process.pid} did not end within {grace_seconds} s of SIGKILL; inspect it with ps")
 
 
 def marked(variable: str, value: str) -> list[ProcessId]:
@@ -114,7 +114,7 @@ def end_marked(variable: str, value: str, grace_seconds: float = 3.0) -> int:
         if not found:
             break
     if left := marked(variable, value):
-        raise LabError(f"process {left[0].pid} did not end within {grace_seconds} s of SIGKILL; look at it with ps")
+        raise LabError(f"process {left[0].pid} did not end within {grace_seconds} s of SIGKILL; inspect it with ps")
     return number
 
 

@@ -29,10 +29,12 @@ def await_ssh(address: str, stop: threading.Event, timeout_seconds: float = 60.0
         if monotonic() > deadline:
             raise LabError(
                 f"sshd at {address}:{PORT} did not answer within {timeout_seconds:.0f} s; "
-                "look at `podman logs` and `journalctl` in its container"
+                "check `podman logs` and `journalctl` in its container"
             )
         if stop.wait(pause):
-            raise LabError(f"the wait for sshd at {address} was ended by the server's own end; run `up` again")
+            raise LabError(
+                f"the wait for sshd at {address} was interrupted because the API server stopped; run `up` again"
+            )
         pause = min(pause * 1.5, _LONGEST_PAUSE_SECONDS)
 
 

@@ -288,7 +288,7 @@ def _take_id(cursor: Cursor) -> int:
     cursor.execute("SELECT value FROM hdfs_variables WHERE id = %s FOR UPDATE", [_INODE_ID])
     row = cursor.fetchone()
     if row is None:
-        raise HadoopError(IO, f"hdfs_variables has no row {_INODE_ID}, expected the inode counter: format anew")
+        raise HadoopError(IO, f"hdfs_variables has no row {_INODE_ID}, expected the inode counter: format again")
     found = int.from_bytes(bytes(row[0]), "big")
     cursor.execute("UPDATE hdfs_variables SET value = %s WHERE id = %s", [_long(found + 1), _INODE_ID])
     return found

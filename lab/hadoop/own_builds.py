@@ -60,8 +60,8 @@ class Build:
         program = _PROGRAMS.get(self.archive)
         if program and not (found / program).is_file():
             raise LabError(
-                f"{VARIABLES[self.archive]} is {self.path}, which has no {program}, expected a folder or an archive"
-                " with one folder that has: correct it"
+                f"{VARIABLES[self.archive]} is {self.path}, which has no {program}, expected a directory or archive"
+                " with one top directory that contains it: correct the path"
             )
         return found
 
@@ -150,7 +150,7 @@ def find(environment: Mapping[str, str]) -> dict[str, Build]:
         if not installed:
             raise LabError(
                 f"no Java 8 found in /usr/lib/jvm, expected one for {VARIABLES[HADOOP]} and {VARIABLES[HOPSFS]}:"
-                f" install openjdk-8-jdk-headless, or set {VARIABLES[JDK]} to the folder or archive of a JDK 8"
+                f" install openjdk-8-jdk-headless, or set {VARIABLES[JDK]} to the directory or archive of a JDK 8"
             )
         found[JDK] = Build(JDK, installed[0].resolve())
     return found

@@ -119,7 +119,7 @@ class ControlPlane:
                     f"see the logs in {self.directory}"
                 )
             if stopped(POLL_SECONDS):
-                raise LabError("the start of a control plane was ended by the server's own end; run `up` again")
+                raise LabError("the API server stopped while a control plane was starting; run `up` again")
 
     def round(self) -> None:
         """Start what ended by itself again."""

@@ -233,7 +233,7 @@ def apply() -> None:
     answers = (_cancel_refresh, _describe_refreshes, _disable_metrics, _start_refresh)
     for method, answer in zip(RESPONSE_METHODS, answers, strict=True):
         if hasattr(AutoScalingResponse, method):
-            raise LabError(f"moto has {method} now, expected the moto of the lock file; remove the mend")
+            raise LabError(f"moto has {method} now, expected the moto of the lock file; remove this patch")
         setattr(AutoScalingResponse, method, answer)
     InstanceState.lifecycle_state = property(  # type: ignore[assignment]
         lambda self: shown_lifecycle(self.__dict__["lifecycle_state"], self.instance.state),

@@ -37,7 +37,7 @@ def apply() -> None:
         ("remove_client_id_from_open_id_connect_provider", _remove),
     ):
         if hasattr(IamResponse, name):
-            raise LabError(f"moto has {name} now, expected the moto of the lock file; remove the mend")
+            raise LabError(f"moto has {name} now, expected the moto of the lock file; remove this patch")
         setattr(IamResponse, name, method)
     original_create = IAMBackend.create_open_id_connect_provider
     original_delete = IAMBackend.delete_open_id_connect_provider

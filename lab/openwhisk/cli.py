@@ -30,7 +30,7 @@ PROXY_BYTES = 50 * limits.MEGABYTE
 def parser() -> argparse.ArgumentParser:
     """The command line's grammar."""
     options = argparse.ArgumentParser(
-        prog="python -m lab.openwhisk", description="A stand-in for OpenWhisk's API server.", epilog=_EPILOG
+        prog="python -m lab.openwhisk", description="A fake OpenWhisk API server.", epilog=_EPILOG
     )
     options.add_argument("--bind", default="127.0.0.1", help="address to listen on (%(default)s)")
     options.add_argument("--port", type=int, required=True, help="TCP port; 0 takes a free one and prints it")

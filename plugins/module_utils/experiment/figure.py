@@ -49,7 +49,7 @@ PERCENTILES: Columns = {
 # Stands in where there are no percentiles
 MEAN: Columns = {"latency_mean_ms": ("solid", "full", "mean latency")}
 PANELS: Mapping[str, Columns] = {
-    "operations a second": {"throughput_ops_per_s": ("solid", "full", "")},
+    "operations per second": {"throughput_ops_per_s": ("solid", "full", "")},
     "latency (ms)": PERCENTILES,
     "US$ per million operations\nall servers, whole EKS nodes": {"usd_per_million_ops": ("solid", "full", "")},
     "US$ per million operations\nNameNodes only": {
@@ -58,7 +58,7 @@ PANELS: Mapping[str, Columns] = {
     },
 }
 # Column of the table that the horizontal axis may have, and its name there
-SIZES = {"clients": "client VMs beside the driver", "namenodes": "NameNode deployments (HopsFS: VMs)"}
+SIZES = {"clients": "client VMs, excluding the driver", "namenodes": "NameNode deployments (HopsFS: VMs)"}
 # A linear axis shows no difference between values that lie further apart
 FACTOR_OF_LOGARITHM = 30
 _MAX_TICKS = 10
@@ -134,9 +134,9 @@ def figure_of(rows: Sequence[Row]) -> Figure:
     ]
     add_heading(figure, handles, rows)
     clients = {row.clients for row in rows}
-    load = f"; {clients.pop()} {SIZES['clients']}" if len(clients) == 1 else ""
+    load = f"; {SIZES['clients']}: {clients.pop()}" if len(clients) == 1 else ""
     repetitions = max(row.repetition for row in rows)
-    runs = f"means of up to {repetitions} runs, with the least and the greatest" if repetitions > 1 else "one run each"
+    runs = f"means of up to {repetitions} runs, with minimum and maximum" if repetitions > 1 else "one run each"
     figure.supxlabel(f"{', '.join(dict.fromkeys(row.experiment for row in rows))}: {runs}{load}", fontsize=8)
     return figure
 

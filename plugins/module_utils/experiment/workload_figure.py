@@ -38,7 +38,7 @@ _LATENCY_PANELS: dict[str, Columns] = {
     **{name: {name: ("solid", "none", "")} for name in ("mkdir", "rename", "delete")},
 }
 _TIMELINE_PANELS: dict[str, Columns] = {
-    "operations a second": {"throughput_ops_per_s": ("solid", "none", "")},
+    "operations per second": {"throughput_ops_per_s": ("solid", "none", "")},
     "live NameNodes": {"live_namenodes": ("solid", "none", "")},
     "cumulative US$\nall servers, whole EKS nodes": {"servers_usd": ("solid", "none", "")},
     "cumulative US$\nNameNodes only": {

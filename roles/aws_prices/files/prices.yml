@@ -1,9 +1,9 @@
 ---
 # On-demand prices of AWS in US dollars, without taxes: an hour of a VM with Linux of the size large by family (other sizes
 # cost in proportion), of a NAT gateway, a classic load balancer, a public IPv4 address and an EKS control plane in
-# standard support; a GiB of a volume for a month. Written anew from AWS's price list by `make prices`.
+# standard support; a GiB of a volume for a month. Generated from AWS's price list by `make prices`.
 date: 2026-12-19
-# Read on that date. A price on which sources disagree was left out
+# Read on that date. A price on which sources disagree is omitted
 sources:
   - skypilot-org/skypilot-catalog, catalogs/v8/aws/vms.csv at 00148f2 (VMs)
   - aws/karpenter-provider-aws, zz_generated.pricing_aws.go of 2026-01-19 (further families in us-east-1)

@@ -59,7 +59,7 @@ def test_the_page_begins_with_the_state_then_the_vms_by_zone() -> None:
     assert page.text_of("title") == ["lambdafs is available"]
     assert [text.removeprefix("✓") for text in page.text_of("h1")] == ["lambdafs is available"]
     assert page.text_of("p")[0] == "λFS deployment lambdafs in us-east-1, as of 2026-12-22 18:20 UTC"
-    assert page.text_of("h2") == ["Where the VMs stand", "ZooKeeper", "NDB", "OpenWhisk", "VMs", "Network"]
+    assert page.text_of("h2") == ["VM placement", "ZooKeeper", "NDB", "OpenWhisk", "VMs", "Network"]
     assert page.text_of("th", role="columnheader") == ["tier", "zone unknown", "zone-0", "zone-1"]
     cells = [" ".join(text.split()) for text in page.text_of("td", role="cell")[:3]]
     assert cells == ["", "zone-0 ✓vm-0running, 10.0.0.0 ✓vm-2running, 10.0.0.2", "zone-1 ✓vm-1running, 10.0.0.1"]
@@ -86,7 +86,7 @@ def test_costs_problems_and_what_ends_soon_are_shown() -> None:
     ends = [{"what": "certificate", "ends": "2027-01-10T08:00:00Z", "days": 19}]
     page = Page(status_html(running(costs=costs, ends_soon=ends, problems=["AWS has no vm-9"])))
     assert page.text_of("li")[0] == "AWS has no vm-9"
-    assert page.text_of("h2")[:3] == ["What needs a look", "Where the VMs stand", "Expires soon"]
+    assert page.text_of("h2")[:3] == ["Problems", "VM placement", "Expires soon"]
     assert "in 19 days" in page.text_of("td")
     assert "$4.00 per hour, $96.00 per day, based on a list" in page.text_of("caption")
     assert page.text_of("span", style="width:25.0%") == [""]
