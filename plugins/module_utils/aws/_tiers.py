@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The tiers of a deployment's VMs, and what the settings make of them. Makes no AWS calls."""
+"""The tiers of a deployment's VMs, and their settings. Makes no AWS calls."""
 
 from __future__ import annotations
 
@@ -58,6 +58,7 @@ SCALED = (
 
 # In upstream's configuration file, false means "do not create a driver", never "terminate it"
 _UPSTREAM_SWITCHES = {"driver_lambdafs": "create_lambda_fs_client_vm", "driver_hopsfs": "create_hops_fs_client_vm"}
+_NUMBERS = ("count", "root_volume_gib", "data_volume_gib")
 
 
 def vm_tiers(settings: Settings, images: Mapping[str, Any]) -> list[dict[str, Any]]:
@@ -80,10 +81,18 @@ def _vm_tier(tier: Tier, settings: Settings, images: Mapping[str, Any]) -> dict[
         "images": [images[key] for key in tier.images if key in images],
         "instance_type": own["instance_type"],
         "private_ips": as_list(own["private_ips"]),
-        **{name: number(own[name]) for name in ("count", "root_volume_gib", "data_volume_gib")},
+        **{name: _number_setting(f"lambdafs_{tier.setting}_{name}", settings) for name in _NUMBERS},
         "performance": {kind: settings_of(f"{kind}_volume", settings) for kind in ("root", "data")},
         "shrink": "confirmed" if _UPSTREAM_SWITCHES.get(tier.setting) in settings else tier.shrink,
     }
+
+
+def _number_setting(name: str, settings: Settings) -> int:
+    """Return a setting as an integer. Playbooks such as status.yml read it without validating the settings."""
+    try:
+        return number(settings[name])
+    except (TypeError, ValueError, OverflowError):
+        raise ValueError(f"{name} is {settings[name]!r}, expected a number without a unit: correct it") from None
 
 
 def settings_of(part: str, settings: Settings) -> dict[str, Any]:

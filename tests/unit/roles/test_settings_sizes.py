@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from ansible.errors import AnsibleError
 from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import read_role_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import aws_planned_costs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import SETTINGS as UPSTREAM
@@ -118,3 +119,10 @@ def test_a_tier_takes_its_settings_as_they_are_typed() -> None:
         "performance": {"root": {"iops": 0, "throughput": 0}, "data": {"iops": 4000, "throughput": 0}},
         "shrink": "never",
     }
+
+
+@pytest.mark.parametrize("value", ["20GB", "inf", [20]])
+def test_a_size_that_is_not_a_number_is_reported_by_name(value: Any) -> None:
+    settings = Roles("settings", groups={}, lambdafs_zookeeper_root_volume_gib=value)
+    with pytest.raises(AnsibleError, match=r"lambdafs_zookeeper_root_volume_gib is .+, expected a number"):
+        settings.value("__lambdafs_vm_tiers")
