@@ -160,7 +160,7 @@ def test_an_upgrade_that_is_cut_off_twice_is_finished_by_the_next_run(site: Site
     }
     given = [part for setting in settings for part in ("-e", setting)]
     # Each time the second server of a tier is about to change
-    assert site.play_until_task(UPGRADE, 2, 0, *given, task="zookeeper : Restart the selected")
+    assert site.play_until_task(UPGRADE, 2, 0, *given, task="Restart the selected ZooKeeper server")
     assert len(set(homes(site).values())) > 2
     assert site.play_until_task(UPGRADE, 2, 0, *given, task="ndb_datanode : Restart the data node")
     (backup,) = backups.glob("2*")

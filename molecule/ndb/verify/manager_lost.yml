@@ -41,7 +41,7 @@
     - name: Check the refusal
       ansible.builtin.assert:
         that: >-
-          'data nodes 3, 4 have the cluster\'s data, expected the copy that each run keeps' in refused.stdout ~ refused.stderr
+          'data nodes 3, 4 have the cluster\'s data, expected the copy that each run saves' in refused.stdout ~ refused.stderr
         fail_msg: "{{ refused.stdout ~ refused.stderr }}"
 
     - name: Run where the copy is
