@@ -31,6 +31,8 @@ OF_A_LAPTOP = {
     "lambdafs_ssh_public_key",
 }
 """Settings of the lab's inventory that name files of a control node."""
+OF_A_HOST = {"ndb_common_archive", "ndb_common_archive_checksum"}
+"""Settings of the lab's inventory that depend on a VM's image. For the published images they equal the defaults."""
 HANDED_OVER = """
 - hosts: localhost
   gather_facts: false
@@ -106,7 +108,7 @@ class Awx:
     def _handed_over(self) -> dict[str, Any]:
         """What the role gives to AWX's modules when the settings of lab and site are its `awx_settings`."""
         lab = self._site.checkout / "inventory" / "lab" / "group_vars" / "all" / "lab.yml"
-        names = yaml.safe_load(lab.read_text(encoding="utf-8")).keys() - OF_A_LAPTOP
+        names = yaml.safe_load(lab.read_text(encoding="utf-8")).keys() - OF_A_LAPTOP - OF_A_HOST
         settings = {name: f"{{{{ {name} }}}}" for name in names if not name.startswith("__")}
         settings |= dict(setting.split("=", 1) for setting in self._site.settings)
         answer, playbook = self._folder / "handed_over.json", self._folder / "handed_over.yml"
