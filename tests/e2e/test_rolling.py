@@ -111,8 +111,7 @@ def logs_in(site: Site, password: str) -> bool:
 def test_both_passwords_are_taken_until_every_client_has_the_new_one(site: Site) -> None:
     old = password_file(site).read_text(encoding="ascii")
     # The second look is the one before the old password ends: a module that has begun to end it would go on
-    look = "Gather NDB host state"
-    assert site.play_until_task(RENEW, 2, 0, "-e", "renew_now=ndb_password", task=look)
+    assert site.play_until_task(RENEW, 2, 0, "-e", "renew_now=ndb_password", task="Gather NDB host state")
     new = password_file(site).read_text(encoding="ascii")
     assert (old != new, logs_in(site, old), logs_in(site, new)) == (True, True, True)
     assert "resuming an interrupted rotation" in site.play(RENEW).succeeded().text

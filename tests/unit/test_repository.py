@@ -13,7 +13,7 @@ import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
 
-from tests.repository import BINARY, ROOT, project_content, project_files
+from tests.repository import BINARY, PLAYBOOK_FILES, ROOT, project_content, project_files
 from tools.group_vars import GROUP_VARS, render_from_role
 
 THIS = Path(__file__).relative_to(ROOT)
@@ -256,3 +256,16 @@ def test_labs_of_tests_that_run_in_parallel_have_their_own_subnets() -> None:
     subnets = [subnet for path in files for subnet in set(named.findall(path.read_text(encoding="utf-8")))]
     assert len(subnets) > 10
     assert sorted(subnets) == sorted(set(subnets))
+
+
+def test_end_to_end_tests_interrupt_tasks_that_exist() -> None:
+    """Most of these tests are long, so `make test` would not notice a renamed task."""
+    awaited = {
+        name
+        for path in (ROOT / "tests" / "e2e").glob("test_*.py")
+        for name in re.findall(r'\btask="(?:\w+ : )?([^"]+)"', path.read_text(encoding="utf-8"))
+    }
+    files = [*ROOT.glob("roles/*/tasks/*.yml"), *PLAYBOOK_FILES]
+    names = [name for path in files for name in re.findall(r"- name: (.+)", path.read_text(encoding="utf-8"))]
+    assert len(awaited) > 5
+    assert {end for end in awaited if not any(name.endswith(end) for name in names)} == set()
