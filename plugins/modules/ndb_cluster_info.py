@@ -130,9 +130,14 @@ met:
   type: bool
 """
 
+import time
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
+
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import (
     CONDITIONS,
+    Cluster,
     Configurations,
     as_summary,
     ask_cluster,
@@ -140,6 +145,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view 
     wait_for,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import (
+    Address,
     ManagementError,
     parse_connectstring,
 )
@@ -152,6 +158,36 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connectio
     login_of,
     require_pymysql,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+
+
+class _Answer(NamedTuple):
+    cluster: Cluster
+    configurations: Configurations
+    unmet: list[str]
+    failure: str
+
+
+def _query(addresses: Sequence[Address], values: Mapping[str, Any], timeout: float) -> _Answer:
+    """Wait for the condition, then query the configurations. Repeats both if the management server fails in between."""
+    deadline = time.monotonic() + timeout
+
+    def attempt() -> _Answer:
+        cluster, unmet = wait_for(
+            lambda: ask_cluster(addresses, values["answer_timeout"]),
+            values["wait_for"] or "answering",
+            values["node_ids"],
+            deadline - time.monotonic(),
+        )
+        configurations, failure = Configurations(), ""
+        if values["generations"] and cluster.view:
+            try:
+                configurations = ask_configurations(cluster.view, values["answer_timeout"])
+            except (OSError, ValueError, ManagementError) as error:
+                failure = f"could not get the data nodes' configuration from {cluster.view.address}: {error}"
+        return _Answer(cluster, configurations, unmet, failure)
+
+    return poll(attempt, lambda answer: not answer.failure, timeout)
 
 
 def main() -> None:
@@ -175,18 +211,11 @@ def main() -> None:
     except ValueError as error:
         module.fail_json(msg=f"connectstring: {error}")
     may_wait = bool(values["wait_for"]) and not module.check_mode
-    cluster, left = wait_for(
-        lambda: ask_cluster(addresses, values["answer_timeout"]),
-        values["wait_for"] or "answering",
-        values["node_ids"],
-        values["timeout"] if may_wait else 0,
-    )
-    configurations = Configurations()
-    if values["generations"] and cluster.view:
-        try:
-            configurations = ask_configurations(cluster.view, values["answer_timeout"])
-        except (OSError, ValueError, ManagementError) as error:
-            module.fail_json(msg=f"could not get the data nodes' configuration from {cluster.view.address}: {error}")
+    cluster, configurations, left, failure = _query(addresses, values, values["timeout"] if may_wait else 0)
+    if failure:
+        if not may_wait:
+            module.fail_json(msg=failure)
+        left.append(failure)
     result = {**as_summary(cluster, configurations), "met": not left}
     if values["login_socket"] or values["login_host"]:
         require_pymysql(module)
