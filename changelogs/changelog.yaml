@@ -357,6 +357,8 @@ releases:
           and NDB servers, regardless of the counts.
         - "eks_openwhisk - API calls run on the \u03BBFS driver with any inventory,\
           \ and the default 20 NameNodes fit on the default nodes."
+        - ndb_cluster_info - a wait continues if the management server fails between
+          two queries. This could abort a rolling restart.
         - ndb_datanode - a new disk is no longer mounted over existing data, and the
           wait for a start lasts as long as its phases advance.
         - ndb_schema - databases get the missing default of ``hdfs_variables.value``.
