@@ -253,7 +253,7 @@ def test_what_runs_on_vms_has_new_types_in_annotations_only(on_vms: list[Path]) 
 def test_labs_of_tests_that_run_in_parallel_have_their_own_subnets() -> None:
     named = re.compile(r'(?:^SUBNET\b.*?|running_site\("\w+", )"(10\.[\d.]+/16)"', re.MULTILINE)
     files = (ROOT / "tests" / "e2e").glob("test_*.py")
-    subnets = [subnet for path in files for subnet in set(named.findall(path.read_text(encoding="utf-8")))]
+    subnets = [subnet for path in files for subnet in set(named.findall(text_of(path)))]
     assert len(subnets) > 10
     assert sorted(subnets) == sorted(set(subnets))
 
@@ -263,9 +263,9 @@ def test_end_to_end_tests_interrupt_tasks_that_exist() -> None:
     awaited = {
         name
         for path in (ROOT / "tests" / "e2e").glob("test_*.py")
-        for name in re.findall(r'\btask="(?:\w+ : )?([^"]+)"', path.read_text(encoding="utf-8"))
+        for name in re.findall(r'\btask="(?:\w+ : )?([^"]+)"', text_of(path))
     }
     files = [*ROOT.glob("roles/*/tasks/*.yml"), *PLAYBOOK_FILES]
-    names = [name for path in files for name in re.findall(r"- name: (.+)", path.read_text(encoding="utf-8"))]
+    names = [name for path in files for name in re.findall(r"- name: (.+)", text_of(path))]
     assert len(awaited) > 5
     assert {end for end in awaited if not any(name.endswith(end) for name in names)} == set()
