@@ -8,6 +8,9 @@
       internal: [benchmark, configure, driver, health, install, namenodes, preflight, service]
       hosts: [localhost, all]
 
+- name: Prepare the cost report of a failed run
+  ansible.builtin.import_playbook: fragments/cost_report.yml
+
 - name: Preflight
   ansible.builtin.import_playbook: fragments/preflight.yml
 
@@ -73,7 +76,8 @@
 
 - name: Restore the configuration of drivers, clients and NameNodes
   ansible.builtin.import_playbook: fragments/drivers.yml
-  when: hostvars['localhost'].__experiment_todo | length > 0 or hostvars['localhost'].__experiment_cut_off
+  vars:
+    __drivers_skipped: "{{ hostvars['localhost'].__experiment_todo | length == 0 and not hostvars['localhost'].__experiment_cut_off }}"
 
 - name: Draw the figure
   hosts: localhost

@@ -8,6 +8,9 @@
       internal: [configure, driver, health, install, namenodes, openwhisk, preflight, service]
       hosts: [localhost, all]
 
+- name: Prepare the cost report of a failed run
+  ansible.builtin.import_playbook: fragments/cost_report.yml
+
 - name: Load the deployment state
   ansible.builtin.import_playbook: fragments/state.yml
 
@@ -86,7 +89,8 @@
 
 - name: Update the password and SSH key of drivers, clients and HopsFS NameNodes
   ansible.builtin.import_playbook: fragments/drivers.yml
-  when: hostvars['localhost'].renew_due | intersect(['ndb_password', 'ssh_key']) | length > 0
+  vars:
+    __drivers_skipped: "{{ hostvars['localhost'].renew_due | intersect(['ndb_password', 'ssh_key']) | length == 0 }}"
 
 - name: Discard the old database password
   ansible.builtin.import_playbook: fragments/old_password.yml

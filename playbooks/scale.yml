@@ -10,6 +10,9 @@
       internal: [health, install, namenodes, preflight, service]
       hosts: [localhost]
 
+- name: Prepare the cost report of a failed run
+  ansible.builtin.import_playbook: fragments/cost_report.yml
+
 - name: Run the preflight checks
   ansible.builtin.import_playbook: fragments/preflight.yml
 

@@ -11,27 +11,7 @@
       hosts: "{{ ['localhost', 'all'] if lambdafs_namenode_prune | default(false) | bool else ['localhost'] }}"
 
 - name: Prepare the cost report of a failed run
-  hosts: localhost
-  connection: local
-  gather_facts: false
-  tags: [always]
-  roles:
-    - role: lambdafs.cluster.values
-  tasks:
-    - name: Record the deployment for the running_costs callback
-      ansible.builtin.set_fact:
-        __lambdafs_billed_deployment:
-          cluster_name: "{{ lambdafs_cluster_name }}"
-          project: "{{ lambdafs_project }}"
-          region: "{{ lambdafs_region }}"
-          eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
-    - name: Print a reminder if the callback is not enabled
-      ansible.builtin.debug:
-        msg: >-
-          If this run fails, the AWS resources that it created keep running and are billed until the playbook
-          lambdafs.cluster.stop or lambdafs.cluster.teardown is run. To get a report of them after a failure, set
-          ANSIBLE_CALLBACKS_ENABLED=lambdafs.cluster.running_costs, or callbacks_enabled in ansible.cfg.
-      when: "'lambdafs.cluster.running_costs' not in query('ansible.builtin.config', 'CALLBACKS_ENABLED') | flatten"
+  ansible.builtin.import_playbook: fragments/cost_report.yml
 
 - name: Run the preflight checks
   ansible.builtin.import_playbook: fragments/preflight.yml

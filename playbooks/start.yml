@@ -11,6 +11,9 @@
       internal: [configure, health, install, namenodes, network, preflight, service]
       hosts: [localhost, all]
 
+- name: Prepare the cost report of a failed run
+  ansible.builtin.import_playbook: fragments/cost_report.yml
+
 - name: Start the instances of the selected tiers
   hosts: localhost
   connection: local

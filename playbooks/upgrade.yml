@@ -10,6 +10,9 @@
       internal: [backup, configure, driver, eks, health, install, list, namenodes, network, preflight, provision, service]
       hosts: [localhost, zookeeper, ndb_mgmd, ndb_datanode, ndb_sql, driver_lambdafs]
 
+- name: Prepare the cost report of a failed run
+  ansible.builtin.import_playbook: fragments/cost_report.yml
+
 - name: Run the preflight checks
   ansible.builtin.import_playbook: fragments/preflight.yml
 

@@ -1,5 +1,6 @@
 ---
-# Sets up the file systems. Both need NDB; λFS also needs ZooKeeper and OpenWhisk
+# Sets up the file systems. Both need NDB; λFS also needs ZooKeeper and OpenWhisk.
+# To skip it, set __drivers_skipped. With `when` on the import, the skipped tasks would overwrite registered results
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: vms.yml
 
@@ -8,6 +9,11 @@
   connection: local
   gather_facts: false
   tags: [configure, driver, namenodes]
+  pre_tasks: &skip
+    - name: End the play if the importing playbook skips the file systems
+      ansible.builtin.meta: end_play
+      when: __drivers_skipped | default(false)
+      tags: [always]
   roles:
     - role: lambdafs.cluster.values
   tasks:
@@ -38,6 +44,7 @@
     gather_facts: false
     any_errors_fatal: true
     max_fail_percentage: 0
+    pre_tasks: *skip
     roles:
       - role: lambdafs.cluster.members
   tasks:

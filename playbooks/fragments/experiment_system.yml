@@ -16,7 +16,8 @@
 
 - name: Install and configure the clients
   ansible.builtin.import_playbook: drivers.yml
-  when: __experiment_system in hostvars['localhost'].__experiment_todo
+  vars:
+    __drivers_skipped: "{{ __experiment_system not in hostvars['localhost'].__experiment_todo }}"
 
 - name: Run the benchmarks from the system's driver
   hosts: "driver_{{ __experiment_system | default('lambdafs') | replace('_cache', '') }}[0]"

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Prints what a failed run of site.yml leaves running."""
+"""Prints what a failed run leaves running."""
 
 from __future__ import annotations
 
@@ -12,8 +12,10 @@ version_added: 0.2.0
 author:
   - lambdafs.cluster developers (@lambdafs)
 description:
-  - When C(site.yml) fails, loses a host or is interrupted, lists the deployment's billed AWS resources with their cost
-    per hour, and the commands to continue, stop or tear down. The report goes to standard error.
+  - When a playbook that can add billed resources fails, loses a host or is interrupted, lists the deployment's billed
+    AWS resources with their cost per hour, and the commands to continue, stop or tear down. The report goes to standard
+    error.
+  - These playbooks are C(site), C(start), C(scale), C(experiment), C(upgrade) and C(renew).
   - Prints nothing after a successful run, in check mode, for other playbooks, or if nothing is billed.
   - Queries AWS only after a failure, with the credentials of the control node's environment.
   - The commands repeat the run's inventory and extra variables. Values that may be secret are replaced by shell
@@ -31,7 +33,7 @@ from typing import Any
 from ansible import constants, context
 from ansible.plugins.callback import CallbackBase
 
-# The fact in which site.yml identifies its deployment
+# The fact in which a playbook identifies its deployment
 _FACT = "__lambdafs_billed_deployment"
 
 

@@ -13,10 +13,9 @@ import yaml
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._scope import Declaration, Run, scope_problems
 
 from tests.repository import ROOT
+from tests.unit.playbook_tasks import ENTRY_POINTS
 from tests.unit.static_hosts import play, write_inventory
 
-_README = (ROOT / "README.md").read_text(encoding="utf-8")
-PLAYBOOKS = sorted(set(re.findall(r"^\| `(?:playbooks/)?(\w+)\.yml` \|", _README, re.MULTILINE)))
 # status.yml reads the tags of the tiers from ansible_skip_tags
 _NOT_ON_TASKS = {"status": {"zookeeper", "ndb", "openwhisk"}}
 
@@ -34,7 +33,7 @@ def declaration(name: str) -> Declaration:
     return Declaration(**first["vars"]["__scope"])
 
 
-@pytest.mark.parametrize("name", PLAYBOOKS)
+@pytest.mark.parametrize("name", ENTRY_POINTS)
 def test_the_declared_tags_are_the_real_ones(name: str) -> None:
     if name == "awx" and not find_spec("ansible_collections.awx"):
         pytest.skip("awx.awx is not installed: newer Ansible packages do not include it")
@@ -46,7 +45,7 @@ def test_the_declared_tags_are_the_real_ones(name: str) -> None:
     assert declared.tags - _NOT_ON_TASKS.get(name, set()) == real - {"always", "never"}
 
 
-@pytest.mark.parametrize("name", PLAYBOOKS)
+@pytest.mark.parametrize("name", ENTRY_POINTS)
 def test_only_the_outer_declaration_counts(name: str) -> None:
     for entry in entries(name)[1:]:
         imported = entry.get("ansible.builtin.import_playbook", "").removesuffix(".yml")
@@ -63,7 +62,7 @@ def test_documented_commands_are_accepted() -> None:
     assert ("site", "skip-tags", "verify") in commands
     for name, option, given in commands:
         tags = frozenset(given.split(","))
-        if name in PLAYBOOKS:
+        if name in ENTRY_POINTS:
             assert scope_problems(declaration(name), Run(tags) if option == "tags" else Run(skipped=tags)) == []
 
 
@@ -88,5 +87,5 @@ def test_a_run_is_rejected_by_its_first_task(tmp_path: Path, playbook: str, argu
 
 
 def test_the_readme_lists_every_playbook_that_is_not_a_former_name_of_a_fragment() -> None:
-    for name in {path.stem for path in ROOT.glob("playbooks/*.yml")} - {*PLAYBOOKS}:
+    for name in {path.stem for path in ROOT.glob("playbooks/*.yml")} - {*ENTRY_POINTS}:
         assert [entry.get("ansible.builtin.import_playbook") for entry in entries(name)] == [f"fragments/{name}.yml"]

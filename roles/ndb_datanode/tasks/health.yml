@@ -1,6 +1,11 @@
 ---
+# Not an import: a skipped wait would overwrite the status of the cluster, which later plays read
 - name: Wait for the data nodes to start
-  ansible.builtin.import_tasks: wait.yml
+  ansible.builtin.include_tasks:
+    file: wait.yml
+    apply:
+      tags: [ndb, health]
+  run_once: true
   vars:
     __ndb_datanode_awaited_ids: "{{ __ndb_datanode_plan.established_play_ids }}"
   when: __ndb_datanode_plan.established_play_ids | length > 0

@@ -1,0 +1,70 @@
+"""A skipped task registers `skipped`, which must not replace a result that later tasks read."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from pathlib import Path
+
+import pytest
+
+from tests.repository import ROOT
+from tests.unit.playbook_tasks import ENTRY_POINTS, Task, tasks_of
+
+CONSTANT = ("lambdafs_eks | bool", "__file_system_is_first", "intersect(__upgrade_groups) | length > 0")
+"""Conditions that do not change for a host during a run. Where one is false, there is no earlier result either."""
+
+MAY_BE_OVERWRITTEN = {
+    "__aws_eks_made_roles": "read only by the tasks that follow the same import",
+    "__backup_step": "read only by the next task",
+    "__driver_vm_jar": "its readers are skipped with it",
+    "__driver_vm_looked_at": "`skipped` means that the files were not compared, so they are written",
+    "__eks_openwhisk_api": "skipped only if the earlier result is no response either",
+    "__eks_openwhisk_configured": "skipped only without a cluster, or if the Secret's version is already known",
+    "__eks_openwhisk_iam": "registered earlier only if the certificate is due, and then this is not skipped",
+    "__file_system_kept": "skipped only if the API does not respond, and then nothing is registered with it",
+    "__file_system_namespace": "read only by the tasks that follow the same import",
+    "__file_system_written": "read only by the tasks that follow the same import",
+}
+
+
+def overwritten(playbook: Path) -> dict[str, set[str]]:
+    """Each variable that a skipped task can overwrite, with the conditions that skip it."""
+    earlier: dict[str, list[Task]] = defaultdict(list)
+    found: dict[str, set[str]] = defaultdict(set)
+    for task in tasks_of(playbook):
+        if name := task.content.get("register"):
+            for other in earlier[name]:
+                for condition in task.inherited - other.inherited - other.included_if:
+                    if not condition.partition(" # ")[0].endswith(CONSTANT):
+                        found[name].add(condition)
+            earlier[name].append(task)
+    return found
+
+
+def test_no_skipped_task_overwrites_a_result_that_is_read_later():
+    """Use include_tasks or `meta: end_play` instead of `when` on an import, or register under another name."""
+    found = {}
+    for name in ENTRY_POINTS:
+        found |= overwritten(ROOT / "playbooks" / f"{name}.yml")
+    assert {name: conditions for name, conditions in found.items() if name not in MAY_BE_OVERWRITTEN} == {}
+    assert MAY_BE_OVERWRITTEN.keys() - found.keys() == set()
+
+
+@pytest.mark.parametrize(
+    ("playbook", "expected"),
+    [
+        (
+            "[{ansible.builtin.import_playbook: part.yml, when: a}, {ansible.builtin.import_playbook: part.yml, when: a}]",
+            {"found"},
+        ),
+        ("[{tasks: [{register: found}, {ansible.builtin.import_tasks: tasks.yml, when: a}]}]", {"found"}),
+        ("[{tasks: [{register: found}, {block: [{register: found}], when: [a]}]}]", {"found"}),
+        ("[{tasks: [{register: found}, {ansible.builtin.include_tasks: tasks.yml, when: a}]}]", set()),
+    ],
+    ids=["repeated playbook", "import", "block", "include"],
+)
+def test_the_check_knows_which_conditions_are_inherited(tmp_path, playbook, expected):
+    (tmp_path / "tasks.yml").write_text("[{register: found}]")
+    (tmp_path / "part.yml").write_text("[{tasks: [{register: found}]}]")
+    (tmp_path / "main.yml").write_text(playbook)
+    assert overwritten(tmp_path / "main.yml").keys() == expected
