@@ -207,6 +207,7 @@ argument_specs:
         description:
           - File on the control node with one path of the file system a line. The read benchmarks read these paths;
             in the write benchmarks they replace O(benchmark_directories).
+          - A relative path starts at the working directory.
       benchmark_subtree_root:
         type: str
         default: /benchmark

@@ -7,9 +7,9 @@
 
 - name: Check that the paths file exists
   ansible.builtin.assert:
-    that: benchmark_paths_file is file
+    that: __benchmark_paths_file is file
     fail_msg: >-
-      benchmark_paths_file is {{ benchmark_paths_file }}, which does not exist, expected a file on the control node;
+      benchmark_paths_file is {{ __benchmark_paths_file }}, which does not exist, expected a file on the control node;
       correct it
     quiet: true
   when: benchmark_paths_file | length > 0

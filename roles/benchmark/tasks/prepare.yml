@@ -27,7 +27,7 @@
 
 - name: Copy the paths file
   ansible.builtin.copy:
-    src: "{{ benchmark_paths_file }}"
+    src: "{{ __benchmark_paths_file }}"
     dest: "{{ __benchmark_run_dir }}/paths.txt"
     mode: "0644"
   loop: "{{ __benchmark_hosts if benchmark_paths_file else [] }}"

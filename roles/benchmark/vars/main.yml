@@ -5,6 +5,7 @@ __benchmark_class: com.gmail.benrcarver.distributed.InteractiveTest
 __benchmark_address: "{{ private_ip_address | default(ansible_host) }}"
 __benchmark_jar: "{{ benchmark_dir }}/{{ benchmark_jar }}"
 __benchmark_installed: "{{ benchmark_jar | basename not in __benchmark_compared.differing | map('basename') }}"
+__benchmark_paths_file: "{{ benchmark_paths_file | expanduser | realpath }}"
 __benchmark_key: "/home/{{ lambdafs_ssh_user }}/.ssh/id_rsa"
 # λFS's clients ignore the address; HopsFS's have that of a NameNode
 __benchmark_namenode: >-

@@ -1,0 +1,3 @@
+---
+bugfixes:
+  - benchmark role - ``benchmark_paths_file`` can be a path relative to the working directory, or start with ``~``.
