@@ -16,8 +16,9 @@ SECOND := .cache/second-venv
 LOCKS := requirements.txt requirements-dev.txt requirements-figures.txt
 SCRIPTS := .ci/run $(wildcard tools/*.sh bench/*.sh lab/*/*/*.sh lab/*/*.sh)
 LAB_ENV = environment="$$(python -m lab env)" && eval "$$environment"
-# A test that hangs fails by its name, and those that build on it do not wait as well
-IN_TIME := --verbose --timeout 1500 --exitfirst
+WORKERS := auto
+SECOND_TESTS := tests/unit
+SHARDS_TOOL = python -m tools.shards $(if $(JOBS),--jobs $(JOBS)) $(if $(TIMEOUT),--timeout $(TIMEOUT))
 
 heading = @printf '\n== %s\n' '$(1)'
 
@@ -46,31 +47,42 @@ lab-down: venv ## stop the lab and remove what it created
 
 ##@ Check
 .PHONY: test
-test: checks live ## the checks and tests below, except the long ones
+test: test-setup ## the shards for every change: checks, unit tests, and the life of one deployment
+	$(call heading,tests)
+	@$(SHARDS_TOOL) run test
 
 .PHONY: test-all
-test-all: checks live-all ## all checks and tests, which takes hours on a slow machine
+test-all: test-setup ## all shards that have not passed on these files yet, or those in SHARDS='NAME ...'
+	$(call heading,all shards)
+	@$(SHARDS_TOOL) resume $(SHARDS)
+
+.PHONY: shard
+shard: test-setup ## the shards in SHARDS='NAME ...', also if they have passed
+	$(call heading,shards)
+	@$(SHARDS_TOOL) run $(or $(SHARDS),$(error Set SHARDS to names that `make test-status` lists))
+
+.PHONY: test-status
+test-status: ## which shards have passed on these files; fails unless all have
+	@python3 -m tools.shards status $(SHARDS)
 
 .PHONY: checks
-checks: second-venv system-test ## lint, build and sanity beside the unit tests of both Pythons
+checks: second-venv system-test ## lint, build and sanity beside the unit tests
 	$(call heading,checks that need no lab)
-	@tools/side_by_side.sh static units
+	@$(SHARDS_TOOL) run checks
 
 .PHONY: static units
 static: lint sanity
 units: unit unit-second
 
 .PHONY: live
-live: venv system-test ## ndb and e2e side by side
+live: test-setup ## ndb and e2e
 	$(call heading,live tests)
-	@python -m lab image && python -m lab ndb-archive
-	@tools/side_by_side.sh ndb e2e
+	@$(SHARDS_TOOL) run live
 
 .PHONY: live-all
-live-all: venv system-test ## ndb, molecule and e2e-all side by side
+live-all: test-setup ## ndb, molecule and e2e-all
 	$(call heading,live tests)
-	@python -m lab image && python -m lab ndb-archive
-	@tools/side_by_side.sh ndb molecule e2e-all
+	@$(SHARDS_TOOL) run ndb molecule e2e-all
 
 .PHONY: lint
 lint: build ## ruff, mypy, yamllint, shellcheck, ansible-lint, changelog, names in the docs, reference
@@ -88,12 +100,12 @@ lint: build ## ruff, mypy, yamllint, shellcheck, ansible-lint, changelog, names 
 .PHONY: unit
 unit: venv system-test ## unit tests, with the checks of the repository itself
 	$(call heading,unit tests)
-	pytest tests/unit --numprocesses auto
+	pytest tests/unit --numprocesses $(WORKERS) --durations 10
 
 .PHONY: unit-second
-unit-second: second-venv system-test ## unit tests with the other half of the lock
+unit-second: second-venv system-test ## the unit tests that depend on Ansible's version, with the other half of the lock
 	$(call heading,unit tests of the second Python)
-	PATH="$(CURDIR)/$(SECOND)/bin:$$PATH" pytest tests/unit --numprocesses auto
+	PATH="$(CURDIR)/$(SECOND)/bin:$$PATH" pytest $(SECOND_TESTS) --numprocesses $(WORKERS) --ansible-dependent --durations 10
 
 .PHONY: sanity
 sanity: build ## ansible-test sanity, on the built collection
@@ -109,30 +121,25 @@ build: venv ## the collection as a tarball in build/
 .PHONY: ndb
 ndb: venv system ## the NDB modules against a real cluster of plain processes
 	$(call heading,NDB)
-	@archive="$$(python -m lab ndb-archive)" && LAMBDAFS_NDB_ARCHIVE="$$archive" pytest tests/ndb --durations 10 $(IN_TIME)
+	@archive="$$(python -m lab ndb-archive)" && LAMBDAFS_NDB_ARCHIVE="$$archive" pytest tests/ndb --durations 10 --verbose --exitfirst --timeout 1500
 
 .PHONY: molecule
-molecule: venv system ## each role in containers of its own
+molecule: venv system ## each role in containers of its own, or the one in SCENARIO
 	$(call heading,molecule)
 	@mkdir -p build && python -m lab containers-conf build/containers.conf
 	@image="$$(python -m lab image)" && archive="$$(python -m lab ndb-archive)" && \
 	  LAMBDAFS_VM_IMAGE="$$image" LAMBDAFS_LAB_NDB_ARCHIVE="$$archive" \
-	  CONTAINERS_CONF="$(CURDIR)/build/containers.conf" molecule test --all
-
-# The longest modules first. Each module is named: beside their directory, pytest would sort them by name
-E2E_FIRST := tests/e2e/test_file_systems.py tests/e2e/test_life.py
-E2E = pytest $(E2E_FIRST) $(filter-out $(E2E_FIRST),$(sort $(wildcard tests/e2e/test_*.py))) --numprocesses 2 \
-  --dist loadfile --no-loadscope-reorder --durations 15
+	  CONTAINERS_CONF="$(CURDIR)/build/containers.conf" molecule test $(if $(SCENARIO),--scenario-name $(SCENARIO),--all)
 
 .PHONY: e2e
-e2e: second-venv system-test ## the playbooks against the lab, except the long tests
+e2e: test-setup ## the end-to-end shards of `make test`
 	$(call heading,end-to-end tests)
-	$(E2E) -m 'not long' $(IN_TIME)
+	@$(SHARDS_TOOL) run e2e
 
 .PHONY: e2e-all
-e2e-all: second-venv system-test ## the playbooks against the lab
+e2e-all: test-setup ## all end-to-end shards
 	$(call heading,end-to-end tests)
-	$(E2E)
+	@$(SHARDS_TOOL) run e2e-all
 
 .PHONY: bench
 bench: venv system-test ## time site.yml (first run, reruns, many clients), the metadata schema, backup and restore, and the registration of NameNodes
@@ -164,6 +171,11 @@ $(SECOND)/.synced: requirements-dev.txt lab/second_python.py
 	@python="$$(python -m lab second-python)" && uv venv --quiet --clear --python "$$python" $(SECOND)
 	@tools/sync_packages.sh requirements-dev.txt $(SECOND)
 	@touch $@
+
+.PHONY: test-setup
+test-setup: second-venv system-test ## both environments, and the lab's images and NDB build, which all shards share
+	$(call heading,images and NDB)
+	@python -m lab image && python -m lab ndb-archive
 
 .PHONY: system
 system: ## system packages that the lab needs (apt, as root)

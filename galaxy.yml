@@ -55,5 +55,6 @@ build_ignore:
   - tests/ndb
   - tests/openwhisk
   - tests/repository.py
+  - tests/shards.toml
   - tests/unit
   - tools

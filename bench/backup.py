@@ -22,7 +22,6 @@ from tests.e2e.backups import BACKUP, CONFIRMED, DATA_NODES, RESTORE, SMALL, TAB
 from tests.e2e.database import DATABASE, MANAGER, sql
 from tests.e2e.site import Site, running_site
 
-SUBNET = "10.9.0.0/16"
 SETTINGS = (
     *SMALL,
     "lambdafs_zookeeper_count=1",
@@ -59,7 +58,8 @@ def _timed(call: Callable[[], object]) -> Figures:
 def _play(site: Site, *arguments: str) -> Figures:
     started = time.monotonic()
     with tempfile.TemporaryFile() as log:
-        run = subprocess.Popen(site.command(*arguments), env=site.environment, stdin=subprocess.DEVNULL, stdout=log)
+        command = site.command(*arguments)
+        run = subprocess.Popen(command, cwd=site.checkout, env=site.environment, stdin=subprocess.DEVNULL, stdout=log)
         _pid, status, usage = os.wait4(run.pid, 0)
         run.returncode = os.waitstatus_to_exitcode(status)
         if run.returncode:
@@ -98,15 +98,13 @@ def _measure(site: Site, backup_id: int) -> dict[str, Figures]:
 def main() -> None:
     """Measure, and print the table."""
     small = int(sys.argv[1]) if len(sys.argv) > 1 else 100_000
-    with tempfile.TemporaryDirectory() as root:
-        Site("bench", SUBNET, 0, Path(root)).lab("ndb-archive")
-        with running_site("bench", SUBNET, Path(root), *SETTINGS) as site:
-            site.play("site.yml").succeeded()
-            site.client("s3").create_bucket(Bucket="bench")
-            results = []
-            for backup_id, count in enumerate((small, 10 * small), start=1):
-                _fill(site, count)
-                results.append(_measure(site, backup_id))
+    with tempfile.TemporaryDirectory() as root, running_site("bench", Path(root), *SETTINGS) as site:
+        site.play("site.yml").succeeded()
+        site.client("s3").create_bucket(Bucket="bench")
+        results = []
+        for backup_id, count in enumerate((small, 10 * small), start=1):
+            _fill(site, count)
+            results.append(_measure(site, backup_id))
     table = Table("", f"{small} rows, s", f"{10 * small} rows, s", "added time / bare", "control node, MiB")
     added = {name: results[1][name][0] - results[0][name][0] for name in results[0]}
     for name, seconds in added.items():

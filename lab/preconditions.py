@@ -108,6 +108,12 @@ def overlaps(subnet: ipaddress.IPv4Network, others: dict[str, ipaddress.IPv4Netw
     return [name for name, network in others.items() if network.overlaps(subnet)]
 
 
+def used_networks(own_bridge: str | None) -> dict[str, ipaddress.IPv4Network]:
+    """The machine's routes and name servers, by a readable name."""
+    resolvers = resolver_addresses(Path("/etc/resolv.conf").read_text(encoding="utf-8"))
+    return route_networks(routes.show(), own_bridge) | resolvers
+
+
 def check_subnet(settings: LabSettings, own_bridge: str | None) -> None:
     """Refuse a subnet that the machine uses already.
 
@@ -117,9 +123,7 @@ def check_subnet(settings: LabSettings, own_bridge: str | None) -> None:
     Raises:
         LabError: the subnet overlaps with a route or a name server of the machine.
     """
-    used = route_networks(routes.show(), own_bridge)
-    used |= resolver_addresses(Path("/etc/resolv.conf").read_text(encoding="utf-8"))
-    if found := overlaps(settings.network, used):
+    if found := overlaps(settings.network, used_networks(own_bridge)):
         raise LabError(
             f"lab subnet {settings.subnet} overlaps with {', '.join(found)}; "
             "expected a network that this machine does not use: choose another with --subnet"

@@ -77,7 +77,8 @@
 - name: Restore the configuration of drivers, clients and NameNodes
   ansible.builtin.import_playbook: fragments/drivers.yml
   vars:
-    __drivers_skipped: "{{ hostvars['localhost'].__experiment_todo | length == 0 and not hostvars['localhost'].__experiment_cut_off }}"
+    __drivers_skipped: >-
+      {{ hostvars['localhost'].__experiment_todo | length == 0 and not hostvars['localhost'].__experiment_cut_off }}
 
 - name: Draw the figure
   hosts: localhost

@@ -16,21 +16,57 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
+# The lab's containers and networks need root, so the cached NDB archive is copied to and from root's cache
 jobs:
-  test:
-    name: make ${{ matrix.target }} with the ${{ matrix.ansible }} Ansible
+  prepare:
+    name: List the shards and build NDB
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 60
+    outputs:
+      matrix: ${{ steps.list.outputs.matrix }}
+      ndb-key: ${{ steps.ndb.outputs.cache-primary-key }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # Pushes and pull requests run the shards of `make test`. Other runs add all others, and the newest Ansible
+      - name: List the shards
+        id: list
+        env:
+          QUICK: ${{ contains(fromJSON('["push", "pull_request"]'), github.event_name) }}
+        run: |
+          matrix=$(jq --null-input --compact-output --argjson quick "$QUICK" \
+            --argjson test "$(python3 -m tools.shards list test)" --argjson all "$(python3 -m tools.shards list)" \
+            'def runs(ansible): map({shard: ., ansible: ansible});
+             {include: (if $quick then $test | runs("locked") else ($all | runs("locked")) + ($test | runs("newest")) end)}')
+          echo "matrix=$matrix" >>"$GITHUB_OUTPUT"
+      - uses: actions/cache/restore@v4
+        id: ndb
+        with:
+          path: build/ndb
+          key: ndb-${{ hashFiles('lab/ndb_*.py', 'lab/vm/**') }}
+      - name: Build NDB
+        if: steps.ndb.outputs.cache-hit != 'true'
+        run: |
+          sudo git config --system --add safe.directory "$GITHUB_WORKSPACE"
+          mkdir -p build/ndb
+          sudo --set-home make venv system
+          archive=$(sudo --set-home .venv/bin/python -m lab ndb-archive)
+          sudo install --mode=644 "$archive" "$archive.sha256" build/ndb
+      - uses: actions/cache/save@v4
+        if: steps.ndb.outputs.cache-hit != 'true'
+        with:
+          path: build/ndb
+          key: ${{ steps.ndb.outputs.cache-primary-key }}
+
+  shard:
+    name: ${{ matrix.shard }} with the ${{ matrix.ansible }} Ansible
+    needs: prepare
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
     strategy:
       fail-fast: false
-      matrix:
-        target: [test, test-all]
-        ansible: [locked, newest]
-        exclude:
-          - {target: test-all, ansible: newest}
-          # Pushes and pull requests run only `make test` with the locked versions
-          - target: ${{ contains(fromJSON('["push", "pull_request"]'), github.event_name) && 'test-all' || 'none' }}
-          - ansible: ${{ contains(fromJSON('["push", "pull_request"]'), github.event_name) && 'newest' || 'none' }}
+      matrix: ${{ fromJSON(needs.prepare.outputs.matrix) }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -39,18 +75,25 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: ${{ matrix.ansible == 'newest' && '3.x' || '3.11' }}
+      - uses: actions/cache/restore@v4
+        with:
+          path: build/ndb
+          key: ${{ needs.prepare.outputs.ndb-key }}
+          fail-on-cache-miss: true
       - name: Lock the newest versions
         if: matrix.ansible == 'newest'
         run: |
           make venv
           tools/lock.sh --upgrade
-      # The lab's containers and networks need root
-      - name: Run the tests
+      - name: Run the shard
+        env:
+          SHARD: ${{ matrix.shard }}
         run: |
           sudo git config --system --add safe.directory "$GITHUB_WORKSPACE"
-          sudo --set-home env "PATH=$PATH" make ${{ matrix.target }}
+          sudo install -D --target-directory ~root/.cache/lambdafs-lab build/ndb/*
+          sudo --set-home env "PATH=$PATH" make shard SHARDS="$SHARD"
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: logs-${{ matrix.target }}-${{ matrix.ansible }}
+          name: log-${{ matrix.shard }}-${{ matrix.ansible }}
           path: build/*.log

@@ -21,8 +21,8 @@ import ansible_runner  # type: ignore[import-untyped]
 import yaml
 
 from lab.api import LIMITED_KEY
+from tests.e2e.checkouts import copy_checkout
 from tests.e2e.site import Site, program
-from tests.e2e.test_collection_install import copy_checkout
 
 OF_A_LAPTOP = {
     "lambdafs_state_dir",
@@ -98,7 +98,7 @@ class Awx:
         self._site = site
         self._folder = folder
         self._project = copy_checkout(folder / "project")
-        self._key = Path(site.environment["LAMBDAFS_LAB_STATE"], "id_ed25519").read_text(encoding="ascii")
+        self._key = site.key.read_text(encoding="ascii")
         made = self._handed_over()
         self._templates = {template["name"]: template for template in made["templates"]}
         self._source_vars: dict[str, str] = made["source_vars"]

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import re
-import subprocess
+from dataclasses import replace
 from pathlib import Path
 
 from tests.e2e.database import DATABASE, sql
-from tests.e2e.site import CLUSTER, Result, Site
+from tests.e2e.result import Result
+from tests.e2e.site import CLUSTER, Site
 
 BACKUP = "playbooks/backup.yml"
 RESTORE = "playbooks/restore.yml"
@@ -23,6 +24,7 @@ SMALL = (
     "lambdafs_namenode_deployments=2",
 )
 """Only ZooKeeper and NDB."""
+SMALLEST = (*SMALL, "lambdafs_zookeeper_count=1")
 
 
 def insert(site: Site, prefix: str, count: int) -> None:
@@ -43,20 +45,11 @@ def stored(site: Site, pattern: str = "2*") -> list[Path]:
 
 def advised_command(result: Result) -> str:
     """The last command that a run has printed for bringing back the data from before it."""
-    found = re.findall(r"from before the restore, run:\n +(.*)", result.output)
+    found = re.findall(r"^ +(\S.*ansible-playbook .*backup_name=before-restore-.*)", result.output, re.MULTILINE)
     assert found, result.output[-4000:]
     return str(found[-1])
 
 
-def run_as_typed(site: Site, command: str) -> Result:
-    """Run a command in a shell, as an operator who has copied it does."""
-    path = {"PATH": f"{Path(site.ansible_playbook).parent}:{site.environment['PATH']}"}
-    done = subprocess.run(
-        ["bash", "-c", f"{command} 2>&1 </dev/null"],
-        cwd=site.checkout,
-        env=site.environment | path,
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    return Result(done.returncode, done.stdout)
+def follow_advice(site: Site, command: str, *arguments: str) -> Result:
+    """Run a command that a message has printed, which must repeat the settings that it needs."""
+    return replace(site, settings=()).shell(command, *arguments)

@@ -8,7 +8,7 @@ import shlex
 from pathlib import Path
 from typing import Any
 
-from tests.e2e.site import CLUSTER, Site
+from tests.e2e.site import Site
 
 MANAGER = "ndb-manager-node-0"
 DATABASE = "vanilla_hopsfs"
@@ -31,4 +31,4 @@ def sql(site: Site, statement: str) -> list[list[Any]]:
 
 def password_file(site: Site) -> Path:
     """Where the control node keeps the account's password."""
-    return Path(site.environment["LAMBDAFS_LAB_STATE"], "cluster", CLUSTER, "ndb_password")
+    return site.state / "ndb_password"

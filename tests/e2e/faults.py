@@ -9,7 +9,8 @@ from contextlib import AbstractContextManager, ExitStack, contextmanager, suppre
 import psutil
 
 from lab import podman
-from tests.e2e.site import Result, Site, kill_tree
+from tests.e2e.result import Result, Task
+from tests.e2e.site import Site, kill_tree
 
 Fault = Callable[[int], AbstractContextManager[object]]
 """Gets the process id of the run; the fault lasts until the run has ended."""
@@ -52,7 +53,7 @@ def killed(pid: int) -> Iterator[None]:
     yield
 
 
-def play_with_fault(site: Site, task: str, fault: Fault, playbook: str, *arguments: str) -> Result:
+def play_with_fault(site: Site, task: Task, fault: Fault, playbook: str, *arguments: str) -> Result:
     """Run a playbook, and suspend it at the start of the task while the fault is set up."""
     options = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "stdin": subprocess.DEVNULL}
     command, lines, is_injected = site.command(playbook, *arguments), [], False
@@ -62,11 +63,11 @@ def play_with_fault(site: Site, task: str, fault: Fault, playbook: str, *argumen
     ):
         for line in run.stdout:
             lines.append(line)
-            if not is_injected and line.startswith("TASK [") and f": {task}" in line:
+            if not is_injected and task.starts_in(line):
                 with _suspended(run.pid):
                     stack.enter_context(fault(run.pid))
                 is_injected = True
-    assert is_injected, f"the run did not reach '{task}':\n{''.join(lines)[-4000:]}"
+    assert is_injected, f"the run did not reach '{task.name}':\n{''.join(lines)[-4000:]}"
     return Result(run.returncode, "".join(lines))
 
 

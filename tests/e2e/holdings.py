@@ -6,6 +6,8 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Any
 
+from tests.e2e.site import Site
+
 GONE = {"terminated", "shutting-down", "deleted", "deleting"}
 
 
@@ -55,3 +57,17 @@ def holdings(ec2: Any) -> Counter[tuple[Any, ...]]:
     for pair in ec2.describe_key_pairs()["KeyPairs"]:
         add("key pair", pair, pair["KeyName"])
     return found
+
+
+def whole_account(site: Site) -> dict[str, Any]:
+    """The same with EKS, IAM and load balancers."""
+    iam = site.client("iam")
+    return {
+        "clusters": site.client("eks").list_clusters()["clusters"],
+        "roles": [role["RoleName"] for role in iam.list_roles()["Roles"]],
+        "profiles": iam.list_instance_profiles()["InstanceProfiles"],
+        "providers": iam.list_open_id_connect_providers()["OpenIDConnectProviderList"],
+        "certificates": iam.list_server_certificates()["ServerCertificateMetadataList"],
+        "balancers": site.client("elb").describe_load_balancers()["LoadBalancerDescriptions"],
+        "rest": holdings(site.client("ec2")),
+    }

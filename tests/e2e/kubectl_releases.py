@@ -17,7 +17,7 @@ from tests.web import serving
 
 @contextmanager
 def kubectl_releases(site: Site, root: Path) -> Iterator[tuple[str, ...]]:
-    """Serve kubectl on the lab's bridge; yields the arguments that give the driver kubectl and a kubeconfig."""
+    """Serve kubectl on the lab's bridge; yields the arguments with which the driver downloads it."""
     defaults = yaml.safe_load((CHECKOUT / "roles/settings/defaults/main.yml").read_text(encoding="utf-8"))
     directory = root / f"v{defaults['lambdafs_eks_version']}.0/bin/linux/amd64"
     directory.mkdir(parents=True)
@@ -26,4 +26,4 @@ def kubectl_releases(site: Site, root: Path) -> Iterator[tuple[str, ...]]:
     # The published file holds the digest alone, without a file name or a line end
     (directory / "kubectl.sha256").write_text(hashlib.sha256(kubectl.read_bytes()).hexdigest(), encoding="ascii")
     with serving(root, str(ip_network(site.subnet)[1])) as url:
-        yield ("-e", "driver_vm_kubeconfig=true", "-e", f"driver_vm_kubectl_releases={url}")
+        yield ("-e", f"driver_vm_kubectl_releases={url}")

@@ -10,14 +10,13 @@ from kazoo.client import KazooClient
 
 from lab import podman
 from tests.e2e.database import DATABASE, MANAGER, sql
+from tests.e2e.drivers import DRIVER, HADOOP_CONF
 from tests.e2e.openwhisk import Platform
 from tests.e2e.site import Site
 
-DRIVER = "lambda-fs-client-driver-0"
-HOPSFS_DRIVER = "hops-fs-client-driver-0"
 ZOOKEEPER = "lambdafs-zookeeper-0"
-HADOOP_CONF = "/home/ubuntu/repos/hops/hadoop-dist/target/hadoop-3.2.0.3-SNAPSHOT/etc/hadoop"
-BENCHMARK = "/home/ubuntu/repos/LambdaFS-BenchmarkingUtility"
+ZNODES_EACH = 5
+"""Of one NameNode deployment."""
 PORT = 6000
 """The port on which the driver waits for NameNodes: λFS's default of serverless.tcp.port."""
 
@@ -51,10 +50,10 @@ def missing_znode(site: Site) -> Iterator[None]:
     client = KazooClient(f"{site.instance(ZOOKEEPER)[1]}:2181")
     client.start()
     try:
-        client.delete("/namenode7/ACK")
+        client.delete("/namenode3/ACK")
         yield
     finally:
-        client.ensure_path("/namenode7/ACK")
+        client.ensure_path("/namenode3/ACK")
         client.stop()
         client.close()
 
@@ -62,7 +61,7 @@ def missing_znode(site: Site) -> Iterator[None]:
 @contextmanager
 def missing_table(site: Site) -> Iterator[None]:
     """One deployment lacks a table."""
-    table = f"`{DATABASE}`.`write_acks_deployment7`"
+    table = f"`{DATABASE}`.`write_acks_deployment3`"
     ((_name, definition),) = sql(site, f"SHOW CREATE TABLE {table}")
     sql(site, f"DROP TABLE {table}")
     try:
@@ -75,7 +74,7 @@ def missing_table(site: Site) -> Iterator[None]:
 def missing_action(site: Site) -> Iterator[None]:
     """OpenWhisk does not know one of the deployments."""
     platform = Platform(site)
-    path = "/api/v1/namespaces/_/actions/namenode7"
+    path = "/api/v1/namespaces/_/actions/namenode3"
     action = platform.get(path)
     platform.send("DELETE", path)
     try:

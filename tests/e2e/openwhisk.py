@@ -10,14 +10,18 @@ import subprocess
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path
+from time import monotonic
 from typing import Any
 from urllib.request import Request, urlopen
 
 from lab.kubernetes import packages
-from tests.e2e.site import CLUSTER, Site
+from tests.e2e.drivers import hadoop_properties
+from tests.e2e.site import Site
 from tests.e2e.watching import repeatedly
 
 PAGE = 200
+EXEC_SECONDS = 1
+"""A forked process has started its own program after this time."""
 
 
 class Platform:
@@ -29,7 +33,7 @@ class Platform:
     @property
     def state(self) -> Path:
         """What the control node keeps of the deployment."""
-        return Path(self.site.environment["LAMBDAFS_LAB_STATE"]) / "cluster" / CLUSTER
+        return self.site.state
 
     @property
     def keys(self) -> dict[str, str]:
@@ -80,6 +84,15 @@ class Platform:
         """The version of each action."""
         return {name: action["version"] for name, action in self.actions().items()}
 
+    def namenode_property(self, name: str) -> int:
+        """A numeric property of the hdfs-site.xml that is mounted into λFS's NameNodes."""
+        secret = self.kubectl("get", "secret", "owdev-namenode-config")
+        return int(hadoop_properties(base64.b64decode(secret["data"]["hdfs-site.xml"]).decode())[name])
+
+
+def action_names(count: int) -> set[str]:
+    return {f"namenode{number}" for number in range(count)}
+
 
 def helm_4(site: Site) -> dict[str, str]:
     """The environment variables that make a playbook use Helm 4 instead of the lab's Helm 3."""
@@ -90,11 +103,17 @@ def helm_4(site: Site) -> dict[str, str]:
 def command_lines() -> Iterator[set[str]]:
     """The command lines of all processes that run meanwhile, as far as a look every few milliseconds sees them."""
     seen: set[str] = set()
+    first_seen: dict[str, float] = {}
 
-    def look() -> None:
-        for process in Path("/proc").glob("[0-9]*/cmdline"):
-            with suppress(OSError):
-                seen.add(process.read_bytes().replace(b"\0", b" ").decode("utf-8", errors="replace"))
+    def read_new_processes() -> None:
+        """Reading all of them each time would take a quarter of a core."""
+        nonlocal first_seen
+        now = monotonic()
+        first_seen = {pid: first_seen.get(pid, now) for pid in os.listdir("/proc") if pid.isdigit()}  # noqa: PTH208
+        for pid, since in first_seen.items():
+            if now - since < EXEC_SECONDS:
+                with suppress(OSError):
+                    seen.add(Path(f"/proc/{pid}/cmdline").read_bytes().replace(b"\0", b" ").decode(errors="replace"))
 
-    with repeatedly(look, 0.02):
+    with repeatedly(read_new_processes, 0.02):
         yield seen

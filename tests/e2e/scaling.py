@@ -7,11 +7,12 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from typing import Any
 
-from tests.e2e.links import BENCHMARK, DRIVER
+from tests.e2e.drivers import BENCHMARK, DRIVER
 from tests.e2e.site import CLUSTER, Site
 from tests.e2e.watching import repeatedly
 
 CLIENTS = "LambdaFSClientVM"
+HOPSFS_CLIENTS = "HopsFSClientVM"
 NAMENODES = "HopsFSNameNodeVM"
 NAMENODE_PORT = 8020
 
@@ -28,6 +29,11 @@ def running(site: Site, **tags: str) -> list[dict[str, Any]]:
 
 def identities(instances: list[dict[str, Any]]) -> set[str]:
     return {one["InstanceId"] for one in instances}
+
+
+def group_sizes(site: Site) -> list[int]:
+    """How many clients of λFS, clients of HopsFS and NameNodes of HopsFS are running."""
+    return [len(running(site, Component=component)) for component in (CLIENTS, HOPSFS_CLIENTS, NAMENODES)]
 
 
 def client_addresses(site: Site) -> list[str]:

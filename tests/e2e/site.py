@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import shutil
 import socket
 import subprocess
@@ -20,19 +19,28 @@ import boto3
 import psutil
 
 from lab.api import LIMITED_KEY
+from tests.e2e.checkouts import copy_checkout
+from tests.e2e.result import Result, Task
+from tests.e2e.shell import as_typed, extra_vars, run
+from tests.e2e.subnets import free_subnet
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 CLUSTER = "lambdafs"
 SECOND = CHECKOUT / ".cache" / "second-venv" / "bin"
 """The programs of `make second-venv`."""
-RECAP = re.compile(r"^(\S+)\s+: ok=(\d+)\s+changed=(\d+)\s+unreachable=(\d+)\s+failed=(\d+)", re.MULTILINE)
+TOKEN_HELPER = Task("Write the kubeconfig and its token helper")
+"""The helper calls the AWS CLI of the environment that wrote it, so a run from another one rewrites it."""
 ONLY_ZOOKEEPER = (
     "lambdafs_ndb_mgmd_count=0",
     "lambdafs_ndb_datanode_count=0",
     "lambdafs_driver_hopsfs_count=0",
     "lambdafs_eks=false",
 )
-"""Settings that leave out tiers which a test does not look at."""
+"""Settings that skip the tiers which a test does not need."""
+COMPLETE = ("lambdafs_size=trial", "lambdafs_eks_core_count=1")
+"""Settings of a small deployment that has every tier."""
+COMPLETE_DEPLOYMENTS = 4
+"""The NameNode deployments of that size."""
 
 
 def program(name: str) -> str:
@@ -57,29 +65,6 @@ def kill_tree(pid: int) -> None:
 
 
 @dataclass
-class Result:
-    """How a playbook ended."""
-
-    code: int
-    output: str
-
-    @property
-    def changed(self) -> dict[str, int]:
-        """Host to number of changed tasks."""
-        return {host: int(changed) for host, _, changed, _, _ in RECAP.findall(self.output)}
-
-    @property
-    def text(self) -> str:
-        """The output with its white space folded, for messages that are wrapped."""
-        return " ".join(self.output.split())
-
-    def succeeded(self) -> Result:
-        """This result; an AssertionError with the output when the playbook failed."""
-        assert self.code == 0, self.output[-6000:]
-        return self
-
-
-@dataclass
 class Site:
     """One lab, and playbooks run against it."""
 
@@ -90,8 +75,24 @@ class Site:
     settings: tuple[str, ...] = ()
     checkout: Path = CHECKOUT
     environment: dict[str, str] = field(default_factory=dict)
-    published_amis: bool = True
+    lab_variables: Mapping[str, str] = field(default_factory=dict)
+    """Without their prefix LAMBDAFS_LAB_."""
     ansible_playbook: str = program("ansible-playbook")
+    cluster: str = CLUSTER
+
+    @property
+    def state(self) -> Path:
+        """The deployment's state directory."""
+        return Path(self.environment["LAMBDAFS_LAB_STATE"], "cluster", self.cluster)
+
+    @property
+    def key(self) -> Path:
+        """The operator's SSH key."""
+        return Path(self.environment["LAMBDAFS_LAB_STATE"], "id_ed25519")
+
+    def address(self, host: str) -> str:
+        """The address in the lab's subnet that ends with these two numbers, such as `8.200`."""
+        return f"{self.subnet.removesuffix('0.0/16')}{host}"
 
     def lab(self, *arguments: str) -> str:
         """Run a command of the lab and return what it printed."""
@@ -104,10 +105,8 @@ class Site:
             [sys.executable, "-m", "lab", "--name", self.name, *arguments],
             cwd=CHECKOUT,
             env=kept
-            | {
-                "XDG_STATE_HOME": str(self.state_root),
-                "LAMBDAFS_LAB_PUBLISHED_AMIS": "yes" if self.published_amis else "no",
-            },
+            | {"XDG_STATE_HOME": str(self.state_root)}
+            | {f"LAMBDAFS_LAB_{name}": value for name, value in self.lab_variables.items()},
             capture_output=True,
             text=True,
             check=False,
@@ -123,32 +122,32 @@ class Site:
         ).stdout
         self.environment = dict(line.split("=", 1) for line in shown.split("\0") if line)
         self.environment["ANSIBLE_CONFIG"] = str(CHECKOUT / "ansible.cfg")
+        self.environment["PATH"] += f"{os.pathsep}{Path(self.ansible_playbook).parent}"
         self.environment["ANSIBLE_STDOUT_CALLBACK"] = "default"  # every task, also those that change nothing
         self.environment["LAMBDAFS_CLUSTER_NAME"] = CLUSTER
 
     def command(self, playbook: str, *arguments: str) -> list[str]:
         """The command line of a playbook with this site's settings."""
-        settings = [part for setting in self.settings for part in ("-e", setting)]
-        return [self.ansible_playbook, playbook, *settings, *arguments]
+        return [self.ansible_playbook, playbook, *extra_vars(*self.settings), *arguments]
 
     def play(self, playbook: str, *arguments: str, environment: Mapping[str, str] | None = None) -> Result:
         """Run a playbook to its end, as an operator who has the shipped IAM policy and nothing else."""
-        done = subprocess.run(
-            self.command(playbook, *arguments),
-            cwd=self.checkout,
-            env=self.environment | {"AWS_ACCESS_KEY_ID": LIMITED_KEY} | dict(environment or {}),
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            stdin=subprocess.DEVNULL,
-            text=True,
-            check=False,
-        )
-        return Result(done.returncode, done.stdout)
+        return self._run(self.command(playbook, *arguments), environment)
 
-    def play_until_task(self, playbook: str, number: int, delay: float, *arguments: str, task: str = "") -> bool:
+    def shell(self, command: str, *arguments: str, environment: Mapping[str, str] | None = None) -> Result:
+        """The same for a command as it is typed. `arguments` can scale its numbers down, or add what the lab needs."""
+        return self._run(as_typed(command, extra_vars(*self.settings), arguments), environment)
+
+    def _run(self, command: list[str], environment: Mapping[str, str] | None) -> Result:
+        operator = {"AWS_ACCESS_KEY_ID": LIMITED_KEY}
+        return run(command, self.checkout, self.environment | operator | dict(environment or {}))
+
+    def play_until_task(
+        self, playbook: str, number: int, delay: float, *arguments: str, task: Task | None = None
+    ) -> bool:
         """Run a playbook and SIGKILL it, with all it started, `delay` seconds into its task of this number.
 
-        With `task`, only tasks whose name ends so are counted. Returns whether it got that far.
+        With `task`, only that task is counted. Returns whether it got that far.
         """
         with subprocess.Popen(
             self.command(playbook, *arguments),
@@ -162,7 +161,7 @@ class Site:
             assert running.stdout is not None
             begun = 0
             for line in running.stdout:
-                begun += line.startswith("TASK [") and f"{task}]" in line
+                begun += task.starts_in(line) if task else line.startswith("TASK [")
                 if begun == number:
                     threading.Event().wait(delay)
                     kill_tree(running.pid)
@@ -200,16 +199,15 @@ class Site:
 
     def ssh(self, instance: tuple[str, str], command: str) -> str:
         """What a command prints on a VM; its host key is the pinned one."""
-        state = Path(self.environment["LAMBDAFS_LAB_STATE"])
         options = {
             "BatchMode": "yes",
             "HostKeyAlias": instance[0],
             "StrictHostKeyChecking": "yes",
-            "UserKnownHostsFile": str(state / "cluster" / CLUSTER / "known_hosts"),
+            "UserKnownHostsFile": str(self.state / "known_hosts"),
         }
         given = [part for name, value in options.items() for part in ("-o", f"{name}={value}")]
         return subprocess.run(
-            ["ssh", "-i", str(state / "id_ed25519"), *given, f"ubuntu@{instance[1]}", command],
+            ["ssh", "-i", str(self.key), *given, f"ubuntu@{instance[1]}", command],
             capture_output=True,
             text=True,
             check=True,
@@ -225,12 +223,15 @@ class Site:
 
 
 @contextmanager
-def running_site(name: str, subnet: str, root: Path, *settings: str, published_amis: bool = True) -> Iterator[Site]:
-    """A site whose lab is removed at the end, with everything in it."""
-    site = Site(f"{name}-{os.getpid()}", subnet, free_port(), root, settings, published_amis=published_amis)
-    try:
-        site.up()
-        yield site
-    finally:
-        site.lab("down")
-        shutil.rmtree(root / "lambdafs-lab", ignore_errors=True)
+def running_site(name: str, root: Path, *settings: str, **lab_variables: str) -> Iterator[Site]:
+    """A site with its own copy of the checkout. Its lab is removed at the end, with everything in it."""
+    with free_subnet() as subnet:
+        site = Site(f"{name}-{os.getpid()}", subnet, free_port(), root, settings, lab_variables=lab_variables)
+        try:
+            site.lab("ndb-archive")  # before the lab, whose environment names the archive
+            site.up()
+            yield site.of_checkout(copy_checkout(root / "checkout"))
+        finally:
+            site.lab("down")
+            for directory in ("lambdafs-lab", "checkout"):
+                shutil.rmtree(root / directory, ignore_errors=True)

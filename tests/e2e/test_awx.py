@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import subprocess
 import sys
@@ -12,7 +13,9 @@ from typing import Any
 import pytest
 
 from tests.e2e.awx_api import Controller, running_controller
-from tests.e2e.site import CHECKOUT, RECAP, program
+from tests.e2e.result import Result
+from tests.e2e.shell import as_typed, extra_vars, run
+from tests.e2e.site import CHECKOUT, free_port, program
 
 pytestmark = [
     pytest.mark.e2e,
@@ -31,24 +34,16 @@ class Runs:
             "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"),
             "CONTROLLER_HOST": address,
             "CONTROLLER_OAUTH_TOKEN": "t0ken",
+            "PATH": f"{Path(program('ansible-playbook')).parent}{os.pathsep}{os.environ['PATH']}",
+            "AWS_EC2_METADATA_DISABLED": "true",
+            "AWS_ENDPOINT_URL": f"http://127.0.0.1:{free_port()}",
             "AWS_ACCESS_KEY_ID": "access",
             "AWS_SECRET_ACCESS_KEY": "very-s3cret",
         }
 
-    def play(self, *arguments: str) -> str:
-        done = subprocess.run(
-            [
-                *(program("ansible-playbook"), "-i", f"{self._home}/hosts.yml", "playbooks/awx.yml"),
-                *("-e", f"lambdafs_ssh_private_key_file={self._home}/key", *arguments),
-            ],
-            cwd=CHECKOUT,
-            env=self._environment,
-            capture_output=True,
-            text=True,
-            check=False,
-        )
-        self.code = done.returncode
-        return done.stdout + done.stderr
+    def shell(self, command: str, *arguments: str) -> Result:
+        own = ("-i", f"{self._home}/hosts.yml", "-e", f"lambdafs_ssh_private_key_file={self._home}/key")
+        return run(as_typed(command, own, arguments), CHECKOUT, self._environment)
 
     def named(self, endpoint: str) -> dict[str, dict[str, Any]]:
         return {item["name"]: item for item in self.controller.listed(endpoint, {})}
@@ -64,22 +59,21 @@ def runs(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Runs]:
 
 
 def test_without_a_repository_nothing_is_made(runs: Runs) -> None:
-    assert "awx_project_url is empty" in " ".join(runs.play().split())
-    assert runs.code != 0
+    runs.shell("ansible-playbook playbooks/awx.yml").failed("awx_project_url")
     assert runs.controller.written == []
 
 
 def test_the_first_run_makes_all_and_the_second_nothing(runs: Runs) -> None:
-    settings = (
-        "-e",
-        "awx_project_url=https://git.example/lambdafs.cluster.git",
-        "-e",
-        "lambdafs_ndb_password=pw-of-db",
-        "-e",
-        '{"awx_settings": {"backup_location": "s3://backups"}}',
-    )
-    first = runs.play(*settings)
-    assert runs.code == 0, first[-3000:]
+    def play() -> Result:
+        settings = {"lambdafs_operator_cidrs": ["203.0.113.0/24"], "backup_location": "s3://backups"}
+        return runs.shell(
+            "ansible-playbook playbooks/awx.yml -e awx_project_url=https://git.example/lambdafs.cluster.git"
+            " -e awx_execution_environment=registry.example/lambdafs-ee:1"
+            """ -e '{"awx_settings": {"lambdafs_operator_cidrs": ["203.0.113.0/24"]}}'""",
+            *extra_vars("lambdafs_ndb_password=pw-of-db", json.dumps({"awx_settings": settings})),
+        )
+
+    first = play().succeeded().output
     assert "very-s3cret" not in first and "pw-of-db" not in first
 
     templates = runs.named("job_templates")
@@ -97,7 +91,5 @@ def test_the_first_run_makes_all_and_the_second_nothing(runs: Runs) -> None:
     assert "very-s3cret" not in str(runs.named("inventories"))
 
     runs.controller.written.clear()
-    second = runs.play(*settings)
-    assert runs.code == 0, second[-3000:]
+    assert play().succeeded().changed == {"localhost": 0}
     assert runs.controller.written == []
-    assert {host: changed for host, _, changed, *_ in RECAP.findall(second)} == {"localhost": "0"}

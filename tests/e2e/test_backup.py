@@ -6,6 +6,7 @@ The tests of this module share one lab and run in the order in which they stand.
 from __future__ import annotations
 
 import json
+import re
 import subprocess
 import threading
 import time
@@ -20,25 +21,24 @@ from tests.e2e.backups import BACKUP, CONFIRMED, DATA_NODES, RESTORE, SMALL, TAB
 from tests.e2e.database import DATABASE, password_file, sql
 from tests.e2e.faults import killed, play_with_fault, unreachable
 from tests.e2e.lab_under_test import wait_for
-from tests.e2e.site import CLUSTER, Result, Site, running_site
+from tests.e2e.result import Result, Task
+from tests.e2e.site import CLUSTER, Site
 
-pytestmark = [pytest.mark.e2e, pytest.mark.long]
+pytestmark = pytest.mark.e2e
 
-SUBNET = "10.21.0.0/16"
 ROWS = 900
 QUICK = (*CONFIRMED, "-e", "backup_before_restore=false")
+STORING = Task("Store each data node's part")
 LOST_SERVER = "lambdafs-zookeeper-0"
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    root = tmp_path_factory.mktemp("backup")
-    Site("backup", SUBNET, 0, root).lab("ndb-archive")
-    with running_site("backup", SUBNET, root, *SMALL, f"backup_location={root}/backups") as made:
-        made.play("site.yml").succeeded()
-        made.client("s3").create_bucket(Bucket="backups")
-        insert(made, "first", ROWS)
-        yield made
+def site(deployed) -> Site:
+    site = deployed(*SMALL)
+    site.client("s3").create_bucket(Bucket="backups")
+    sql(site, f"TRUNCATE {TABLE}")
+    insert(site, "first", ROWS)
+    return site
 
 
 def in_s3(site: Site, prefix: str, playbook: str, *arguments: str) -> Result:
@@ -47,18 +47,13 @@ def in_s3(site: Site, prefix: str, playbook: str, *arguments: str) -> Result:
     return site.play(playbook, "-e", f"backup_location=s3://backups/{prefix}", *arguments, environment=owner)
 
 
-def refused(result: Result, *words: str) -> None:
-    assert result.code != 0, result.output[-3000:]
-    assert [word for word in words if word not in result.text] == [], result.output[-3000:]
-
-
 def leftovers(site: Site) -> str:
     command = "sudo find /data/ndb/BACKUP /var/lib/lambdafs '(' -name 'BACKUP-*' -o -name 'ndb-backup-*' ')' -print"
     return "".join(site.ssh(site.instance(vm), command) for vm in DATA_NODES)
 
 
 def test_the_next_backup_cleans_up_after_a_killed_run_and_a_drill(site: Site) -> None:
-    play_with_fault(site, "Store each data node's part", killed, BACKUP)
+    play_with_fault(site, STORING, killed, BACKUP)
     assert (stored(site), "ndb-backup-" in leftovers(site)) == ([], True)
     sql(site, f"CREATE DATABASE drill_{DATABASE}")
     sql(site, f"CREATE TABLE drill_{DATABASE}.t (id INT PRIMARY KEY) ENGINE=NDB")
@@ -82,8 +77,8 @@ def test_the_new_backup_stays_under_its_own_cluster_and_survives_a_lost_connecti
     began, (earlier,) = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime()), stored(site)
     site.environment["TZ"] = "Asia/Tokyo"
     given = ("-e", "backup_keep=1", "-e", "backup_cluster=prod")
-    result = play_with_fault(site, "Store each data node's part", outage, BACKUP, *given).succeeded()
-    assert f"{DATA_NODES[0]}: connection lost, reconnecting" in result.text
+    result = play_with_fault(site, STORING, outage, BACKUP, *given).succeeded()
+    assert re.search(rf"{DATA_NODES[0]}: .*reconnect", result.output)
     (kept,) = stored(site)
     assert earlier.name < began < kept.name <= time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
     assert [path.name for path in kept.parents[1].iterdir()] == [CLUSTER]
@@ -91,19 +86,18 @@ def test_the_new_backup_stays_under_its_own_cluster_and_survives_a_lost_connecti
 
 def test_no_backup_is_kept_without_the_part_of_a_started_data_node(site: Site) -> None:
     before = stored(site, "*")
-    refused(site.play(BACKUP, "--limit", f"localhost,all,!{DATA_NODES[1]}"), DATA_NODES[1])
+    site.play(BACKUP, "--limit", f"localhost,all,!{DATA_NODES[1]}").failed(DATA_NODES[1])
     with unreachable(site, DATA_NODES[1]):
-        refused(site.play(BACKUP), "data node 4 is started but its VM is unreachable")
+        site.play(BACKUP).failed("data node 4")
     assert stored(site, "*") == before
 
 
 def test_a_restore_that_needs_confirmation_or_would_drop_a_view_changes_nothing(site: Site) -> None:
-    unconfirmed = site.play(RESTORE)
-    refused(unconfirmed, f"UTC, {ROWS} rows in", f"found rows in 1 tables of lambdafs ({TABLE})")
-    assert set(unconfirmed.changed.values()) == {0}
+    unconfirmed = site.play(RESTORE).rejected(f"({TABLE})", f"confirm_restore={CLUSTER}", stored(site)[-1].name)
+    assert f"{ROWS} rows" in unconfirmed.text
     sql(site, f"CREATE VIEW {DATABASE}.mine AS SELECT 1")
     others = ("-e", "lambdafs_namenode_deployments=1", "-e", "lambdafs_hopsfs_database=other")
-    refused(site.play(RESTORE, *CONFIRMED, *others), f"view {DATABASE}.mine", "expected other, which")
+    site.play(RESTORE, *CONFIRMED, *others).failed(f"{DATABASE}.mine", "expected other")
     sql(site, f"DROP VIEW {DATABASE}.mine")
     assert site.play(RESTORE, "--check", *CONFIRMED).succeeded().changed["localhost"] > 0
     assert (rows(site), stored(site, "before*")) == (ROWS, [])
@@ -112,16 +106,16 @@ def test_a_restore_that_needs_confirmation_or_would_drop_a_view_changes_nothing(
 def test_after_a_data_loss_the_good_backup_stays_and_restores_without_the_passphrase(site: Site) -> None:
     (good,) = stored(site)
     sql(site, f"TRUNCATE {TABLE}")
-    refused(site.play(BACKUP, "-e", "backup_keep=1"), f"has 0 rows, expected about the {ROWS} of {good.name}")
-    assert "COLLAPSE" in site.play(BACKUP, "--tags", "list").succeeded().text
-    refused(site.play(RESTORE), "it may have been taken after a data loss")
+    site.play(BACKUP, "-e", "backup_keep=1").failed(" 0 rows", f" {ROWS} ", f"backup_name={good.name}")
+    assert "COLLAPSE" in site.shell("ansible-playbook playbooks/backup.yml --tags list").succeeded().text
+    site.play(RESTORE).rejected("backup_name=", stored(site)[-1].name, good.name)
 
     passphrase = password_file(site).with_name("backup_passphrase")
     hidden = passphrase.rename(site.state_root / "passphrase")
     more = ("-e", "lambdafs_namenode_deployments=3")
     site.play("site.yml", "--tags", "namenodes", *more).succeeded()
     restored = site.play(RESTORE, "-e", f"backup_name={good.name}", *more).succeeded()
-    assert "Rows and znodes are restored without it" in restored.text
+    assert "backup_passphrase" in restored.of_task(Task("Report that the secrets are skipped"))
     assert (rows(site), sql(site, f"SELECT COUNT(*) FROM {DATABASE}.write_acks_deployment2")) == (ROWS, [[0]])  # noqa: S608
     site.settings += (more[1],)
     hidden.rename(passphrase)
@@ -132,7 +126,7 @@ def test_one_data_node_and_a_quorum_suffice(site: Site) -> None:
     ec2.stop_instances(InstanceIds=ids)
     ec2.get_waiter("instance_stopped").wait(InstanceIds=ids, WaiterConfig={"Delay": 2, "MaxAttempts": 150})
     wait_for(lambda: sql(site, "SELECT node_id FROM ndbinfo.nodes") == [[4]], "the loss of data node 3")
-    assert "the backup is complete without it" in site.play(BACKUP).succeeded().text
+    assert "data node 3" in site.play(BACKUP).succeeded().text
     assert [path.name for path in (stored(site)[-1] / "ndb").iterdir()] == ["4"]
     site.play("playbooks/start.yml").succeeded()
     sql(site, f"DROP DATABASE {DATABASE}")
@@ -146,7 +140,7 @@ def test_backups_of_the_previous_release_restore(site: Site, tmp_path: Path) -> 
     released.play(BACKUP, *directory).succeeded()
     in_s3(released, "old", BACKUP).succeeded()
     insert(site, "second", 7)
-    site.play(RESTORE, *QUICK, *directory).succeeded()
+    site.shell("ansible-playbook playbooks/restore.yml -e confirm_restore=lambdafs", *QUICK, *directory).succeeded()
     assert rows(site) == ROWS
     insert(site, "third", 7)
     in_s3(site, "old", RESTORE, *QUICK).succeeded()

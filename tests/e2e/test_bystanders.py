@@ -11,11 +11,9 @@ import pytest
 from botocore.exceptions import ClientError
 
 from lab.api import LIMITED_KEY
+from tests.e2e.lab_under_test import wait_for
 from tests.e2e.policies import attached, generated_policy, released_policy
 from tests.e2e.teardown_account import Account, cluster_tags, spec
-from tests.e2e.test_teardown import endpoint, wait_for
-
-__all__ = ["endpoint"]
 
 Clients = Callable[[str], Any]
 Attempt = tuple[str, str, dict[str, Any]]
@@ -96,7 +94,7 @@ def attempts(admin: Clients) -> list[Attempt]:
         "accessConfig": {"authenticationMode": "API"},
         "logging": {"clusterLogging": [{"types": ["api"], "enabled": True}]},
     }
-    wait_for(lambda: not error_of(admin("eks").create_cluster, name="theirs", **request))
+    wait_for(lambda: not error_of(admin("eks").create_cluster, name="theirs", **request), "a known role")
     cluster = admin("eks").describe_cluster(name="theirs")["cluster"]
     (principal,) = admin("eks").list_access_entries(clusterName="theirs")["accessEntries"]
     entry = {"clusterName": "theirs", "principalArn": principal}

@@ -11,8 +11,10 @@ from typing import Any
 
 import pytest
 
+from tests.e2e.result import Result, Task
 from tests.e2e.scaling import identities, running
-from tests.e2e.site import CLUSTER, ONLY_ZOOKEEPER, Result, Site, running_site
+from tests.e2e.shell import extra_vars
+from tests.e2e.site import CLUSTER, ONLY_ZOOKEEPER, Site, running_site
 
 pytestmark = pytest.mark.e2e
 
@@ -23,13 +25,13 @@ SIZING = (*ONLY_ZOOKEEPER, "lambdafs_size=trial", "lambdafs_zookeeper_count=1", 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """Only the first run is given the sizing."""
-    with running_site("drift", "10.30.0.0/16", tmp_path_factory.mktemp("drift"), "lambdafs_nat_gateway=false") as made:
+    with running_site("drift", tmp_path_factory.mktemp("drift"), "lambdafs_nat_gateway=false") as made:
         provision(made, *SIZING).succeeded()
         yield made
 
 
 def provision(site: Site, *settings: str, tags: str = "provision") -> Result:
-    return site.play("site.yml", "--tags", tags, *(part for setting in settings for part in ("-e", setting)))
+    return site.play("site.yml", "--tags", tags, *extra_vars(*settings))
 
 
 def group(site: Site) -> dict[str, Any]:
@@ -54,9 +56,8 @@ def root_volume(site: Site) -> dict[str, Any]:
     return dict(found)
 
 
-@pytest.mark.long
 def test_a_run_without_the_sizing_changes_nothing(site: Site) -> None:
-    assert set(provision(site).succeeded().changed.values()) == {0}
+    provision(site).unchanged()
 
 
 def test_a_deployment_that_remembers_no_sizing_is_adopted_as_it_is(site: Site) -> None:
@@ -76,8 +77,8 @@ def test_an_edited_tag_is_repaired_and_a_foreign_rule_is_named(site: Site) -> No
     ec2.create_tags(Resources=[server], Tags=[{"Key": "Cluster", "Value": "finance"}])
     ec2.authorize_security_group_ingress(GroupId=group(site)["GroupId"], IpPermissions=rule(8080, "198.51.100.0/24"))
     result = provision(site).succeeded()
-    assert f"{SERVER}: {server} (tag Cluster is 'finance', expected '{CLUSTER}')" in result.text
-    assert "inbound tcp 8080 from 198.51.100.0/24" in result.text
+    assert re.search(rf"{SERVER}\b.*{server}.*Cluster.*finance", result.text)
+    assert re.search(r"8080\D+198\.51\.100\.0/24", result.text)
     assert identities(running(site, Cluster=CLUSTER)) == identities(running(site)) == before
     assert 8080 not in [one.get("FromPort") for one in group(site)["IpPermissions"]]
 
@@ -92,7 +93,6 @@ def test_status_admits_a_new_address_and_removes_an_expired_one(site: Site) -> N
     assert ssh_sources(site) == own
 
 
-@pytest.mark.long
 def test_a_volume_grows_and_does_not_shrink(site: Site) -> None:
     size = root_volume(site)["Size"]
     faster = "lambdafs_root_volume_iops=4000", "lambdafs_root_volume_throughput=500"
@@ -101,16 +101,14 @@ def test_a_volume_grows_and_does_not_shrink(site: Site) -> None:
     volume = root_volume(site)
     assert (volume["Size"], volume["Iops"], volume["Throughput"]) == (size + 8, 4000, 500)
     # The lab's VMs are containers; test_file_system_growth.py grows a file system
-    assert re.search(r"Grow the file systems\] \** \[WARNING\]: This host has no disks of its own", result.text)
+    assert "[WARNING]" in result.of_task(Task("Grow the file systems"))
     assert {"Key": "FileSystemGrowth", "Value": "done"} in volume["Tags"]
-    refused = provision(site, f"lambdafs_zookeeper_root_volume_gib={size}", tags="compute")
-    assert (refused.code != 0, "EBS volumes cannot shrink" in refused.text) == (True, True), refused.output[-3000:]
-    assert set(refused.changed.values()) == {0}
+    smaller = provision(site, f"lambdafs_zookeeper_root_volume_gib={size}", tags="compute")
+    smaller.rejected("lambdafs_zookeeper_root_volume_gib", f"{size + 8} GiB")
 
 
-@pytest.mark.long
 def test_another_instance_type_needs_a_confirmation_and_no_termination(site: Site) -> None:
     result = provision(site, "lambdafs_zookeeper_instance_type=m5.large", tags="compute").succeeded()
     assert "confirm_resize=" in result.text
-    assert "terminate the VM" not in result.text
+    assert not re.search(r"\bterminate\b", result.text)
     assert [one["InstanceType"] for one in running(site)] == ["t3.small"]

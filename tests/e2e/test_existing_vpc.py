@@ -2,29 +2,31 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from tests.e2e.checkouts import copy_checkout
 from tests.e2e.holdings import holdings
 from tests.e2e.policies import generated_policy
+from tests.e2e.shell import extra_vars
 from tests.e2e.site import CLUSTER, Site, running_site
-from tests.e2e.test_collection_install import copy_checkout
 
 pytestmark = pytest.mark.e2e
 
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    with running_site("guest", "10.6.0.0/16", tmp_path_factory.mktemp("guest")) as made:
+    with running_site("guest", tmp_path_factory.mktemp("guest")) as made:
         yield made
 
 
 def test_it_is_used_and_neither_changed_nor_removed(site: Site) -> None:
     ec2 = site.client("ec2")
-    vpc = ec2.create_vpc(CidrBlock="10.6.0.0/16")["Vpc"]["VpcId"]
+    vpc = ec2.create_vpc(CidrBlock=site.subnet)["Vpc"]["VpcId"]
     gateway = ec2.create_internet_gateway()["InternetGateway"]["InternetGatewayId"]
     ec2.attach_internet_gateway(InternetGatewayId=gateway, VpcId=vpc)
     before = holdings(ec2)
@@ -35,7 +37,7 @@ def test_it_is_used_and_neither_changed_nor_removed(site: Site) -> None:
         subnets = ec2.describe_subnets(Filters=[{"Name": "vpc-id", "Values": [vpc]}])["Subnets"]
         assert len(subnets) == 4
         assert before <= holdings(ec2)
-        assert set(site.play("site.yml", *arguments).succeeded().changed.values()) == {0}
+        site.play("site.yml", *arguments).unchanged()
 
         site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
     assert holdings(ec2) == before
@@ -47,8 +49,7 @@ def test_a_range_that_it_does_not_span_is_refused(site: Site) -> None:
     before = holdings(ec2)
     with generated_policy(site.client("iam"), vpc_id=vpc):
         result = site.play("site.yml", "--tags", "network", "-e", f"lambdafs_vpc_id={vpc}")
-    assert result.code != 0
-    assert f"VPC {vpc} spans 10.7.0.0/16" in result.text
+    result.failed(vpc, "10.7.0.0/16")
     assert holdings(ec2) == before
 
 
@@ -70,8 +71,8 @@ SERVER = "lambdafs-zookeeper-0"
 @pytest.fixture(scope="module")
 def neighbour(site: Site) -> tuple[str, str]:
     """Id and address of the only VM of the deployment beside, which has all names in common with the other."""
-    settings = [part for line in SETTINGS.splitlines()[3:] for part in ("-e", line.replace(": ", "="))]
-    addresses = '{"lambdafs_zookeeper_private_ips": ["10.6.8.200"]}'
+    settings = extra_vars(*(line.replace(": ", "=") for line in SETTINGS.splitlines()[3:]))
+    addresses = json.dumps({"lambdafs_zookeeper_private_ips": [site.address("8.200")]})
     site.play("site.yml", "--tags", "provision", *settings, "-e", addresses).succeeded()
     return site.instance(SERVER)
 
@@ -92,7 +93,7 @@ def prod(site: Site, neighbour: tuple[str, str], tmp_path_factory: pytest.TempPa
 
 def lab_settings(site: Site) -> list[str]:
     """What the lab's inventory says, for runs without it."""
-    return ["-e", f"lambdafs_ssh_private_key_file={site.environment['LAMBDAFS_LAB_STATE']}/id_ed25519"]
+    return ["-e", f"lambdafs_ssh_private_key_file={site.key}"]
 
 
 def server_of(prod: Site) -> tuple[Any, str]:
@@ -121,17 +122,13 @@ def test_no_run_is_green_without_having_looked_at_its_vms(
     empty.write_text("all: {}\n", encoding="utf-8")
     names = ["-e", "lambdafs_cluster_name=prod lambdafs_region=eu-west-1 lambdafs_eks=false"]
     result = prod.play("site.yml", "-i", str(empty), *names, *lab_settings(prod), *arguments)
-    assert result.code != 0
-    assert f"{SERVER} ({server_of(prod)[1]}) of prod in eu-west-1 is running, but the inventory" in result.text
-    assert f"pass -i {prod.checkout}/inventory/lambdafs.aws_ec2.yml" in result.text
+    result.failed(f"{SERVER} ({server_of(prod)[1]})", "eu-west-1", f"-i {prod.checkout}/inventory/lambdafs.aws_ec2.yml")
 
 
 def test_a_vm_that_was_stopped_is_named_with_what_starts_it(prod: Site) -> None:
     ec2, server = server_of(prod)
     ec2.stop_instances(InstanceIds=[server])
     ec2.get_waiter("instance_stopped").wait(InstanceIds=[server], WaiterConfig={"Delay": 1})
-    result = prod.play("site.yml", "--tags", "zookeeper")
-    assert result.code != 0
-    assert f"{SERVER} ({server}) is stopped" in result.text
+    prod.play("site.yml", "--tags", "zookeeper").failed(f"{SERVER} ({server})", "stopped")
     prod.play("site.yml", "--tags", "compute,zookeeper").succeeded()
     assert server_of(prod)[1] == server

@@ -13,11 +13,12 @@ from pathlib import Path
 import pytest
 
 from tests.e2e.openwhisk import Platform, helm_4
-from tests.e2e.site import CHECKOUT, Result, Site, running_site
+from tests.e2e.result import Result
+from tests.e2e.shell import extra_vars
+from tests.e2e.site import CHECKOUT, Site, running_site
 
-pytestmark = [pytest.mark.e2e, pytest.mark.long]
+pytestmark = pytest.mark.e2e
 
-SUBNET = "10.34.0.0/16"
 SETTINGS = (
     "lambdafs_size=trial",
     "lambdafs_zookeeper_count=1",
@@ -41,7 +42,7 @@ PLAYBOOK = """\
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """A lab with an EKS cluster that has no release yet."""
-    with running_site("helm", SUBNET, tmp_path_factory.mktemp("helm"), *SETTINGS) as made:
+    with running_site("helm", tmp_path_factory.mktemp("helm"), *SETTINGS) as made:
         made.play("site.yml", "--tags", "provision,eks").succeeded()
         yield made
 
@@ -65,8 +66,12 @@ def run_role(site: Site, helm: int, *settings: str, tasks: str = "main.yml", che
     playbook = Path(site.state_root, "release.yml")
     playbook.write_text(PLAYBOOK % tasks, encoding="utf-8")
     chart = json.dumps({"eks_openwhisk_chart_git": "", "eks_openwhisk_chart": str(CHART)})
-    arguments = [part for setting in (chart, *settings) for part in ("-e", setting)] + (["--check"] if check else [])
+    arguments = extra_vars(chart, *settings) + (["--check"] if check else [])
     return site.play(str(playbook), *arguments, environment=helm_4(site) if helm == 4 else {})
+
+
+def releases(platform: Platform) -> str:
+    return platform.run("helm", "list", "--all", "--all-namespaces", "--short")
 
 
 def jobs(platform: Platform) -> list[str]:
@@ -79,11 +84,9 @@ def identities(platform: Platform) -> set[str]:
     return {item["metadata"]["uid"] for item in found if item["status"]["phase"] in {"Running", "Bound"}}
 
 
-def test_a_failing_job_fails_the_install_if_the_event_providers_need_it(site: Site) -> None:
-    failed = run_role(site, 4, WITH_THE_JOB, "eks_openwhisk_timeout=40")
-    assert failed.code != 0
-    assert "Job owdev-install-packages failed" in failed.text
-    assert "it was uninstalled" in failed.text
+def test_a_failing_job_fails_the_install_if_the_event_providers_need_it(site: Site, platform: Platform) -> None:
+    run_role(site, 4, WITH_THE_JOB, "eks_openwhisk_timeout=40").failed("Job owdev-install-packages")
+    assert releases(platform) == ""
 
 
 def test_helm_4_installs_without_the_job_and_helm_3_changes_nothing(site: Site, platform: Platform) -> None:
@@ -96,7 +99,7 @@ def test_helm_4_installs_without_the_job_and_helm_3_changes_nothing(site: Site, 
 
 def test_helm_4_removes_the_release(site: Site, platform: Platform) -> None:
     run_role(site, 4, tasks="remove.yml").succeeded()
-    assert platform.run("helm", "list", "--all", "--all-namespaces", "--short") == ""
+    assert releases(platform) == ""
 
 
 def test_helm_4_takes_over_a_release_of_helm_3_unchanged(
@@ -119,12 +122,10 @@ def test_an_upgrade_deletes_the_job_and_keeps_the_database(site: Site, platform:
     assert platform.get(ACTION)["name"] == "kept"
 
 
-@pytest.mark.parametrize("helm", [3, 4])
-def test_a_failed_upgrade_is_rolled_back(site: Site, platform: Platform, helm: int) -> None:
+def test_helm_4_rolls_a_failed_upgrade_back(site: Site, platform: Platform) -> None:
+    """Molecule's scenario eks_openwhisk does this with Helm 3."""
     good, _status = platform.revisions()[-1]
-    failed = run_role(site, helm, "eks_openwhisk_invoker_image=lab.local/fail:1", "eks_openwhisk_timeout=20")
-    assert failed.code != 0
-    assert "pod owdev-invoker-0" in failed.text
-    assert f"it was rolled back to revision {good}" in failed.text
+    failed = run_role(site, 4, "eks_openwhisk_invoker_image=lab.local/fail:1", "eks_openwhisk_timeout=20")
+    failed.failed("pod owdev-invoker-0", f"revision {good}")
     assert platform.revisions()[-2:] == [(good + 1, "failed"), (good + 2, "deployed")]
     assert platform.get(ACTION)["name"] == "kept"

@@ -22,7 +22,7 @@ SUBNET = ipaddress.IPv4Network("10.1.0.0/16")
 KEY_NAME = "operator"
 CANONICAL = "099720109477"
 
-pytestmark = [pytest.mark.e2e, pytest.mark.long]
+pytestmark = pytest.mark.e2e
 
 
 @dataclass

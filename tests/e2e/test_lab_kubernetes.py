@@ -33,7 +33,7 @@ EKS_SECONDS = 300.0
 DRIVER_ACCOUNT = "system:serviceaccount:kube-system:ebs-csi-controller-sa"
 POLICY = "arn:aws:eks::aws:cluster-access-policy/AmazonEKSViewPolicy"
 
-pytestmark = [pytest.mark.e2e, pytest.mark.long]
+pytestmark = pytest.mark.e2e
 
 
 @pytest.fixture(scope="module")

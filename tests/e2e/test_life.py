@@ -1,13 +1,14 @@
-"""The whole life of a small deployment under writers, with no acknowledged write lost.
+"""The whole life of a small, complete deployment: deployed, measured, operated under writers, and removed.
 
 The tests of this module share one lab and one pair of writers, and run in the order in which they stand.
 """
 
 from __future__ import annotations
 
+import json
 import re
-from collections.abc import Iterator
-from contextlib import contextmanager
+import subprocess
+from contextlib import nullcontext
 from dataclasses import replace
 from pathlib import Path
 
@@ -16,171 +17,246 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo i
 
 from lab import podman
 from tests.e2e import releases
-from tests.e2e.backups import BACKUP, CONFIRMED, DATA_NODES, RESTORE, SMALL, advised_command, rows, run_as_typed, stored
-from tests.e2e.database import MANAGER, password_file, sql
-from tests.e2e.faults import container
-from tests.e2e.holdings import holdings
-from tests.e2e.scaling import running
-from tests.e2e.site import CLUSTER, Site, running_site
-from tests.e2e.writing import Writer, ZooKeeperWriter
+from tests.e2e.backups import CONFIRMED, DATA_NODES, RESTORE, advised_command, follow_advice, rows, stored
+from tests.e2e.database import DATABASE, MANAGER, password_file, sql
+from tests.e2e.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
+from tests.e2e.experiments import FEW_FILES, ONE_SHORT_RUN, has_figure, save_experiment, table
+from tests.e2e.faults import container, play_with_fault
+from tests.e2e.holdings import whole_account
+from tests.e2e.openwhisk import Platform, action_names, command_lines
+from tests.e2e.result import Task
+from tests.e2e.scaling import group_sizes, running
+from tests.e2e.site import CLUSTER, COMPLETE, COMPLETE_DEPLOYMENTS, SECOND, TOKEN_HELPER, program, running_site
+from tests.e2e.writing import ENSEMBLE, Writers
 
 pytestmark = pytest.mark.e2e
 
-SUBNET = "10.29.0.0/16"
-ENSEMBLE = [f"lambdafs-zookeeper-{number}" for number in range(3)]
 UNITS = dict.fromkeys(ENSEMBLE, "zookeeper") | dict.fromkeys(DATA_NODES, "ndb-datanode") | {MANAGER: "ndb-sql"}
-
-
-class Writers:
-    """A client of each database. They keep their records of acknowledged writes from test to test."""
-
-    def __init__(self, site: Site) -> None:
-        self.servers = [f"{site.instance(vm)[1]}:2181" for vm in ENSEMBLE]
-        self.both = Writer(site, site.state_root), ZooKeeperWriter(self.servers, site.state_root)
-
-    @contextmanager
-    def writing(self) -> Iterator[None]:
-        """They write before, during and after the block, and nothing that was ever acknowledged is missing then."""
-        with self.both[0], self.both[1]:
-            self.await_writes()
-            yield
-            self.await_writes()
-        assert self.lost() == [0, 0]
-
-    def await_writes(self) -> None:
-        for writer in self.both:
-            writer.await_more(100)
-
-    def lost(self) -> list[int]:
-        return [int(writer.missing().split()[0]) for writer in self.both]
+VMS = {*UNITS, DRIVER, HOPSFS_DRIVER}
+MOST_REQUESTS = 47
+"""Of a run that has nothing to do."""
+COMPOSED = ("instance_id", "lambdafs_cluster", "lambdafs_component", "lambdafs_index", "private_ip_address")
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+def empty_site(tmp_path_factory):
     root = tmp_path_factory.mktemp("life")
-    Site("life", SUBNET, 0, root).lab("ndb-archive")
-    with running_site("life", SUBNET, root, *SMALL, f"backup_location={root}/backups") as made:
-        yield made
+    with running_site("life", root, *COMPLETE, f"backup_location={root}/backups") as site:
+        yield site, whole_account(site)
 
 
 @pytest.fixture(scope="module")
-def empty(site: Site) -> object:
-    return holdings(site.client("ec2"))
+def first_run(empty_site):
+    """Its result, and the command lines of all processes meanwhile."""
+    with command_lines() as seen:
+        return empty_site[0].shell("ansible-playbook site.yml", "-vv").succeeded(), seen
 
 
 @pytest.fixture(scope="module")
-def writers(site: Site, empty: object) -> Writers:
-    site.play("site.yml").succeeded()
-    return Writers(site)
+def site(empty_site, first_run):
+    return empty_site[0]
 
 
 @pytest.fixture(scope="module")
-def before_backup(site: Site, writers: Writers) -> int:
+def platform(site):
+    return Platform(site)
+
+
+def test_site_ends_with_a_file_system_that_responds(site, platform, first_run):
+    result, _seen = first_run
+    assert "[SUCCESS]" in result.output
+    assert result.ran_in_order(
+        Task("Enable the data node, and start it unless it is new to an existing cluster"),
+        Task("Start the new ZooKeeper server"),
+        Task("Wait for the data nodes to start"),
+    ), "data nodes start while ZooKeeper is configured"
+    assert formats(site, DRIVER, HOPSFS_DRIVER) == 1
+    assert set(platform.actions()) == action_names(COMPLETE_DEPLOYMENTS)
+    assert platform.revisions() == [(1, "superseded"), (2, "deployed")]
+    assert platform.kubectl("get", "jobs")["items"] == [], "the database of OpenWhisk is created once"
+    assert {claim["status"]["phase"] for claim in platform.kubectl("get", "pvc")["items"]} == {"Bound"}
+
+
+def is_private(path, root):
+    """Whether a directory between a file and the root admits only its owner."""
+    between = [parent for parent in path.parents if parent.is_relative_to(root)]
+    return any(parent.stat().st_mode & 0o077 == 0 for parent in between if parent != root)
+
+
+def test_site_shows_no_secret(site, platform, first_run):
+    result, seen = first_run
+    private_key = (site.state / "openwhisk" / "tls.key").read_text(encoding="utf-8")
+    vm_key = (site.state / "vm_ssh_key").read_text(encoding="utf-8")
+    password = password_file(site).read_text(encoding="ascii").strip()
+    secrets = [*platform.keys.values(), private_key.splitlines()[5], vm_key.splitlines()[2], password]
+    assert len(secrets) == 6
+    assert [text for text in (result.output, *seen) for secret in secrets if secret in text] == []
+    assert any("helm" in line for line in seen)
+    root = site.state.parents[1]
+    readable = [path for path in root.rglob("*") if path.is_file() and path.stat().st_mode & 0o077]
+    holders = [path for path in readable for secret in secrets if secret.encode() in path.read_bytes()]
+    assert [path for path in holders if not is_private(path, root)] == []
+
+
+def test_the_defaults_use_the_software_of_upstreams_amis(site):
+    for vm, binary in (
+        (ENSEMBLE[0], "/opt/zookeeper/lib/"),
+        (DATA_NODES[0], "/usr/local/bin/ndbmtd"),
+        (MANAGER, "/usr/local/mysql/bin/mysqld"),
+    ):
+        assert binary in site.ssh(site.instance(vm), f"systemctl show --property ExecStart {UNITS[vm]}")
+    assert on_driver(site, "echo $HADOOP_CONF_DIR; ls /opt").split() == [HADOOP_CONF]
+
+
+def test_the_status_page_shows_release_api_and_deployments(site, platform):
+    site.shell("ansible-playbook playbooks/status.yml -e status_format=json").succeeded()
+    shown = json.loads((site.state / "status.json").read_text(encoding="utf-8"))["openwhisk"]
+    assert shown["release"]["status"] == "deployed"
+    assert shown["api_host"] == platform.host()
+    assert {item["name"] for item in shown["deployments"]} == action_names(COMPLETE_DEPLOYMENTS)
+
+
+def test_a_second_run_changes_nothing(site, platform):
+    before = platform.revisions(), platform.versions()
+    site.lab("calls", "--reset")
+    result = site.play("site.yml").unchanged()
+    assert int(re.findall(r"\d+", site.lab("calls"))[-1]) <= MOST_REQUESTS
+    skipped = (
+        Task("Create or update the VPC"),
+        Task("Create or update the launch templates"),
+        Task("Write Hadoop's configuration"),
+    )
+    assert [task for task in skipped if result.of_task(task)] == []
+    assert result.changed.keys() == {"localhost", *VMS}
+    assert (platform.revisions(), platform.versions()) == before
+    assert "[SUCCESS]" in result.output
+    assert formats(site, DRIVER, HOPSFS_DRIVER) == 1
+
+
+def test_the_other_ansible_without_the_accelerator_changes_nothing_either(site):
+    second = site.with_second_ansible()
+    versions = [
+        re.search(r"core \d+\.\d+", one.shell("ansible-playbook --version").output)[0] for one in (site, second)
+    ]
+    assert versions[0] != versions[1]
+    result = second.shell("LAMBDAFS_ACCELERATOR=off ansible-playbook site.yml").unchanged(but=TOKEN_HELPER)
+    assert "[SUCCESS]" in result.output
+
+
+def inventory(ansible_inventory, site):
+    """The members of each group, and what the inventory composes for each host."""
+    listed = json.loads(subprocess.check_output([ansible_inventory, "--list"], cwd=site.checkout, env=site.environment))
+    hosts = listed.pop("_meta")["hostvars"]
+    groups = {name: sorted(group.get("hosts", [])) for name, group in listed.items()}
+    return {"groups": groups, "hosts": {host: {key: hosts[host][key] for key in COMPOSED} for host in hosts}}
+
+
+def test_both_versions_of_ansible_see_the_same_vms(site):
+    seen = inventory(program("ansible-inventory"), site)
+    assert seen["groups"]["zookeeper"] == ENSEMBLE
+    assert inventory(SECOND / "ansible-inventory", site.with_second_ansible()) == seen
+
+
+def test_a_file_system_in_use_is_not_formatted(site):
+    """Also with a confirmation, because the other system has the same database."""
+    on_driver(site, "hdfs dfs -mkdir /kept")
+    site.play("site.yml", "-e", f"confirm_format={CLUSTER}").rejected("lambdafs_hopsfs_database", DATABASE)
+    site.play("site.yml", "-e", "confirm_format=another").rejected("confirm_format", "'another'")
+    assert formats(site, DRIVER, HOPSFS_DRIVER) == 1
+    assert "/kept" in on_driver(site, "hdfs dfs -ls /")
+
+
+def test_an_experiment_with_one_system_ends_with_its_figure_and_no_client(site):
+    save_experiment(site, "my", f"systems: [lambdafs]\nclients: 1\noperations: [write]\n{ONE_SHORT_RUN}{FEW_FILES}")
+    result = site.shell("ansible-playbook playbooks/experiment.yml -e experiment_file=my.yml").succeeded()
+    assert len([host for host in result.changed_hosts if host.startswith("i-")]) == 1
+    ((system, clients, throughput),) = [
+        (row["system"], row["clients"], float(row["throughput_ops_per_s"])) for row in table(site, "my")
+    ]
+    assert (system, clients, throughput > 0) == ("lambdafs", "1", True)
+    assert has_figure(site, "my")
+    assert group_sizes(site) == [0, 0, 0]
+
+
+@pytest.fixture(scope="module")
+def writers(site):
+    return Writers(site, site.state_root)
+
+
+@pytest.fixture(scope="module")
+def before_backup(site, writers):
     """Takes the backup; returns how many rows were acknowledged before it began."""
     with writers.writing():
-        acknowledged = writers.both[0].count()
-        site.play(BACKUP, environment={"TZ": "Asia/Tokyo"}).succeeded()
+        acknowledged = writers.rows.count()
+        site.shell("ansible-playbook playbooks/backup.yml", environment={"TZ": "Asia/Tokyo"}).succeeded()
     return acknowledged
 
 
-def test_a_drill_proves_the_backup_beside_the_rows_in_use(site: Site, writers: Writers, before_backup: int) -> None:
+def test_a_drill_proves_the_backup_beside_the_rows_in_use(site, writers, before_backup):
     with writers.writing():
-        drill = site.play(RESTORE, "--tags", "drill").succeeded()
-    compared = re.search(r"(\d+) rows in \d+ tables match the backup", drill.text)
+        drill = site.shell("ansible-playbook playbooks/restore.yml --tags drill").succeeded()
+    compared = re.findall(r"(\d+) rows", drill.of_task(Task("Report the result of the table comparison")))
     assert compared, drill.output[-3000:]
-    assert int(compared[1]) >= before_backup
+    assert int(compared[0]) >= before_backup
     assert sql(site, "SHOW DATABASES LIKE 'drill%'") == []
 
 
-def test_a_restore_has_all_earlier_writes_and_its_way_back_all_later_ones(
-    site: Site, writers: Writers, before_backup: int
-) -> None:
-    first_znode = writers.both[1].acknowledged.read_text(encoding="ascii").split()[0]
+def root_entries(site):
+    return set(re.findall(r"/\w+$", on_driver(site, "hdfs dfs -ls /"), re.MULTILINE))
+
+
+def test_a_restore_has_all_earlier_writes_and_its_way_back_all_later_ones(site, writers, before_backup):
+    first_znode = writers.znodes.acknowledged.read_text(encoding="ascii").split()[0]
     with session(writers.servers[0], 60) as client:
         client.delete(first_znode)
+    saved = root_entries(site)
+    on_driver(site, "hdfs dfs -mkdir /later")
 
-    restored = site.play(RESTORE, *CONFIRMED).succeeded()
-    assert before_backup <= rows(site) < writers.both[0].count()
+    def no_namenode_starts(_pid):
+        assert "refused" in on_driver(site, "timeout 20 hdfs dfs -mkdir /during || echo refused")
+        return nullcontext()
+
+    loaded = Task("Add the keys and compare every table with the backup")
+    restored = play_with_fault(site, loaded, no_namenode_starts, RESTORE, *CONFIRMED).succeeded()
+    assert before_backup <= rows(site) < writers.rows.count()
     assert writers.lost()[1] == 0
     assert len(stored(site, "before-restore-*")) == 1
+    assert root_entries(site) == saved >= {"/kept"}
 
-    run_as_typed(site, f"{advised_command(restored)} -e backup_before_restore=false").succeeded()
+    follow_advice(site, advised_command(restored), "-e", "backup_before_restore=false").succeeded()
     assert writers.lost() == [0, 0]
+    assert root_entries(site) == {*saved, "/later"}
 
 
-def processes(site: Site) -> set[tuple[str, str]]:
+def processes(site):
     return {(vm, site.ssh(site.instance(vm), f"systemctl show -p MainPID {unit}")) for vm, unit in UNITS.items()}
 
 
-def test_a_rolling_restart(site: Site, writers: Writers) -> None:
+def test_a_rolling_restart(site, writers):
     before = processes(site)
     with writers.writing():
-        site.play("playbooks/rolling_restart.yml").succeeded()
+        site.shell("ansible-playbook playbooks/rolling_restart.yml").succeeded()
     assert processes(site) & before == set()
 
 
-@pytest.mark.long
-def test_an_interrupted_change_of_instance_types_is_finished_by_the_next_run(site: Site, writers: Writers) -> None:
-    types = "lambdafs_zookeeper_instance_type=r5.2xlarge lambdafs_ndb_datanode_instance_type=r5.8xlarge"
-    arguments = ("-e", types, "-e", f"confirm_resize={CLUSTER}")
-    before = {one["InstanceId"] for one in running(site)}
-    with writers.writing():
-        # While the first data node stops
-        assert site.play_until_task("site.yml", 4, 6, *arguments, task="change its instance type and start it")
-        site.play("site.yml", *arguments).succeeded()
-    assert {one["InstanceType"] for one in running(site, Component="ZooKeeperVM")} == {"r5.2xlarge"}
-    assert {one["InstanceType"] for one in running(site, Component="NDB_DataNodeVM")} == {"r5.8xlarge"}
-    assert {one["InstanceId"] for one in running(site)} == before
-
-
-@pytest.mark.long
-@pytest.mark.usefixtures("writers")
-def test_a_rerun_repairs_or_reports_what_was_damaged_on_the_vms(site: Site) -> None:
-    server, node = ENSEMBLE[0], DATA_NODES[0]
-    repaired = {
-        server: ("/etc/zookeeper/lambdafs/zoo.cfg", "/etc/systemd/system/zookeeper.service"),
-        node: ("/etc/systemd/system/ndb-datanode.service", "/usr/local/lib/lambdafs/ndb_stop_node.py"),
-        MANAGER: ("/etc/systemd/system/ndb-mgmd.service", "/etc/systemd/system/ndb-sql.service"),
-    }
-    binaries = {server: "/opt/zookeeper/lib/zookeeper-[0-9]*.jar", node: "/usr/local/bin/ndbmtd"}
-    drop_ins = {vm: f"/etc/systemd/system/{UNITS[vm]}.service.d" for vm in repaired}
-    for vm in repaired:
-        override = f"mkdir -p {drop_ins[vm]}; printf '[Service]\\nNice=1\\n' >{drop_ins[vm]}/own.conf"
-        site.ssh(site.instance(vm), f'sudo sh -ec "{override}; systemctl daemon-reload"')
-    for vm, binary in binaries.items():
-        site.ssh(site.instance(vm), f"sudo sh -ec 'f=$(realpath {binary}); cp -p $f $f.new; mv $f.new $f'")
-    wanted = {vm: site.ssh(site.instance(vm), f"sudo sort {' '.join(files)}") for vm, files in repaired.items()}
-    for vm, files in repaired.items():
-        site.ssh(site.instance(vm), f"sudo sed -i -e /^Restart/d -e /^tickTime/d -e /^import/d {' '.join(files)}")
-    result = site.play("site.yml").succeeded()
-    for vm, files in repaired.items():
-        assert site.ssh(site.instance(vm), f"sudo sort {' '.join(files)}; sudo rm -r {drop_ins[vm]}") == wanted[vm]
-        assert f"{UNITS[vm]}.service has the drop-in {drop_ins[vm]}/own.conf" in result.text
-    assert "zookeeper.service was started before /opt/zookeeper/lib/zookeeper-" in result.text
-    assert "ndb-datanode.service was started before /usr/local/bin/ndbmtd changed" in result.text
-
-
-@pytest.mark.usefixtures("writers")
-def test_a_control_node_without_the_password_does_not_replace_it(site: Site) -> None:
+def test_a_control_node_without_the_password_does_not_replace_it(site):
     aside = password_file(site).rename(site.state_root / "password")
     try:
-        refused = site.play("site.yml", "--tags", "ndb")
+        site.play("site.yml", "--tags", "ndb").failed(f"confirm_new_password={CLUSTER}")
         assert not password_file(site).exists()
     finally:
         aside.rename(password_file(site))
-    assert (refused.code != 0, f"confirm_new_password={CLUSTER}" in refused.text) == (True, True), refused.output[
-        -3000:
-    ]
 
 
-def test_a_password_rotation(site: Site, writers: Writers) -> None:
+def test_a_password_rotation(site, writers):
     before = password_file(site).read_bytes()
     with writers.writing():
-        site.play("playbooks/renew.yml", "-e", "renew_now=ndb_password").succeeded()
+        site.shell("ansible-playbook playbooks/renew.yml -e renew_now=ndb_password").succeeded()
     assert password_file(site).read_bytes() != before
+    assert "/kept" in root_entries(site)
 
 
-def test_a_zookeeper_upgrade_after_a_backup(site: Site, writers: Writers, tmp_path: Path) -> None:
+def test_an_upgrade_of_zookeeper_after_a_backup(site, writers, tmp_path):
     settings = releases.zookeeper(tmp_path)
     site.settings += tuple(settings)
     with writers.writing():
@@ -190,20 +266,23 @@ def test_a_zookeeper_upgrade_after_a_backup(site: Site, writers: Writers, tmp_pa
     assert len(stored(site)) == 2
 
 
-def test_a_stop_and_a_start(site: Site, writers: Writers) -> None:
+def test_a_stop_and_a_start(site, writers):
     with writers.writing():
         # An instance type without an instance store needs no inspection
         podman.podman("exec", container(site, DATA_NODES[1]), "systemctl", "stop", "ssh.service")
-        site.play("playbooks/stop.yml", "-e", "ansible_ssh_args='-o ControlPath=none'").succeeded()
+        site.shell("ansible-playbook playbooks/stop.yml", "-e", "ansible_ssh_args='-o ControlPath=none'").succeeded()
         assert running(site) == []
-        replace(site, settings=site.settings[len(SMALL) :]).play("playbooks/start.yml").succeeded()
-    assert len(running(site)) == len(UNITS), "the deployment remembers its counts"
+        forgetful = replace(site, settings=site.settings[len(COMPLETE) :])
+        started = forgetful.shell("ansible-playbook playbooks/start.yml").succeeded()
+    assert "[SUCCESS]" not in started.output, "the basic test does not run in a file system that is in use"
+    assert len(running(site)) == len(VMS), "the deployment remembers its counts"
+    assert "/kept" in root_entries(site)
 
 
-@pytest.mark.usefixtures("writers")
-def test_teardown_leaves_only_backups_that_verify_without_a_database(site: Site, empty: object) -> None:
-    site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
-    assert holdings(site.client("ec2")) == empty
-    verified = site.play(BACKUP, "--tags", "verify").succeeded()
+def test_teardown_leaves_only_backups_that_verify_without_a_database(site, empty_site):
+    site.shell("ansible-playbook playbooks/teardown.yml -e confirm_teardown=lambdafs").succeeded()
+    assert whole_account(site) == empty_site[1]
+    assert [name for name in ("openwhisk", "kubeconfig") if (site.state / name).exists()] == []
+    verified = site.shell("ansible-playbook playbooks/backup.yml --tags verify").succeeded()
     assert stored(site)[-1].name in verified.text
-    assert (password_file(site).parent / "backup_passphrase").exists()
+    assert (site.state / "backup_passphrase").exists()

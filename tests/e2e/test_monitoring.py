@@ -6,31 +6,24 @@ The tests of this module share one lab and build on each other, in the order in 
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
+from dataclasses import replace
 from functools import partial
-from pathlib import Path
 from typing import Any
 from urllib.parse import urlencode
 from urllib.request import urlopen
 
 import pytest
 
+from tests.e2e.backups import SMALLEST
 from tests.e2e.database import MANAGER
 from tests.e2e.lab_under_test import wait_for
-from tests.e2e.site import CLUSTER, Site, running_site
+from tests.e2e.site import Site
 
-pytestmark = [pytest.mark.e2e, pytest.mark.long]
+pytestmark = pytest.mark.e2e
 
 MONITORING = "playbooks/monitoring.yml"
-SUBNET = "10.28.0.0/16"
 # With alerts for whatever is used at all
 SETTINGS = (
-    "lambdafs_zookeeper_count=1",
-    "lambdafs_ndb_datanode_count=2",
-    "lambdafs_driver_lambdafs_count=0",
-    "lambdafs_driver_hopsfs_count=0",
-    "lambdafs_eks=false",
-    "lambdafs_namenode_deployments=1",
     "deployment_metrics_interval=5",
     "deployment_metrics_full_percent=0",
     "deployment_metrics_backup_hours=1",
@@ -38,14 +31,10 @@ SETTINGS = (
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    """A deployment that is not watched yet."""
-    folder = tmp_path_factory.mktemp("monitoring")
-    # Before the lab, whose environment names it
-    Site("monitoring", SUBNET, 0, folder).lab("ndb-archive")
-    with running_site("monitoring", SUBNET, folder, *SETTINGS) as made:
-        made.play("site.yml").succeeded()
-        yield made
+def site(deployed) -> Site:
+    """A deployment that is not monitored yet."""
+    site = deployed(*SMALLEST)
+    return replace(site, settings=(*site.settings, *SETTINGS))
 
 
 def ask(site: Site, about: str, **given: str) -> Any:
@@ -67,15 +56,14 @@ def has(site: Site, query: str) -> bool:
 
 def test_every_server_answers_and_every_panel_has_numbers(site: Site) -> None:
     site.play(MONITORING, "--check").succeeded()
-    site.play(MONITORING).succeeded()
-    again = site.play(MONITORING).succeeded()
-    assert set(again.changed.values()) == {0}
+    site.shell("ansible-playbook playbooks/monitoring.yml").succeeded()
+    site.play(MONITORING).unchanged()
     site.play("tests/e2e/prometheus.yml").succeeded()
     wait_for(
         lambda: [target["health"] for target in ask(site, "targets")["activeTargets"]] == ["up"] * 6,
         "an answer of four VMs, ZooKeeper and the database",
     )
-    dashboard = Path(site.environment["LAMBDAFS_LAB_STATE"], "cluster", CLUSTER, "monitoring", "dashboard.json")
+    dashboard = site.state.joinpath("monitoring", "dashboard.json")
     for panel in json.loads(dashboard.read_text(encoding="utf-8"))["panels"]:
         for target in panel["targets"]:
             wait_for(partial(has, site, target["expr"]), panel["title"])

@@ -1,4 +1,4 @@
-"""NDB as a tier of site.yml: made from nothing, run again, grown under load, broken, mended, removed.
+"""NDB as a tier of site.yml: made from nothing, run again, grown under load, broken, repaired, removed.
 
 The tests of this module share one lab and build on each other, in the order in which they stand.
 """
@@ -16,13 +16,13 @@ import pytest
 
 from tests.e2e.database import DATABASE, MANAGER, password_file, sql
 from tests.e2e.holdings import holdings
-from tests.e2e.power import off_and_on
-from tests.e2e.site import CLUSTER, Result, Site, running_site
+from tests.e2e.result import Result
+from tests.e2e.shell import extra_vars
+from tests.e2e.site import CLUSTER, Site, running_site
 from tests.e2e.writing import Writer
 
-pytestmark = [pytest.mark.e2e, pytest.mark.long]
+pytestmark = pytest.mark.e2e
 
-SUBNET = "10.13.0.0/16"
 DEPLOYMENTS = 3
 SETTINGS = (
     "lambdafs_zookeeper_count=1",
@@ -41,9 +41,7 @@ IMPATIENT = ("-e", "ndb_mgmd_verify_timeout=2", "-e", "ndb_sql_verify_timeout=2"
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """A lab of its own, which all tests of this module share."""
     folder = tmp_path_factory.mktemp("ndb")
-    # Before the lab, whose environment names it
-    Site("ndb", SUBNET, 0, folder).lab("ndb-archive")
-    with running_site("ndb", SUBNET, folder, *SETTINGS) as made:
+    with running_site("ndb", folder, *SETTINGS) as made:
         yield made
 
 
@@ -116,9 +114,9 @@ def test_growing_under_load_killed_once_loses_no_acknowledged_row(site: Site, tm
     chance = random.Random(seed)  # noqa: S311 - picks moments, guards nothing
     with Writer(site, tmp_path) as writer:
         site.play_until_task("site.yml", chance.randrange(30, 110), chance.uniform(0, 3), *GROWN)
-        site.play("site.yml", *GROWN).succeeded()
+        site.shell("ansible-playbook site.yml -e lambdafs_ndb_datanode_count=8", *GROWN).succeeded()
     assert writer.count() > 100
-    assert writer.missing() == f"0 of {writer.count()} acknowledged rows missing"
+    assert writer.lost() == 0
     found = site.report()["ndb"]
     assert [len(nodes) for nodes in found["node_groups"].values()] == [2, 2]
     elsewhere = sql(
@@ -130,55 +128,39 @@ def test_growing_under_load_killed_once_loses_no_acknowledged_row(site: Site, tm
 
 
 def test_the_tier_alone_finds_nothing_to_do(site: Site) -> None:
-    result = site.play("site.yml", "--tags", "ndb", *GROWN).succeeded()
-    assert set(result.changed.values()) == {0}
-
-
-def test_switched_off_and_on_it_comes_back_with_every_acknowledged_row(site: Site, tmp_path: Path) -> None:
-    with Writer(site, tmp_path) as writer:
-        writer.await_rows(100)
-        off_and_on(site)
-        writer.await_rows(writer.count() + 100)
-    assert writer.missing() == f"0 of {writer.count()} acknowledged rows missing"
+    site.shell("ansible-playbook site.yml --tags ndb --check --diff", *GROWN).unchanged()
+    site.play("site.yml", "--tags", "ndb", *GROWN).unchanged()
 
 
 @pytest.mark.parametrize(
-    ("settings", "message"),
+    ("settings", "names"),
     [
-        (["lambdafs_ndb_datanode_count=3"], "lambdafs_ndb_datanode_count is 3; expected a multiple of 2"),
-        (["lambdafs_ndb_datanode_count=4", "lambdafs_ndb_replicas=4"], "replicas"),
+        (["lambdafs_ndb_datanode_count=3"], ["lambdafs_ndb_datanode_count", "3"]),
+        (["lambdafs_ndb_datanode_count=4", "lambdafs_ndb_replicas=4"], ["replicas"]),
         (
             ["lambdafs_ndb_datanode_count=2", f"confirm_shrink={CLUSTER}"],
-            "Found 4 ndb_datanode VMs and a count of 2, expected 4 or more",
+            ["4 ndb_datanode", " 2"],
         ),
         (
             ["lambdafs_ndb_datanode_count=4", "ndb_mgmd_data_memory=900G"],
-            "instance type r5.4xlarge has 131072",
+            ["r5.4xlarge", "131072"],
         ),
     ],
     ids=["an odd number", "other replicas", "fewer data nodes", "more memory than the VM has"],
 )
-def test_what_the_database_cannot_take_is_refused(site: Site, settings: list[str], message: str) -> None:
+def test_what_the_database_cannot_take_is_refused(site: Site, settings: list[str], names: list[str]) -> None:
     before = holdings(site.client("ec2"))
-    result = site.play("site.yml", *[part for setting in settings for part in ("-e", setting)])
-    assert result.code != 0
-    assert message in result.text
-    assert set(result.changed.values()) == {0}
+    site.play("site.yml", *extra_vars(*settings)).rejected(*names)
     assert holdings(site.client("ec2")) == before
 
 
-def test_verify_names_what_is_missing_and_the_tier_mends_it(site: Site) -> None:
+def test_verify_names_what_is_missing_and_the_tier_repairs_it(site: Site) -> None:
     sql(site, f"DROP TABLE {DATABASE}.write_acks_deployment1")
-    result = site.play("site.yml", "--tags", "verify", *GROWN, *IMPATIENT)
-    assert result.code != 0
-    assert "write_acks_deployment1" in result.text
+    site.play("site.yml", "--tags", "verify", *GROWN, *IMPATIENT).failed("write_acks_deployment1")
     manager = site.instance(MANAGER)
     site.ssh(manager, "sudo systemctl stop ndb-sql")
     site.ssh(site.instance("ndb-datanode-type1-2"), "sudo systemctl stop ndb-datanode")
-    result = site.play("site.yml", "--tags", "verify", *GROWN, *IMPATIENT)
-    assert result.code != 0
-    assert "data node 5" in result.text
-    assert "node 145" in result.text
+    site.play("site.yml", "--tags", "verify", *GROWN, *IMPATIENT).failed("data node 5", "node 145")
     report = states(site.report())
     assert (report["5"], report["145"]) == ("no_contact", "no_contact")
     site.play("site.yml", "--tags", "ndb", *GROWN).succeeded()

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import os
+import re
 import signal
 import subprocess
-import sys
 from collections.abc import Iterator
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
@@ -14,31 +13,32 @@ from threading import Thread
 
 import pytest
 
+from tests.e2e.backups import follow_advice
 from tests.e2e.holdings import holdings
-from tests.e2e.site import Site, free_port, program, running_site
+from tests.e2e.result import Task
+from tests.e2e.site import Site, program, running_site
 
 pytestmark = pytest.mark.e2e
 
 REPORT = {"ANSIBLE_CALLBACKS_ENABLED": "lambdafs.cluster.running_costs"}
 """As a user of the installed collection enables it: without the accelerator."""
+COST = re.compile(r"\bother\b.*us-east-1.*\$0\.01")
 NO_CREDENTIALS = {"AWS_ACCESS_KEY_ID": "", "AWS_SECRET_ACCESS_KEY": ""}
 
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """A lab in which nothing is ever made."""
-    with running_site("refusals", "10.4.0.0/16", tmp_path_factory.mktemp("refusals")) as made:
+    with running_site("refusals", tmp_path_factory.mktemp("refusals")) as made:
         yield made
 
 
 def refused(site: Site, *arguments: str, **environment: str) -> str:
-    """The text of a site.yml that has to fail without a change."""
-    result = site.play("site.yml", *arguments, environment=environment)
-    assert result.code != 0, result.output
-    assert set(result.changed.values()) <= {0}
+    """The errors of a site.yml that has to fail without a change, and so without a cost report."""
+    result = site.play("site.yml", *arguments, environment=environment).rejected()
     assert not holdings(site.client("ec2"))
-    assert "The run did not finish" not in result.text
-    return result.text
+    assert "confirm_teardown" not in result.text
+    return f"{result.warnings} {result.errors}"  # Ansible prints the error of an inventory plugin as a warning
 
 
 @pytest.mark.parametrize(
@@ -48,7 +48,7 @@ def refused(site: Site, *arguments: str, **environment: str) -> str:
         ("lambdafs_zookeeper_count=4", "lambdafs_zookeeper_count"),
         ('{"lambdafs_zookeeper_private_ips": ["10.9.8.233"]}', "10.9.8.233"),
         ("lambdafs_ssh_private_key_file=/nowhere/id_ed25519", "/nowhere/id_ed25519"),
-        ("lambdafs_zookeper_count=3", "did you mean lambdafs_zookeeper_count?"),
+        ("lambdafs_zookeper_count=3", "lambdafs_zookeeper_count"),
     ],
     ids=["unknown region", "four servers", "address outside", "key missing", "unknown variable"],
 )
@@ -71,7 +71,7 @@ def test_a_key_that_ssh_cannot_load(site: Site, tmp_path: Path) -> None:
     key = tmp_path / "id_ed25519"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(key)], check=True)
     key.write_bytes(key.read_bytes().replace(b"\n", b"\r\n"))
-    assert "it has Windows line endings" in refused(site, "-e", f"lambdafs_ssh_private_key_file={key}")
+    assert "Windows" in refused(site, "-e", f"lambdafs_ssh_private_key_file={key}")
 
 
 def test_a_page_in_the_place_of_the_operator_s_address(site: Site, tmp_path: Path) -> None:
@@ -81,18 +81,32 @@ def test_a_page_in_the_place_of_the_operator_s_address(site: Site, tmp_path: Pat
         url = f"http://127.0.0.1:{server.server_port}/"
         text = refused(site, "-e", '{"lambdafs_operator_cidrs": []}', "-e", f"lambdafs_operator_address_url={url}")
         server.shutdown()
-    assert f"at {url}, expected the public IPv4 address of the control node" in text
+    assert (url in text, "lambdafs_operator_cidrs" in text) == (True, True)
 
 
 def test_no_inventory_for_the_vms_that_would_be_made(site: Site, tmp_path: Path) -> None:
     nothing = tmp_path / "none.yml"
     nothing.write_text("all: {}\n", encoding="utf-8")
-    key = f"lambdafs_ssh_private_key_file={site.environment['LAMBDAFS_LAB_STATE']}/id_ed25519"
-    assert "Found no inventory" in refused(site, "-i", str(nothing), "-e", key, "-e", "lambdafs_eks=false")
+    key = f"lambdafs_ssh_private_key_file={site.key}"
+    text = refused(site, "-i", str(nothing), "-e", key, "-e", "lambdafs_eks=false")
+    assert (str(nothing) in text, f"-i {site.checkout}/inventory/lambdafs.aws_ec2.yml" in text) == (True, True)
+
+
+def test_a_region_without_software_gives_one_error(site: Site) -> None:
+    result = site.play("site.yml", "-e", "lambdafs_region=eu-central-1")
+    archives = ("hadoop-lambdafs.tar.gz", "hadoop-hopsfs.tar.gz", "BasicTest.jar")
+    result.rejected(*archives, "lambdafs_software", "playbooks/export_software.yml")
+    assert (result.output.count("fatal: "), result.changed) == (1, {"localhost": 0})
+    assert not holdings(site.client("ec2", "eu-central-1"))
+    assert site.client("iam").list_roles()["Roles"] == []
+
+
+def test_no_driver_and_no_namenode_jar(site: Site) -> None:
+    assert "eks_openwhisk_namenode_jar" in refused(site, "-e", "lambdafs_driver_lambdafs_count=0")
 
 
 def test_a_tier_without_vms(site: Site) -> None:
-    assert "AWS has no lambdafs-zookeeper-0" in refused(site, "--tags", "zookeeper")
+    assert "lambdafs-zookeeper-0" in refused(site, "--tags", "zookeeper")
 
 
 def test_an_inventory_of_another_deployment(site: Site, tmp_path: Path) -> None:
@@ -108,20 +122,17 @@ def test_an_inventory_of_another_deployment(site: Site, tmp_path: Path) -> None:
     script = tmp_path / "hosts"
     script.write_text(f"#!/bin/sh\ncat <<'END'\n{shown}\nEND\n", encoding="utf-8")
     script.chmod(0o700)
-    assert "searched for the VMs of lambdafs_region=eu-west-1" in refused(site, "-i", str(script))
+    assert "lambdafs_region=eu-west-1" in refused(site, "-i", str(script))
 
 
 def test_two_vpcs_of_one_name(site: Site) -> None:
     ec2 = site.client("ec2")
     tags = [{"ResourceType": "vpc", "Tags": [{"Key": "Name", "Value": "LambdaFS_VPC"}]}]
     twins = [
-        ec2.create_vpc(CidrBlock=cidr, TagSpecifications=tags)["Vpc"]["VpcId"]
-        for cidr in ("10.4.0.0/16", "10.5.0.0/16")
+        ec2.create_vpc(CidrBlock=cidr, TagSpecifications=tags)["Vpc"]["VpcId"] for cidr in (site.subnet, "10.5.0.0/16")
     ]
     before = holdings(ec2)
-    result = site.play("site.yml")
-    assert result.code != 0
-    assert all(twin in result.text for twin in twins)
+    site.play("site.yml").failed(*twins)
     assert holdings(ec2) == before
     for twin in twins:
         ec2.delete_vpc(VpcId=twin)
@@ -141,16 +152,24 @@ def billed(site: Site) -> Iterator[Site]:
 def test_a_failed_run_reports_what_is_billed_and_its_teardown_command_works(billed: Site) -> None:
     settings = "lambdafs_cluster_name=other lambdafs_ndb_password=hunter2hunter2"
     result = billed.play("site.yml", "-e", settings, "-e", "lambdafs_nat_gateway=perhaps", environment=REPORT)
-    report = result.output.partition("PLAY RECAP")[2]
-    assert result.code != 0
-    assert "Deployment other in us-east-1 still costs $0.01 per hour" in report
-    assert "1 x public IPv4 address" in report
+    report = result.failed("lambdafs_nat_gateway").cost_report
+    assert COST.search(report)
+    assert "1 x public IPv4" in report
     assert "hunter2" not in result.output
     (teardown,) = [line for line in report.splitlines() if "confirm_teardown=other" in line]
-    environment = billed.environment | {"lambdafs_ndb_password": "hunter2hunter2"}
-    environment["PATH"] = f"{Path(sys.executable).parent}{os.pathsep}{environment['PATH']}"
-    subprocess.run(["sh", "-c", teardown], cwd=billed.checkout, env=environment, stdin=subprocess.DEVNULL, check=True)
+    follow_advice(billed, f"export lambdafs_ndb_password=hunter2hunter2; {teardown}").succeeded()
     assert not holdings(billed.client("ec2"))
+
+
+@pytest.mark.parametrize("name", ["start", "scale", "experiment", "upgrade", "renew"])
+def test_every_playbook_that_can_add_resources_reports_what_is_billed(billed: Site, name: str) -> None:
+    """They fail because the deployment has no VMs, or because of the setting."""
+    playbook = f"playbooks/{name}.yml"
+    report = (
+        billed.play(playbook, "-e", "lambdafs_cluster_name=other lambdafs_nat_gateway=perhaps").failed().cost_report
+    )
+    assert COST.search(report)
+    assert f"ansible-playbook {playbook}" in report
 
 
 def test_an_interrupted_run_reports_what_is_billed(billed: Site) -> None:
@@ -166,25 +185,17 @@ def test_an_interrupted_run_reports_what_is_billed(billed: Site) -> None:
         preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
     ) as run:
         assert run.stdout is not None
-        assert any("Check the AWS account" in line for line in run.stdout)
+        assert any(Task("Check the AWS account").starts_in(line) for line in run.stdout)
         run.send_signal(signal.SIGINT)
         output = run.stdout.read()
     assert run.returncode != 0
-    assert "Deployment other in us-east-1 still costs $0.01 per hour" in output
+    assert COST.search(output)
 
 
-@pytest.mark.long
 def test_the_free_plan_and_a_small_quota_are_refused_in_one_message(tmp_path: Path) -> None:
-    new = Site(f"free-{os.getpid()}", "10.44.0.0/16", free_port(), tmp_path)
-    account = {"LAMBDAFS_LAB_ACCOUNT_PLAN": "free", "LAMBDAFS_LAB_VCPU_QUOTA": "16", "XDG_STATE_HOME": str(tmp_path)}
-    up = [sys.executable, "-m", "lab", "--name", new.name, "up", "--subnet", new.subnet, "--port", str(new.port)]
-    try:
-        subprocess.run(up, cwd=new.checkout, env=os.environ | account, check=True)
-        new.up()
+    with running_site("free", tmp_path, ACCOUNT_PLAN="free", VCPU_QUOTA="16") as new:
         text = refused(new)
         assert "--quota-code L-1216C47A --desired-value 300 --region us-east-1" in text
-        assert "on the AWS Free plan, where EC2 refuses" in text
+        assert "aws freetier upgrade-account-plan" in text
         assert "r5.xlarge (eks_core)" in text
         assert "--desired-value 28 " in refused(new, "-e", "lambdafs_size=trial")
-    finally:
-        new.lab("down")

@@ -5,8 +5,6 @@ The tests of this module share one lab and run in the order in which they stand.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 import pytest
 
 from tests.e2e.backups import (
@@ -14,20 +12,20 @@ from tests.e2e.backups import (
     CONFIRMED,
     DATA_NODES,
     RESTORE,
-    SMALL,
+    SMALLEST,
     ZOOKEEPER,
     advised_command,
+    follow_advice,
     insert,
     rows,
-    run_as_typed,
 )
 from tests.e2e.database import MANAGER, sql
 from tests.e2e.faults import Fault, killed, play_with_fault, small_disk, unreachable
-from tests.e2e.site import Result, Site, running_site
+from tests.e2e.result import Result, Task
+from tests.e2e.site import Site
 
-pytestmark = [pytest.mark.e2e, pytest.mark.long]
+pytestmark = pytest.mark.e2e
 
-SUBNET = "10.22.0.0/16"
 NODE = DATA_NODES[1]
 LIVE_ROWS = 901
 PARTS = "/data/ndb/BACKUP"
@@ -36,25 +34,19 @@ KILLED = ""
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+def site(deployed) -> Site:
     """A backup of 500 rows, and a database of 901."""
-    root = tmp_path_factory.mktemp("faults")
-    Site("faults", SUBNET, 0, root).lab("ndb-archive")
-    settings = (*SMALL, "lambdafs_zookeeper_count=1", f"backup_location={root}/backups")
-    with running_site("faults", SUBNET, root, *settings) as made:
-        made.play("site.yml").succeeded()
-        insert(made, "saved", 500)
-        made.play(BACKUP).succeeded()
-        insert(made, "later", LIVE_ROWS - 500)
-        yield made
+    site = deployed(*SMALLEST)
+    insert(site, "saved", 500)
+    site.play(BACKUP).succeeded()
+    insert(site, "later", LIVE_ROWS - 500)
+    return site
 
 
-def broken(site: Site, task: str, vm: str) -> Result:
+def broken(site: Site, task: Task, vm: str) -> Result:
     """A restore that is killed at the task, or loses the VM there."""
     fault: Fault = (lambda _pid: unreachable(site, vm)) if vm else killed
-    result = play_with_fault(site, task, fault, RESTORE, *CONFIRMED, *IMPATIENT)
-    assert result.code != 0, result.output[-4000:]
-    return result
+    return play_with_fault(site, task, fault, RESTORE, *CONFIRMED, *IMPATIENT).failed()
 
 
 def assert_untouched(site: Site) -> None:
@@ -63,36 +55,37 @@ def assert_untouched(site: Site) -> None:
 
 
 @pytest.mark.parametrize(
-    ("task", "words"),
+    ("task", "name"),
     [
-        ("Check the disks and copy the parts", "for this node's share of the backup"),
-        ("Prepare the data nodes for the backup", "of disk free, expected"),
+        (Task("Check the disks and copy the parts"), PARTS),
+        (Task("Prepare the data nodes for the backup"), "data node 4"),
     ],
 )
-def test_a_full_disk_ends_the_restore_before_the_drop(site: Site, task: str, words: str) -> None:
+def test_a_full_disk_ends_the_restore_before_the_drop(site: Site, task: Task, name: str) -> None:
     """Too full for the parts, or for the safety backup."""
     result = play_with_fault(site, task, lambda _pid: small_disk(site, NODE, PARTS, "64k"), RESTORE, *CONFIRMED)
-    assert (result.code != 0, words in result.text) == (True, True), result.output[-4000:]
-    assert "The data was not changed and is in service" in result.text
+    assert "ansible-playbook" not in result.failed(name, "MiB").errors, "there is nothing to recover"
     assert_untouched(site)
 
 
 @pytest.mark.parametrize(
     ("task", "vm"),
     [
-        ("Check that the cluster can hold the backup", MANAGER),
-        ("Keep upgrades from restarting the services", NODE),  # the first task that installs ndb_restore
-        ("Check the disks and copy the parts", NODE),
-        ("Verify and unpack the parts", KILLED),
-        ("Save the znodes", ZOOKEEPER),
-        ("Wait until ZooKeeper lists no live NameNode", ZOOKEEPER),
-        ("Count the rows and run START BACKUP", MANAGER),
-        ("Start compressing the parts", KILLED),
-        ("Store each data node's part", NODE),
-        ("Check that the backup is complete, and publish it", KILLED),
+        (Task("Check that the cluster can hold the backup"), MANAGER),
+        # The first task that installs ndb_restore
+        (Task("Keep upgrades from restarting the services of all VMs at once"), NODE),
+        (Task("Check the disks and copy the parts"), NODE),
+        (Task("Verify and unpack the parts"), KILLED),
+        (Task("Save the znodes"), ZOOKEEPER),
+        (Task("Wait until ZooKeeper lists no live NameNode"), ZOOKEEPER),
+        (Task("Count the rows and run START BACKUP"), MANAGER),
+        (Task("Start compressing the parts"), KILLED),
+        (Task("Store each data node's part"), NODE),
+        (Task("Check that the backup is complete, and publish it"), KILLED),
     ],
+    ids=lambda value: value.name if isinstance(value, Task) else value or "killed",
 )
-def test_a_fault_before_the_drop_leaves_the_data_in_place(site: Site, task: str, vm: str) -> None:
+def test_a_fault_before_the_drop_leaves_the_data_in_place(site: Site, task: Task, vm: str) -> None:
     broken(site, task, vm)
     assert_untouched(site)
 
@@ -100,27 +93,27 @@ def test_a_fault_before_the_drop_leaves_the_data_in_place(site: Site, task: str,
 def test_after_the_drop_every_fault_gives_the_same_command_which_brings_the_data_back(site: Site) -> None:
     """Each run finds what the one before it left."""
     faults = [
-        ("Load the rows", KILLED),
-        ("Drop the databases and create empty tables", MANAGER),
-        ("Load the rows", NODE),
-        ("Add the keys and compare every table with the backup", KILLED),
-        ("Create missing znodes", ZOOKEEPER),
-        ("Clear the restore-in-progress marker", MANAGER),
+        (Task("Load the rows"), KILLED),
+        (Task("Drop the databases and create empty tables"), MANAGER),
+        (Task("Load the rows"), NODE),
+        (Task("Add the keys and compare every table with the backup"), KILLED),
+        (Task("Create missing znodes, and replace those that differ"), ZOOKEEPER),
+        (Task("Clear the restore-in-progress marker"), MANAGER),
     ]
     commands = set()
     for task, vm in faults:
         result = broken(site, task, vm)
         commands.add(advised_command(result))
-        assert not vm or "The restore failed, see above. The NameNodes stay blocked" in result.text, task
-    for refused in (site.play(BACKUP), site.play(RESTORE, "--tags", "namenodes")):
-        assert "restore was interrupted or is running" in refused.text
+        assert not vm or advised_command(result) in result.errors, task
+    for arguments in ([BACKUP], [RESTORE, "--tags", "namenodes"]):
+        site.play(*arguments).failed("restore.yml")
     (command,) = commands
-    run_as_typed(site, f"{command} -e lambdafs_ssh_timeout=300").succeeded()
+    follow_advice(site, command, "-e", "lambdafs_ssh_timeout=300").succeeded()
     assert_untouched(site)
 
 
 def test_a_fault_after_the_mark_is_removed_gives_the_command_too(site: Site) -> None:
-    result = broken(site, "Bring the schema up to date", MANAGER)
+    result = broken(site, Task("Bring the schema up to date"), MANAGER)
     assert rows(site) == 500
-    run_as_typed(site, f"{advised_command(result)} -e backup_before_restore=false").succeeded()
+    follow_advice(site, advised_command(result), "-e", "backup_before_restore=false").succeeded()
     assert_untouched(site)

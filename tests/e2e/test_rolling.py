@@ -12,18 +12,18 @@ from pymysql.constants import ER
 
 from tests.e2e import releases
 from tests.e2e.database import MANAGER, password_file
+from tests.e2e.result import Task
+from tests.e2e.shell import extra_vars
 from tests.e2e.site import CLUSTER, Site, running_site
-from tests.e2e.writing import Writer, ZooKeeperWriter
+from tests.e2e.writing import ENSEMBLE, Writers
 
-pytestmark = [pytest.mark.e2e, pytest.mark.long]
+pytestmark = pytest.mark.e2e
 
 RESTART = "playbooks/rolling_restart.yml"
 RENEW = "playbooks/renew.yml"
 UPGRADE = "playbooks/upgrade.yml"
-SUBNET = "10.27.0.0/16"
 SETTINGS = (
     "lambdafs_ndb_datanode_count=2",
-    "lambdafs_ndb_datanode_private_ips=10.27.4.10,10.27.4.11",
     "lambdafs_driver_lambdafs_count=0",
     "lambdafs_driver_hopsfs_count=0",
     "lambdafs_eks=false",
@@ -44,11 +44,8 @@ UNITS = {
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """A deployment that all tests of this module share."""
     folder = tmp_path_factory.mktemp("rolling")
-    # Before the lab, whose environment names it
-    Site("rolling", SUBNET, 0, folder).lab("ndb-archive")
-    with running_site(
-        "rolling", SUBNET, folder, *SETTINGS, f"backup_location={folder}/backups", published_amis=False
-    ) as made:
+    with running_site("rolling", folder, *SETTINGS, f"backup_location={folder}/backups", PUBLISHED_AMIS="no") as made:
+        made.settings += (f"lambdafs_ndb_datanode_private_ips={made.address('4.10')},{made.address('4.11')}",)
         made.play("site.yml").succeeded()
         yield made
 
@@ -69,22 +66,15 @@ def same(before: dict[str, list[str]], after: dict[str, list[str]]) -> set[str]:
 @pytest.fixture
 def writers(site: Site, tmp_path: Path) -> Iterator[None]:
     """Clients that write to both databases for the whole test; nothing that was acknowledged is lost in the end."""
-    ensemble = [f"{site.instance(vm)[1]}:2181" for vm, units in UNITS.items() if units == "zookeeper"]
-    with Writer(site, tmp_path) as rows, ZooKeeperWriter(ensemble, tmp_path) as znodes:
-        rows.await_more(100)
-        znodes.await_more(100)
+    with Writers(site, tmp_path).writing():
         yield
-        rows.await_more(100)
-        znodes.await_more(100)
-    assert rows.missing() == f"0 of {rows.count()} acknowledged rows missing"
-    assert znodes.missing() == f"0 of {znodes.count()} acknowledged writes missing"
 
 
 @pytest.mark.usefixtures("writers")
-def test_a_restart_that_is_cut_off_goes_on_with_the_others(site: Site) -> None:
+def test_a_restart_that_is_interrupted_continues_with_the_others(site: Site) -> None:
     before = processes(site)
     # The second round: one of the two data nodes was restarted
-    assert site.play_until_task(RESTART, 2, 0, task="ndb_datanode : Restart the data node")
+    assert site.play_until_task(RESTART, 2, 0, task=Task("Restart the data node", "ndb_datanode"))
     halfway = processes(site)
     assert same(before, halfway) <= {"ndb-datanode-type1-0", "ndb-datanode-type2-1", "ndb-manager-node-0"}
     site.play(RESTART).succeeded()
@@ -92,6 +82,13 @@ def test_a_restart_that_is_cut_off_goes_on_with_the_others(site: Site) -> None:
     assert same(before, after) == set()
     assert {"lambdafs-zookeeper-0", "lambdafs-zookeeper-1", "lambdafs-zookeeper-2"} < same(halfway, after)
     assert same(halfway, after) & {"ndb-datanode-type1-0", "ndb-datanode-type2-1"}
+
+
+@pytest.mark.usefixtures("writers")
+def test_a_restart_of_ndb_does_not_restart_zookeeper(site: Site) -> None:
+    before = processes(site)
+    site.shell("ansible-playbook playbooks/rolling_restart.yml --tags ndb").succeeded()
+    assert same(before, processes(site)) == set(ENSEMBLE)
 
 
 def logs_in(site: Site, password: str) -> bool:
@@ -111,15 +108,14 @@ def logs_in(site: Site, password: str) -> bool:
 def test_both_passwords_are_taken_until_every_client_has_the_new_one(site: Site) -> None:
     old = password_file(site).read_text(encoding="ascii")
     # The second look is the one before the old password ends: a module that has begun to end it would go on
-    assert site.play_until_task(RENEW, 2, 0, "-e", "renew_now=ndb_password", task="Gather NDB host state")
+    assert site.play_until_task(RENEW, 2, 0, "-e", "renew_now=ndb_password", task=Task("Gather NDB host state"))
     new = password_file(site).read_text(encoding="ascii")
     assert (old != new, logs_in(site, old), logs_in(site, new)) == (True, True, True)
-    assert "resuming an interrupted rotation" in site.play(RENEW).succeeded().text
+    site.shell("ansible-playbook playbooks/renew.yml").succeeded()
     assert password_file(site).read_text(encoding="ascii") == new
     assert (logs_in(site, old), logs_in(site, new)) == (False, True)
-    again = site.play(RENEW).succeeded()
-    assert "NDB password of the file systems is 0 days old: not due" in again.text
-    assert set(again.changed.values()) == {0}
+    site.play(RENEW).unchanged()
+    assert password_file(site).read_text(encoding="ascii") == new
     site.play("playbooks/verify.yml").succeeded()
 
 
@@ -143,12 +139,10 @@ def homes(site: Site) -> dict[str, str]:
 
 
 @pytest.mark.usefixtures("writers")
-def test_an_upgrade_that_is_cut_off_twice_is_finished_by_the_next_run(site: Site, tmp_path: Path) -> None:
-    backups = Path(dict(one.split("=", 1) for one in site.settings)["backup_location"], CLUSTER)
+def test_an_upgrade_that_is_interrupted_twice_is_finished_by_the_next_run(site: Site, tmp_path: Path) -> None:
+    backups = site.state_root / "backups" / CLUSTER
     older = ("ndb_common_archive=/mysql-cluster-8.0.30-linux-x86_64.tar.gz", f"ndb_common_archive_checksum={'0' * 64}")
-    refused = site.play(UPGRADE, *(part for setting in older for part in ("-e", setting)))
-    assert "because SQL nodes cannot be downgraded" in refused.text
-    assert set(refused.changed.values()) == {0}
+    site.shell("ansible-playbook playbooks/upgrade.yml --tags ndb", *extra_vars(*older)).rejected("8.0.30", "downgrade")
     assert not backups.exists()
 
     present = Path(site.environment["LAMBDAFS_LAB_NDB_ARCHIVE"])
@@ -157,18 +151,18 @@ def test_an_upgrade_that_is_cut_off_twice_is_finished_by_the_next_run(site: Site
         vm: Path(settings[2 if "ndb" in units else 0].partition("=")[2]).name.removesuffix(".tar.gz")
         for vm, units in UNITS.items()
     }
-    given = [part for setting in settings for part in ("-e", setting)]
+    given = extra_vars(*settings)
     # Each time the second server of a tier is about to change
-    assert site.play_until_task(UPGRADE, 2, 0, *given, task="Restart the selected ZooKeeper server")
+    assert site.play_until_task(UPGRADE, 2, 0, *given, task=Task("Restart the selected ZooKeeper server"))
     assert len(set(homes(site).values())) > 2
-    assert site.play_until_task(UPGRADE, 2, 0, *given, task="ndb_datanode : Restart the data node")
+    assert site.play_until_task(UPGRADE, 2, 0, *given, task=Task("Restart the data node", "ndb_datanode"))
     (backup,) = backups.glob("2*")
-    finished = site.play(UPGRADE, *given).succeeded()
-    assert "resuming an interrupted upgrade" in finished.text
+    site.play(UPGRADE, *given).succeeded()
+    assert list(backups.glob("2*")) == [backup], "the upgrade is resumed without another backup"
     assert homes(site) == {vm: f"/opt/{home}" for vm, home in wanted.items()}
     after = processes(site)
 
-    again = site.play(UPGRADE, *given).succeeded()
-    assert set(again.changed.values()) == {0}
+    site.shell("ansible-playbook playbooks/upgrade.yml --tags ndb", *given).unchanged()
+    site.play(UPGRADE, *given).unchanged()
     assert processes(site) == after
     assert list(backups.glob("2*")) == [backup]

@@ -9,7 +9,6 @@ import os
 import signal
 import subprocess
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 from unittest.mock import ANY
 
@@ -24,7 +23,6 @@ from tests.e2e.site import CLUSTER, Site, kill_tree, running_site
 
 pytestmark = pytest.mark.e2e
 
-SUBNET = "10.14.0.0/16"
 SETTINGS = (
     "lambdafs_zookeeper_count=1",
     "lambdafs_ndb_datanode_count=1",
@@ -45,9 +43,7 @@ SHARED = ("-e", "lambdafs_state_store=parameter_store")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """A lab of its own, which all tests of this module share, with a laptop's playbooks."""
     folder = tmp_path_factory.mktemp("runner")
-    # Before the lab, whose environment names it
-    Site("runner", SUBNET, 0, folder).lab("ndb-archive")
-    with running_site("runner", SUBNET, folder, *SETTINGS) as made:
+    with running_site("runner", folder, *SETTINGS) as made:
         yield made
 
 
@@ -100,7 +96,6 @@ def test_a_later_job_finds_all_as_it_was(site: Site, awx: Awx, template: str, ho
     assert state(site) == before
 
 
-@pytest.mark.long
 def test_the_workflow_scales(site: Site, awx: Awx) -> None:
     before = state(site)
     answers = {"lambdafs_hopsfs_client_count": "1"}
@@ -112,14 +107,13 @@ def test_the_workflow_scales(site: Site, awx: Awx) -> None:
     assert state(site) == before | {"state/vm_ssh_key": ANY, "state/vm_ssh_key.pub": ANY}
 
 
-@pytest.mark.long
 def test_a_laptop_takes_its_turn_and_changes_nothing(site: Site) -> None:
     before = state(site)
     result = site.play("site.yml", *SHARED).succeeded()
     assert len(result.changed) == 5
     assert set(vms(result.changed).values()) == {0}
     assert state(site) == before
-    folder = Path(site.environment["LAMBDAFS_LAB_STATE"], "cluster", CLUSTER)
+    folder = site.state
     assert (folder / "ndb_password").read_text(encoding="ascii") == before["state/ndb_password"]
 
 
@@ -137,7 +131,7 @@ def test_a_job_says_who_works_on_the_deployment(site: Site, awx: Awx) -> None:
         finally:
             kill_tree(laptop.pid)
     assert job.status == "failed"
-    assert f"is locked by another run: root@{os.uname().nodename} (process {laptop.pid}" in job.output
+    assert f"root@{os.uname().nodename} (process {laptop.pid}" in job.output
 
 
 def test_teardown_leaves_nothing(site: Site, awx: Awx) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -9,28 +10,30 @@ import pytest
 
 from tests.e2e.holdings import holdings
 from tests.e2e.openwhisk import Platform
+from tests.e2e.result import Task
 from tests.e2e.site import CLUSTER, Site, running_site
 
-pytestmark = [pytest.mark.e2e, pytest.mark.long]
+pytestmark = pytest.mark.e2e
 
 SETTINGS = (
-    "lambdafs_size=trial",
     "lambdafs_zookeeper_count=1",
     "lambdafs_ndb_mgmd_count=0",
     "lambdafs_ndb_datanode_count=0",
     "lambdafs_driver_hopsfs_count=0",
     "lambdafs_eks_core_count=1",
     "lambdafs_namenode_deployments=1",
+    "lambdafs_eks_version=1.34",
 )
 OPENWHISK = ("site.yml", "--tags", "openwhisk")
 PUBLIC = ("-e", "eks_openwhisk_internal=false eks_openwhisk_source_cidrs=203.0.113.0/24")
-OPEN = "the Kubernetes API of EKS cluster lambda-fs-eks-cluster is open to the internet (0.0.0.0/0)"
+EKS_CLUSTER = "lambda-fs-eks-cluster"
+OPEN = re.compile(rf"{EKS_CLUSTER}\b.*0\.0\.0\.0/0")
 INTERNAL = "service.beta.kubernetes.io/aws-load-balancer-internal"
 
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    with running_site("shared", "10.73.0.0/16", tmp_path_factory.mktemp("shared"), *SETTINGS) as made:
+    with running_site("shared", tmp_path_factory.mktemp("shared"), *SETTINGS) as made:
         yield made
 
 
@@ -48,14 +51,15 @@ def certificates(site: Site) -> list[str]:
 
 
 def test_the_first_run_warns_of_the_open_api_and_the_second_changes_nothing(site: Site) -> None:
-    assert OPEN in site.play("site.yml", "-e", "lambdafs_client_count=1").succeeded().text
-    assert set(site.play("site.yml").succeeded().changed.values()) == {0}
+    first = site.shell("ansible-playbook site.yml -e lambdafs_size=trial", "-e", "lambdafs_client_count=1").succeeded()
+    assert OPEN.search(first.warnings)
+    site.play("site.yml").unchanged()
     assert balancer(site)["Scheme"] == "internal"
 
 
 def test_status_warns_too_and_takes_no_node_for_a_vm(site: Site) -> None:
     report = site.report()
-    assert any(OPEN in warning for warning in report["eks"]["clusters"][0]["warnings"])
+    assert any(OPEN.search(warning) for warning in report["eks"]["clusters"][0]["warnings"])
     assert [tier["name"] for tier in report["tiers"]] == ["ZooKeeper", "λFS driver", "λFS clients"]
     assert "other VMs" not in [tier["name"] for tier in report["costs"]["tiers"]]
 
@@ -73,23 +77,42 @@ def test_a_public_load_balancer_admits_only_named_ranges_and_the_deployment(site
 
 def test_a_load_balancer_that_stayed_public_fails_verify_and_is_replaced(site: Site) -> None:
     Platform(site).kubectl("annotate", "service", "owdev-nginx", f"{INTERNAL}=true")
-    refused = site.play("playbooks/verify.yml", "--tags", "openwhisk")
-    assert refused.code != 0
-    assert "is internet-facing, expected internal (eks_openwhisk_internal)" in refused.text
+    site.play("playbooks/verify.yml", "--tags", "openwhisk").failed("internet-facing", "eks_openwhisk_internal")
     site.play(*OPENWHISK).succeeded()
     assert balancer(site)["Scheme"] == "internal"
 
 
 def test_the_old_certificate_is_deleted_once_the_new_one_is_served(site: Site) -> None:
     before = certificates(site)
-    output = site.play("playbooks/renew.yml", "-e", "renew_now=certificate").succeeded().output
-    assert output.index("to serve the new certificate") < output.index("Delete the old certificates")
+    renewed = site.play("playbooks/renew.yml", "-e", "renew_now=certificate").succeeded()
+    assert renewed.ran_in_order(
+        Task("Wait for the OpenWhisk API to serve the new certificate"), Task("Delete the old certificates from IAM")
+    )
     assert certificates(site) == [listeners(site)[443]["SSLCertificateId"]] != before
+
+
+def versions(site: Site) -> set[str]:
+    eks = site.client("eks")
+    names = eks.list_nodegroups(clusterName=EKS_CLUSTER)["nodegroups"]
+    groups = [eks.describe_nodegroup(clusterName=EKS_CLUSTER, nodegroupName=name)["nodegroup"] for name in names]
+    return {one["version"] for one in (eks.describe_cluster(name=EKS_CLUSTER)["cluster"], *groups)}
+
+
+def test_kubernetes_is_upgraded_only_with_the_confirmation(site: Site) -> None:
+    """To the newest version that the lab offers."""
+    newer = "lambdafs_eks_version=1.35"
+    site.play("site.yml", "-e", newer).rejected(f"confirm_eks_upgrade={CLUSTER}")
+    assert versions(site) == {"1.34"}
+    site.shell(
+        "ansible-playbook site.yml -e lambdafs_eks_version=1.36 -e confirm_eks_upgrade=lambdafs", "-e", newer
+    ).succeeded()
+    assert versions(site) == {"1.35"}
+    site.settings += (newer,)
 
 
 def test_it_stops_and_starts_and_gets_a_lost_service_back(site: Site) -> None:
     Platform(site).run("kubectl", "--namespace", "openwhisk", "delete", "service", "owdev-nginx")
-    site.play("playbooks/stop.yml").succeeded()
+    site.shell("ansible-playbook playbooks/stop.yml -e lambdafs_size=trial").succeeded()
     running = [{"Name": "instance-state-name", "Values": ["running"]}]
     assert site.client("ec2").describe_instances(Filters=running)["Reservations"] == []
     site.play("playbooks/start.yml").succeeded()
@@ -97,6 +120,8 @@ def test_it_stops_and_starts_and_gets_a_lost_service_back(site: Site) -> None:
 
 
 def test_teardown_leaves_nothing(site: Site) -> None:
-    site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
+    site.shell(
+        "ansible-playbook playbooks/teardown.yml -e lambdafs_size=trial -e confirm_teardown=lambdafs"
+    ).succeeded()
     assert not holdings(site.client("ec2"))
     assert site.client("ec2").describe_launch_templates()["LaunchTemplates"] == []

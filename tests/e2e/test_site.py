@@ -22,12 +22,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.host_keys imp
 
 from tests.e2e.holdings import holdings
 from tests.e2e.lab_under_test import wait_for
+from tests.e2e.shell import extra_vars
 from tests.e2e.site import CHECKOUT, CLUSTER, ONLY_ZOOKEEPER, Site, program, running_site
 from tests.e2e.writing import ZooKeeperWriter
 
-pytestmark = [pytest.mark.e2e, pytest.mark.long]
+pytestmark = pytest.mark.e2e
 
-SUBNET = "10.3.0.0/16"
 KILLS = int(os.environ.get("LAMBDAFS_KILLS", "5"))
 ADDRESS = re.compile(r"(?<![\d.])\d{1,3}(?:\.\d{1,3}){3}(?![\d./])")
 
@@ -35,7 +35,7 @@ ADDRESS = re.compile(r"(?<![\d.])\d{1,3}(?:\.\d{1,3}){3}(?![\d./])")
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """A lab of its own, which all tests of this module share."""
-    with running_site("site", SUBNET, tmp_path_factory.mktemp("site"), *ONLY_ZOOKEEPER) as made:
+    with running_site("site", tmp_path_factory.mktemp("site"), *ONLY_ZOOKEEPER) as made:
         yield made
 
 
@@ -91,26 +91,29 @@ def test_the_ensemble_is_whole(site: Site) -> None:
 
 
 def test_a_second_run_changes_nothing(site: Site) -> None:
-    result = site.play("site.yml").succeeded()
-    assert len(result.changed) == 5
-    assert set(result.changed.values()) == {0}
+    assert len(site.play("site.yml").unchanged().changed) == 5
 
 
-@pytest.mark.parametrize("tag", ["compute", "install", "service", "verify"])
-def test_each_tag_is_safe_alone(site: Site, tag: str) -> None:
-    result = site.play("site.yml", "--tags", tag).succeeded()
-    assert set(result.changed.values()) == {0}
-
-
-def test_a_run_in_check_mode_finds_nothing_to_do(site: Site) -> None:
-    result = site.play("site.yml", "--check", "--diff").succeeded()
-    assert set(result.changed.values()) == {0}
+@pytest.mark.parametrize(
+    "command",
+    [
+        "ansible-playbook site.yml --tags compute",
+        "ansible-playbook site.yml --tags install",
+        "ansible-playbook site.yml --tags service",
+        "ansible-playbook site.yml --tags verify",
+        "ansible-playbook site.yml --skip-tags verify",
+        "ansible-playbook site.yml --check --diff",
+    ],
+    ids=lambda command: command.partition("--")[2],
+)
+def test_a_partial_or_dry_run_finds_nothing_to_do(site: Site, command: str) -> None:
+    site.shell(command).unchanged()
 
 
 def test_the_inventory_holds_no_address_outside_the_lab(site: Site) -> None:
     shown = subprocess.run(
         [program("ansible-inventory"), "--list"],
-        cwd=CHECKOUT,
+        cwd=site.checkout,
         env=site.environment,
         capture_output=True,
         text=True,
@@ -118,11 +121,11 @@ def test_the_inventory_holds_no_address_outside_the_lab(site: Site) -> None:
     ).stdout
     addresses = {ipaddress.ip_address(found) for found in ADDRESS.findall(shown)}
     assert len(addresses) >= len(json.loads(shown)["aws_ec2"]["hosts"]) == 4
-    assert [address for address in addresses if address not in ipaddress.ip_network(SUBNET)] == []
+    assert [address for address in addresses if address not in ipaddress.ip_network(site.subnet)] == []
 
 
 def test_host_keys_are_pinned_by_instance(site: Site) -> None:
-    pinned = Path(site.environment["LAMBDAFS_LAB_STATE"], "cluster", CLUSTER, "known_hosts")
+    pinned = site.state.joinpath("known_hosts")
     names = {line.split()[0] for line in pinned.read_text(encoding="ascii").splitlines()}
     assert len(names) == 4
     assert all(name.startswith("i-") for name in names)
@@ -147,10 +150,9 @@ def test_a_forged_host_key_is_refused(site: Site) -> None:
         result = site.play("site.yml", "--tags", "verify", "-e", "ansible_ssh_args='-o ControlMaster=no'")
     finally:
         pin(true_keys.values())
-    assert result.code != 0
-    assert "host key" in result.text.lower()
+    assert "host key" in result.failed().errors.lower()
     assert "unreachable=1" in result.text
-    assert f"The run did not finish. Deployment {CLUSTER} in us-east-1 still costs $" in result.text
+    assert re.search(rf"{CLUSTER}\b.*us-east-1.*\$\d", result.cost_report)
 
 
 def test_the_super_password_is_read_by_root_alone_and_shown_nowhere(site: Site) -> None:
@@ -168,7 +170,7 @@ def test_the_super_password_is_read_by_root_alone_and_shown_nowhere(site: Site) 
 
 def test_growing_to_five_and_back_loses_no_acknowledged_write(site: Site, tmp_path: Path) -> None:
     with ZooKeeperWriter(servers(site), tmp_path) as writer:
-        site.play("site.yml", "-e", "lambdafs_zookeeper_count=5").succeeded()
+        site.shell("ansible-playbook site.yml -e lambdafs_zookeeper_count=5").succeeded()
         assert ensemble(site)["modes"] == ["follower"] * 4 + ["leader"]
         # The VMs of members stay, whatever the tags
         site.play("site.yml", "--tags", "provision", "-e", "lambdafs_zookeeper_count=3").succeeded()
@@ -177,14 +179,12 @@ def test_growing_to_five_and_back_loses_no_acknowledged_write(site: Site, tmp_pa
     wait_for(lambda: len(ensemble(site)["modes"]) == 3, "the end of the VMs that went")
     assert ensemble(site)["modes"] == ["follower", "follower", "leader"]
     assert writer.count() > 100
-    assert writer.missing() == f"0 of {writer.count()} acknowledged writes missing"
+    assert writer.lost() == 0
 
 
 def test_a_shrink_below_the_quorum_is_refused_before_anything_changes(site: Site) -> None:
     before = holdings(site.client("ec2"))
-    result = site.play("site.yml", "-e", "lambdafs_zookeeper_count=1")
-    assert result.code != 0
-    assert "which leaves fewer than the 2 that a quorum needs: confirm it with -e confirm_shrink=" in result.text
+    site.play("site.yml", "-e", "lambdafs_zookeeper_count=1").failed("confirm_shrink=")
     assert holdings(site.client("ec2")) == before
 
 
@@ -196,10 +196,8 @@ def test_verify_names_the_znode_that_is_missing(site: Site) -> None:
     client.delete("/namenode7/ACK")
     client.stop()
     client.close()
-    result = site.play("site.yml", "--tags", "verify")
-    assert result.code != 0
-    assert "/namenode7/ACK" in result.text
-    site.play("site.yml", "--tags", "zookeeper").succeeded()
+    site.play("site.yml", "--tags", "verify").failed("/namenode7/ACK")
+    site.shell("ansible-playbook site.yml --tags zookeeper").succeeded()
 
 
 def test_it_runs_by_its_name_from_a_tarball(site: Site, tmp_path: Path) -> None:
@@ -216,13 +214,13 @@ def test_it_runs_by_its_name_from_a_tarball(site: Site, tmp_path: Path) -> None:
     run(galaxy, "collection", "build", str(CHECKOUT), "--output-path", str(tmp_path))
     (tarball,) = tmp_path.glob("*.tar.gz")
     run(galaxy, "collection", "install", "--offline", "--no-deps", str(tarball), "-p", str(tmp_path))
-    settings = [part for setting in ONLY_ZOOKEEPER for part in ("-e", setting)]
+    settings = extra_vars(*ONLY_ZOOKEEPER)
     shown = run(program("ansible-playbook"), "lambdafs.cluster.site", *settings)
     assert "failed=0" in shown
     assert str(CHECKOUT / "roles") not in shown
 
     del environment["ANSIBLE_INVENTORY"]
-    key = f"lambdafs_ssh_private_key_file={site.environment['LAMBDAFS_LAB_STATE']}/id_ed25519"
+    key = f"lambdafs_ssh_private_key_file={site.key}"
     command = [program("ansible-playbook"), "lambdafs.cluster.site", "--tags", "ndb,verify", *settings, "-e", key]
     done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
     assert done.returncode != 0
@@ -235,5 +233,4 @@ def test_teardown_leaves_nothing(site: Site) -> None:
     site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
     assert not any(("Cluster", CLUSTER) in kind[-1] for kind in holdings(ec2))
     assert not holdings(ec2)
-    again = site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
-    assert set(again.changed.values()) == {0}
+    site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").unchanged()

@@ -12,16 +12,15 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.format
 
 from tests.e2e import releases
 from tests.e2e.database import DATABASE, password_file, sql
-from tests.e2e.links import DRIVER
+from tests.e2e.drivers import on_driver
 from tests.e2e.openwhisk import Platform
 from tests.e2e.policies import attached, released_policy
 from tests.e2e.scaling import identities, running
-from tests.e2e.site import CLUSTER, Site, running_site
+from tests.e2e.site import Site, running_site
 
-pytestmark = [pytest.mark.e2e, pytest.mark.long]
+pytestmark = pytest.mark.e2e
 
 FIRST, SECOND = "8a8a99d", "991f2bb"
-SUBNET = "10.43.0.0/16"
 SETTINGS = (
     # The first release would choose a zone without EKS
     '{"lambdafs_availability_zones": ["us-east-1b", "us-east-1c"]}',
@@ -46,13 +45,8 @@ FORMAT = (
 
 @pytest.fixture
 def site(tmp_path: Path) -> Iterator[Site]:
-    Site("takeover", SUBNET, 0, tmp_path).lab("ndb-archive")
-    with running_site("takeover", SUBNET, tmp_path, *SETTINGS) as made:
+    with running_site("takeover", tmp_path, *SETTINGS) as made:
         yield made
-
-
-def on_driver(site: Site, command: str) -> str:
-    return site.ssh(site.instance(DRIVER), f"bash -lc '{command}'")
 
 
 def has_default(site: Site) -> bool:
@@ -68,7 +62,7 @@ def deploy(released: Site, commit: str) -> None:
         on_driver(released, CREATE_FILES)
         return
     last_task = result.output.rpartition("TASK [")[2]
-    assert last_task.startswith("lambdafs.cluster.file_system : Format unless"), result.output[-6000:]
+    assert last_task.startswith("lambdafs.cluster.file_system : Format"), result.output[-6000:]
     with_default = ADD_DEFAULT.replace("hdfs_variables", f"{DATABASE}.hdfs_variables")
     sql(released, with_default)
     on_driver(released, FORMAT)
@@ -109,10 +103,12 @@ def test_a_deployment_of_an_earlier_release_is_taken_over(site: Site, commit: st
     assert volumes(site) >= claimed
     listed = on_driver(site, "hdfs dfs -touchz /kept/new && hdfs dfs -ls /kept /kept/deeper")
     assert [path for path in (*FILES, "/kept/new") if path not in listed] == []
-    assert set(site.play("site.yml").succeeded().changed.values()) == {0}
+    site.play("site.yml").unchanged()
 
     # The table under a live file system is not altered, and a format gets the default without the database's plays
     assert has_default(site) is (commit != FIRST)
-    site.play("site.yml", "--tags", "driver", "--skip-tags", "verify", "-e", f"confirm_format={CLUSTER}").succeeded()
+    site.shell(
+        "ansible-playbook site.yml --tags driver -e confirm_format=lambdafs", "--skip-tags", "verify"
+    ).succeeded()
     assert has_default(site)
     assert len(contents(site)["inodes"]) == 1

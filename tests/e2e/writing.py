@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 import sys
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Self
 
@@ -15,6 +17,7 @@ from tests.e2e.site import CHECKOUT, Site
 
 PATIENCE = 300.0
 """Seconds in which a database comes back from a stop of all its VMs."""
+ENSEMBLE = [f"lambdafs-zookeeper-{number}" for number in range(3)]
 
 
 class _Client:
@@ -50,10 +53,12 @@ class _Client:
         """How many were acknowledged."""
         return len(self.acknowledged.read_text(encoding="ascii").split()) if self.acknowledged.exists() else 0
 
-    def missing(self) -> str:
-        """What the checker says of those that were acknowledged."""
+    def lost(self) -> int:
+        """How many of those that were acknowledged are missing."""
         done = subprocess.run(self.command("check"), cwd=CHECKOUT, capture_output=True, text=True, check=False)
-        return done.stdout.strip() or done.stderr
+        counted = re.match(rf"(\d+) of {self.count()} ", done.stdout)
+        assert counted, done.stdout + done.stderr
+        return int(counted[1])
 
 
 class Writer(_Client):
@@ -74,3 +79,28 @@ class ZooKeeperWriter(_Client):
 
     def __init__(self, servers: Sequence[str], folder: Path) -> None:
         super().__init__("zk_writer", folder, "--hosts", ",".join(servers))
+
+
+class Writers:
+    """A client of each database. They keep their records of acknowledged writes from test to test."""
+
+    def __init__(self, site: Site, folder: Path, ensemble: Sequence[str] = ENSEMBLE) -> None:
+        self.servers = [f"{site.instance(vm)[1]}:2181" for vm in ensemble]
+        self.rows, self.znodes = Writer(site, folder), ZooKeeperWriter(self.servers, folder)
+
+    @contextmanager
+    def writing(self) -> Iterator[None]:
+        """They write before, during and after the block, and nothing that was ever acknowledged is missing then."""
+        with self.rows, self.znodes:
+            self._await_writes()
+            yield
+            self._await_writes()
+        assert self.lost() == [0, 0]
+
+    def _await_writes(self) -> None:
+        for writer in (self.rows, self.znodes):
+            writer.await_more(100)
+
+    def lost(self) -> list[int]:
+        """How many acknowledged rows and znodes are missing."""
+        return [writer.lost() for writer in (self.rows, self.znodes)]

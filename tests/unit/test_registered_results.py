@@ -54,7 +54,7 @@ def test_no_skipped_task_overwrites_a_result_that_is_read_later():
     ("playbook", "expected"),
     [
         (
-            "[{ansible.builtin.import_playbook: part.yml, when: a}, {ansible.builtin.import_playbook: part.yml, when: a}]",
+            "- {ansible.builtin.import_playbook: part.yml, when: a}\n" * 2,
             {"found"},
         ),
         ("[{tasks: [{register: found}, {ansible.builtin.import_tasks: tasks.yml, when: a}]}]", {"found"}),

@@ -13,7 +13,7 @@ import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
 
-from tests.repository import BINARY, PLAYBOOK_FILES, ROOT, project_content, project_files
+from tests.repository import BINARY, ROOT, project_content, project_files
 from tools.group_vars import GROUP_VARS, render_from_role
 
 THIS = Path(__file__).relative_to(ROOT)
@@ -248,24 +248,3 @@ def test_what_runs_on_vms_keeps_to_the_oldest_python_that_ansible_takes_there(on
 
 def test_what_runs_on_vms_has_new_types_in_annotations_only(on_vms: list[Path]) -> None:
     assert [place for path in on_vms for place in new_types(path)] == []
-
-
-def test_labs_of_tests_that_run_in_parallel_have_their_own_subnets() -> None:
-    named = re.compile(r'(?:^SUBNET\b.*?|running_site\("\w+", )"(10\.[\d.]+/16)"', re.MULTILINE)
-    files = (ROOT / "tests" / "e2e").glob("test_*.py")
-    subnets = [subnet for path in files for subnet in set(named.findall(text_of(path)))]
-    assert len(subnets) > 10
-    assert sorted(subnets) == sorted(set(subnets))
-
-
-def test_end_to_end_tests_interrupt_tasks_that_exist() -> None:
-    """Most of these tests are long, so `make test` would not notice a renamed task."""
-    awaited = {
-        name
-        for path in (ROOT / "tests" / "e2e").glob("test_*.py")
-        for name in re.findall(r'\btask="(?:\w+ : )?([^"]+)"', text_of(path))
-    }
-    files = [*ROOT.glob("roles/*/tasks/*.yml"), *PLAYBOOK_FILES]
-    names = [name for path in files for name in re.findall(r"- name: (.+)", text_of(path))]
-    assert len(awaited) > 5
-    assert {end for end in awaited if not any(name.endswith(end) for name in names)} == set()

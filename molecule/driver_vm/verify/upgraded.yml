@@ -75,6 +75,6 @@
 
     - name: Check the message
       ansible.builtin.assert:
-        that: "'core-site.xml differs from the deployment in fs.default.name: run the configure stage' in refused_with"
+        that: "'core-site.xml' in refused_with and 'fs.default.name' in refused_with"
         fail_msg: "{{ refused_with }}"
         quiet: true

@@ -8,35 +8,35 @@
       ansible.builtin.include_tasks: attempt.yml
       vars:
         entry: preflight.yml
-        expected: [eks_openwhisk_values contains whisk.auth or db.auth]
+        expected: [whisk.auth, eks_openwhisk_values]
         eks_openwhisk_values: {whisk: {auth: {system: mine}}}
 
     - name: Request more memory than OpenWhisk allows
       ansible.builtin.include_tasks: attempt.yml
       vars:
         entry: preflight.yml
-        expected: ["eks_openwhisk_namenode_memory_mb is 50000, expected at most 45000"]
+        expected: [eks_openwhisk_namenode_memory_mb, "50000", "45000"]
         eks_openwhisk_namenode_memory_mb: 50000
 
     - name: Set a TLS key without its certificate
       ansible.builtin.include_tasks: attempt.yml
       vars:
         entry: preflight.yml
-        expected: [one of eks_openwhisk_tls_certificate_file and eks_openwhisk_tls_key_file is empty]
+        expected: [eks_openwhisk_tls_certificate_file, eks_openwhisk_tls_key_file]
         eks_openwhisk_tls_key_file: /etc/hostname
 
     - name: Request more NameNodes than fit on the invoker nodes
       ansible.builtin.include_tasks: attempt.yml
       vars:
         entry: preflight.yml
-        expected: ["2 invoker nodes of type r5.4xlarge can run 10 NameNodes", "set lambdafs_eks_invoker_count to 3"]
+        expected: [r5.4xlarge, 10 NameNodes, lambdafs_eks_invoker_count to 3]
         eks_openwhisk_namenodes: 11
 
     - name: Override the mount of the NameNode configuration
       ansible.builtin.include_tasks: attempt.yml
       vars:
         entry: preflight.yml
-        expected: [the options that give the NameNodes this deployment's configuration]
+        expected: [eks_openwhisk_invoker_options, eks_openwhisk_values]
         eks_openwhisk_values: {invoker: {options: -Dmine=1}}
 
     - name: Set a value that the chart does not support

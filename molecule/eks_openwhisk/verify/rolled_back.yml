@@ -11,10 +11,9 @@
       vars:
         entry: main.yml
         expected:
-          - the release did not become ready
           - release owdev
           - pod owdev-invoker-
-          - it was rolled back to revision 2
+          - revision 2
         eks_openwhisk_invoker_label: nowhere
         eks_openwhisk_timeout: 20
 

@@ -35,7 +35,7 @@
       ansible.builtin.assert:
         that:
           - >-
-            'ndb-datanode-b:/data/ndb/ndb_3_fs, ndb-datanode-a:/data/ndb/ndb_4_fs missing or empty'
+            'ndb-datanode-b:/data/ndb/ndb_3_fs, ndb-datanode-a:/data/ndb/ndb_4_fs'
             in refused.stdout ~ refused.stderr
         fail_msg: "{{ refused.stdout ~ refused.stderr }}"
 

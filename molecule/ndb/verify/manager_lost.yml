@@ -41,7 +41,7 @@
     - name: Check the refusal
       ansible.builtin.assert:
         that: >-
-          'data nodes 3, 4 have the cluster\'s data, expected the copy that each run saves' in refused.stdout ~ refused.stderr
+          (refused.stdout ~ refused.stderr) is search('3, 4.*ndb_config.ini.*ndb_mgmd_confirm_new_configuration')
         fail_msg: "{{ refused.stdout ~ refused.stderr }}"
 
     - name: Run where the copy is

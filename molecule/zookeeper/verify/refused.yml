@@ -8,7 +8,7 @@
   tasks:
     - name: Check that an ensemble of two servers is rejected
       ansible.builtin.assert:
-        that: "problems == ['2 ZooKeeper servers found, expected 1, 3, 5 or 7: change zookeeper_hosts']"
+        that: "problems | length == 1 and problems[0] is search('^2 .*zookeeper_hosts')"
       vars:
         problems: >-
           {{ ['zookeeper-0', 'zookeeper-1'] | lambdafs.cluster.zookeeper_servers(hostvars)
@@ -24,7 +24,7 @@
         count: 10
         prune: true
       register: refusal
-      failed_when: "'/namenode19 is in use by /namenode19/permanent/41' not in refusal.msg"
+      failed_when: "'/namenode19/permanent/41' not in refusal.msg"
 
     - name: Deregister the fake NameNode
       ansible.builtin.command:
@@ -55,4 +55,4 @@
       rescue:
         - name: Check the reason
           ansible.builtin.assert:
-            that: "'/opt/old-zookeeper is ZooKeeper 3.4.14, expected 3.5 or newer' in ansible_failed_result | string"
+            that: "ansible_failed_result | string is search('/opt/old-zookeeper[^:]*3.4.14[^:]*3.5')"

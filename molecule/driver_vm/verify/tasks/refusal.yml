@@ -13,12 +13,12 @@
     - name: Record the error message
       ansible.builtin.set_fact:
         refusal: >-
-          {{ failures | map(attribute='msg') | select('search', expected | regex_escape) | first | default(failures[0].msg) }}
+          {{ failures | map(attribute='msg') | select('search', expected[0] | regex_escape) | first | default(failures[0].msg) }}
       vars:
         failures: "{{ [ansible_failed_result] + ansible_failed_result.results | default([]) }}"
 
 - name: Check that the error gives the reason in one line
   ansible.builtin.assert:
-    that: "expected in refusal and '\n' not in refusal"
-    fail_msg: "Found: {{ refusal }}; expected in it: {{ expected }}"
+    that: "expected | reject('in', refusal) | length == 0 and '\n' not in refusal"
+    fail_msg: "Found: {{ refusal }}; expected in it: {{ expected | join(', ') }}"
     quiet: true

@@ -1,0 +1,119 @@
+"""Experiments that change the deployment, fail or are interrupted leave it as it was."""
+
+from __future__ import annotations
+
+import json
+import re
+
+import pytest
+
+from tests.e2e.backups import follow_advice
+from tests.e2e.drivers import HOPSFS_DRIVER, driver_properties
+from tests.e2e.experiments import EXPERIMENT, FEW_FILES, ONE_SHORT_RUN, has_figure, results, save_experiment, table
+from tests.e2e.faults import play_with_fault, unreachable
+from tests.e2e.openwhisk import Platform
+from tests.e2e.result import Task
+from tests.e2e.scaling import group_sizes
+from tests.e2e.site import COMPLETE
+
+pytestmark = pytest.mark.e2e
+
+LAMBDAFS_ALONE = "systems: lambdafs\nclients: 0\n"
+FAULTS = """\
+repetitions: 1
+warmups: 0
+axis: {cache_entries: 1234}
+operations:
+  random_workload: {workload_threads: 2, workload_duration_ms: 12000, workload_kill_interval: 3}
+"""
+SHORT_WRITE = f"operations: [write]\n{ONE_SHORT_RUN}{FEW_FILES}"
+
+
+@pytest.fixture(scope="module")
+def site(deployed):
+    return deployed(*COMPLETE)
+
+
+@pytest.fixture(scope="module")
+def platform(site):
+    return Platform(site)
+
+
+def manifests(site, name):
+    """The time at which each run's manifest was written."""
+    return {path: path.stat().st_mtime_ns for path in results(site, name).glob("runs/*/manifest.json")}
+
+
+def test_an_experiment_changes_a_setting_kills_namenodes_and_restores_the_deployment(site, platform):
+    wanted = save_experiment(site, "faults", LAMBDAFS_ALONE + FAULTS)
+    capacity = "serverless.metadatacache.capacity"
+    before = platform.namenode_property(capacity), platform.versions()
+    site.play(EXPERIMENT, *wanted).succeeded()
+    (row,) = table(site, "faults")
+    assert (row["axis"], row["axis_value"]) == ("cache_entries", "1234")
+    manifest = json.loads((results(site, "faults") / "runs" / row["run"] / "manifest.json").read_text(encoding="utf-8"))
+    assert manifest["outcome"]["properties"][capacity] == "1234"
+    timeline = table(site, "faults", "timeline.csv")
+    first_kill = [second["killed_namenodes"] for second in timeline].index("1")
+    assert sum(float(second["throughput_ops_per_s"]) for second in timeline[first_kill + 1 :]) > 0
+    assert "lambdafs-kill-" in (results(site, "faults") / "timeline.svg").read_text(encoding="utf-8")
+    assert platform.namenode_property(capacity) == before[0]
+    assert platform.versions() != before[1]
+    assert "1234" not in driver_properties(site).values()
+
+
+def test_an_interrupted_experiment_restores_the_release_of_openwhisk(site, platform):
+    def millicpus():
+        invoker = json.dumps(platform.kubectl("get", "statefulset", "owdev-invoker")["spec"])
+        return re.findall(r"max-millicpus='(\d+)'", invoker)
+
+    setting = "eks_openwhisk_namenode_millicpus"
+    too_large = save_experiment(site, "large", f"{LAMBDAFS_ALONE}{SHORT_WRITE}axis: {{{setting}: [7000, 500]}}\n")
+    wanted = save_experiment(site, "cpu", f"{LAMBDAFS_ALONE}{SHORT_WRITE}axis: {{{setting}: [1500, 500]}}\n")
+    revisions = platform.revisions()
+    site.play(EXPERIMENT, *too_large).failed("7000 millicores", "lambdafs_eks_invoker_count")
+    site.play(EXPERIMENT, *wanted, "-e", f"{setting}=1000").failed(setting, " -e")
+    assert platform.revisions() == revisions
+    # The preparation and each value have one run
+    assert site.play_until_task(EXPERIMENT, 3, 0, *wanted, task=Task("Record the start time"))
+    assert millicpus() == ["500"]
+    done = manifests(site, "cpu")
+    site.play(EXPERIMENT, *wanted).succeeded()
+    assert (manifests(site, "cpu").items() > done.items(), len(manifests(site, "cpu"))) == (True, len(done) + 1)
+    assert millicpus() == ["1000"]
+    assert [row["axis_value"] for row in table(site, "cpu")] == ["500", "1500"]
+
+
+def test_an_interrupted_experiment_is_resumed_and_drawn(site):
+    """Two systems, two operations, two numbers of clients; the kill is in λFS's second measured run."""
+    wanted = save_experiment(site, "small", f"clients: [1, 2]\noperations: [write, stat]\n{ONE_SHORT_RUN}{FEW_FILES}")
+    assert site.play_until_task(EXPERIMENT, 4, 0.5, *wanted, task=Task("Start the followers"))
+    done = manifests(site, "small")
+    assert len(done) == 3
+    resumed = site.play(EXPERIMENT, *wanted).succeeded()
+    assert "7 of 8" in resumed.of_task(Task("Report the remaining runs, duration and cost"))
+    assert manifests(site, "small").items() > done.items()
+    assert group_sizes(site) == [0, 0, 0]
+    rows = table(site, "small")
+    systems, operations = ("lambdafs", "hopsfs"), ("write", "stat")
+    found = [(row["system"], row["clients"], row["operation"]) for row in rows]
+    assert found == [(one, clients, name) for one in systems for clients in "12" for name in operations]
+    assert all(float(row["throughput_ops_per_s"]) > 0 and float(row["latency_p99_ms"]) > 0 for row in rows)
+    assert {(row["failed_ops"], row["warmup_trials"], row["caveat"]) for row in rows} == {("0", "1", "emulated lab")}
+    assert all(float(row["lifetime_usd_per_million_ops"]) >= float(row["use_usd_per_million_ops"]) for row in rows)
+    assert has_figure(site, "small")
+    site.play(EXPERIMENT, *wanted).unchanged()
+
+
+def test_a_failed_experiment_of_hopsfs_alone_reports_its_vms_and_the_printed_command_finishes_it(site):
+    wanted = save_experiment(site, "baseline", f"systems: [hopsfs]\nclients: 1\n{SHORT_WRITE}")
+    lost_driver = Task("Inspect the Hadoop and Java installation")
+    failed = play_with_fault(site, lost_driver, lambda _pid: unreachable(site, HOPSFS_DRIVER), EXPERIMENT, *wanted)
+    report = failed.failed(HOPSFS_DRIVER).cost_report
+    assert group_sizes(site) == [0, 1, 1]
+    assert re.search(r"HopsFS clients +\$\d", report), report
+    (command,) = [line for line in report.splitlines() if EXPERIMENT in line]
+    follow_advice(site, command).succeeded()
+    assert [(row["system"], row["clients"]) for row in table(site, "baseline")] == [("hopsfs", "1")]
+    assert has_figure(site, "baseline")
+    assert group_sizes(site) == [0, 0, 0]

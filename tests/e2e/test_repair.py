@@ -1,0 +1,72 @@
+"""ZooKeeper and NDB are resized and repaired while they are in use."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from tests.e2e.backups import DATA_NODES, SMALL
+from tests.e2e.database import MANAGER
+from tests.e2e.result import Task
+from tests.e2e.scaling import identities, running
+from tests.e2e.shell import extra_vars
+from tests.e2e.site import CLUSTER
+from tests.e2e.writing import ENSEMBLE, Writers
+
+pytestmark = pytest.mark.e2e
+
+
+@pytest.fixture(scope="module")
+def site(deployed):
+    return deployed(*SMALL)
+
+
+def test_an_interrupted_change_of_instance_types_is_finished_by_the_next_run(site, tmp_path):
+    zookeeper = extra_vars("lambdafs_zookeeper_instance_type=r5.2xlarge")
+    data_nodes = extra_vars("lambdafs_ndb_datanode_instance_type=r5.8xlarge", f"confirm_resize={CLUSTER}")
+    before = identities(running(site))
+    with Writers(site, tmp_path).writing():
+        # While the first data node stops
+        resizing = Task("change its instance type and start it")
+        assert site.play_until_task("site.yml", 4, 6, *zookeeper, *data_nodes, task=resizing)
+        site.shell(
+            "ansible-playbook site.yml -e lambdafs_ndb_datanode_instance_type=r5.8xlarge -e confirm_resize=lambdafs",
+            *zookeeper,
+        ).succeeded()
+    assert {one["InstanceType"] for one in running(site, Component="ZooKeeperVM")} == {"r5.2xlarge"}
+    assert {one["InstanceType"] for one in running(site, Component="NDB_DataNodeVM")} == {"r5.8xlarge"}
+    assert identities(running(site)) == before
+
+
+def test_the_data_volumes_grow(site):
+    site.shell("ansible-playbook site.yml -e lambdafs_ndb_datanode_data_volume_gib=512").succeeded()
+    for vm in DATA_NODES:
+        filters = [{"Name": "attachment.instance-id", "Values": [site.instance(vm)[0]]}]
+        assert 512 in [volume["Size"] for volume in site.client("ec2").describe_volumes(Filters=filters)["Volumes"]]
+
+
+def test_a_rerun_repairs_or_reports_what_was_damaged_on_the_vms(site):
+    server, node = ENSEMBLE[0], DATA_NODES[0]
+    units = {server: "zookeeper", node: "ndb-datanode", MANAGER: "ndb-sql"}
+    repaired = {
+        server: ("/etc/zookeeper/lambdafs/zoo.cfg", "/etc/systemd/system/zookeeper.service"),
+        node: ("/etc/systemd/system/ndb-datanode.service", "/usr/local/lib/lambdafs/ndb_stop_node.py"),
+        MANAGER: ("/etc/systemd/system/ndb-mgmd.service", "/etc/systemd/system/ndb-sql.service"),
+    }
+    binaries = {server: "/opt/zookeeper/lib/zookeeper-[0-9]*.jar", node: "/usr/local/bin/ndbmtd"}
+    drop_ins = {vm: f"/etc/systemd/system/{units[vm]}.service.d" for vm in repaired}
+    for vm in repaired:
+        override = f"mkdir -p {drop_ins[vm]}; printf '[Service]\\nNice=1\\n' >{drop_ins[vm]}/own.conf"
+        site.ssh(site.instance(vm), f'sudo sh -ec "{override}; systemctl daemon-reload"')
+    for vm, binary in binaries.items():
+        site.ssh(site.instance(vm), f"sudo sh -ec 'f=$(realpath {binary}); cp -p $f $f.new; mv $f.new $f'")
+    wanted = {vm: site.ssh(site.instance(vm), f"sudo sort {' '.join(files)}") for vm, files in repaired.items()}
+    for vm, files in repaired.items():
+        site.ssh(site.instance(vm), f"sudo sed -i -e /^Restart/d -e /^tickTime/d -e /^import/d {' '.join(files)}")
+    result = site.play("site.yml").succeeded()
+    for vm, files in repaired.items():
+        assert site.ssh(site.instance(vm), f"sudo sort {' '.join(files)}; sudo rm -r {drop_ins[vm]}") == wanted[vm]
+        assert f"{drop_ins[vm]}/own.conf" in result.text
+    assert re.search(r"zookeeper\.service [a-z ]+ /opt/zookeeper/lib/zookeeper-", result.text)
+    assert re.search(r"ndb-datanode\.service [a-z ]+ /usr/local/bin/ndbmtd", result.text)

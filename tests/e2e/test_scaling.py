@@ -1,0 +1,158 @@
+"""Clients and HopsFS NameNodes come and go, and run benchmarks.
+
+The tests of this module share one deployment and build on each other, in the order in which they stand.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+
+import pytest
+
+from tests.e2e.database import sql
+from tests.e2e.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
+from tests.e2e.result import Task
+from tests.e2e.scaling import (
+    CLIENTS,
+    NAMENODE_PORT,
+    NAMENODES,
+    answering,
+    client_addresses,
+    followers,
+    identities,
+    running,
+    started,
+)
+from tests.e2e.shell import extra_vars
+from tests.e2e.site import CLUSTER, COMPLETE
+
+pytestmark = pytest.mark.e2e
+
+SCALE = "playbooks/scale.yml"
+OWN_DATABASE = "own_hopsfs"
+SHORT = extra_vars(
+    "benchmark_threads=2 benchmark_operations=4 benchmark_trials=1 benchmark_subtree_depth=1 benchmark_heap_gib=1",
+    "benchmark_workload_threads=2 benchmark_workload_duration_ms=3000 benchmark_workload_warmup_wait_ms=100",
+)
+
+
+@pytest.fixture(scope="module")
+def site(deployed):
+    site = deployed(*COMPLETE)
+    on_driver(site, "hdfs dfs -mkdir /kept")
+    return site
+
+
+def test_clients_come_and_nothing_else_changes(site):
+    scaled = site.shell("ansible-playbook playbooks/scale.yml -e lambdafs_client_count=3").succeeded()
+    clients = {host for host in scaled.changed if host.startswith("i-")}
+    assert len(clients) == 3
+    assert all(scaled.changed[client] for client in clients)
+    # Drivers learn of their new peers
+    assert set(scaled.changed) == {"localhost", DRIVER, HOPSFS_DRIVER, *clients}
+    addresses = client_addresses(site)
+    assert len(addresses) == 3
+    assert [address for address in addresses if address not in followers(site)] == []
+
+
+def test_clients_that_differ_are_repaired_and_the_others_skipped(site):
+    edited, locked, intact = ((one["InstanceId"], one["PrivateIpAddress"]) for one in running(site, Component=CLIENTS))
+    site.ssh(edited, f"echo export JAVA_HOME=/nowhere | sudo tee -a {HADOOP_CONF}/hadoop-env.sh")
+    site.ssh(locked, f"sed -i '/ lambdafs {CLUSTER}$/d' ~/.ssh/authorized_keys")
+    errors = site.play("playbooks/verify.yml", "--tags", "driver").failed().errors
+    assert set(re.findall(r"[\d.]+\d", errors)) & {edited[1], locked[1], intact[1]} == {locked[1]}
+    repaired = site.shell("ansible-playbook playbooks/scale.yml").succeeded()
+    assert repaired.changed_hosts == {edited[0]: 1, locked[0]: 1}
+    written = repaired.of_task(Task("Write Hadoop's configuration"))
+    assert [vm[0] in written for vm in (edited, locked, intact)] == [True, True, False]
+
+
+def test_clients_go_and_namenodes_of_hopsfs_serve_what_lambdafs_wrote(site):
+    others = identities(running(site)) - identities(running(site, Component=CLIENTS))
+    one_namenode = extra_vars("lambdafs_hopsfs_namenode_count=1")
+    scaled = site.shell("ansible-playbook playbooks/scale.yml -e lambdafs_client_count=0", *one_namenode).succeeded()
+    assert client_addresses(site) == []
+    assert "ip:" not in followers(site)
+    (namenode,) = {host for host in scaled.changed if host.startswith("i-")}
+    assert set(scaled.changed) == {"localhost", DRIVER, HOPSFS_DRIVER, namenode}
+    assert identities(running(site)) == others | {namenode}
+    assert "/kept" in on_driver(site, "hdfs dfs -ls /", HOPSFS_DRIVER)
+    site.play("playbooks/verify.yml", "--tags", "driver").succeeded()
+
+
+def test_vms_of_an_older_template_are_named_and_replaced_on_request(site):
+    bigger = extra_vars("lambdafs_client_root_volume_gib=65")
+    site.play(SCALE, *extra_vars("lambdafs_client_count=1", "lambdafs_hopsfs_namenode_count=2")).succeeded()
+    (old,) = identities(running(site, Component=CLIENTS))
+    others = identities(running(site)) - {old}
+    kept = site.play(SCALE, *bigger).succeeded()
+    assert re.search(rf"{old}[^\[]*aws_scaling_refresh", kept.text), kept.output[-6000:]
+    assert identities(running(site, Component=CLIENTS)) == {old}
+    site.shell(
+        """ansible-playbook playbooks/scale.yml -e '{"aws_scaling_refresh": ["client_lambdafs"]}'""", *bigger
+    ).succeeded()
+    (new,) = identities(running(site, Component=CLIENTS))
+    assert new != old
+    assert identities(running(site)) == others | {new}
+    assert client_addresses(site)[0] in followers(site)
+
+
+def test_namenodes_of_hopsfs_restart_one_at_a_time(site):
+    namenodes = running(site, Component=NAMENODES)
+    assert len(namenodes) == 2
+    before = [started(site, one) for one in namenodes]
+    changed = json.dumps({"driver_vm_properties": {"hdfs_site": {"dfs.namenode.handler.count": 11}}})
+    with answering([one["PrivateIpAddress"] for one in namenodes], NAMENODE_PORT) as seen:
+        site.play("site.yml", "--tags", "driver", "-e", changed).succeeded()
+    assert min(seen) == 1
+    assert all(now != then for now, then in zip([started(site, one) for one in namenodes], before, strict=True))
+
+
+def benchmarks(site):
+    return sorted((site.state / "benchmarks").glob("2*"))
+
+
+def test_a_benchmark_in_check_mode_runs_nothing(site):
+    site.shell("ansible-playbook playbooks/benchmark.yml -e benchmark_name=write --check").succeeded()
+    assert benchmarks(site) == []
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "ansible-playbook playbooks/benchmark.yml -e benchmark_name=create_subtree",
+        "ansible-playbook playbooks/benchmark.yml -e benchmark_name=write"
+        " -e benchmark_threads=16 -e benchmark_trials=6",
+        "ansible-playbook playbooks/benchmark.yml -e benchmark_name=reads_v2 -e benchmark_paths_file=paths.txt",
+        "ansible-playbook playbooks/benchmark.yml -e benchmark_name=random_workload",
+        "ansible-playbook playbooks/benchmark.yml -e benchmark_name=write -e benchmark_system=hopsfs",
+    ],
+    ids=["create_subtree", "write", "reads_v2", "random_workload", "hopsfs"],
+)
+def test_a_benchmark_runs_with_its_followers(site, command):
+    if "paths.txt" in command:
+        on_driver(site, "hdfs dfs -touchz /kept/one /kept/two")
+        (site.checkout / "paths.txt").write_text("/kept/one\n/kept/two\n", encoding="utf-8")
+    before = set(benchmarks(site))
+    site.shell(command, *SHORT).succeeded()
+    (results,) = set(benchmarks(site)) - before
+    assert json.loads((results / "manifest.json").read_text(encoding="utf-8"))["outcome"]["problems"] == []
+    clients = 0 if "hopsfs" in command else len(client_addresses(site))
+    assert len(list(results.glob("follower-*.log"))) == clients
+
+
+def test_hopsfs_gets_a_database_of_its_own_and_a_new_driver_never_formats_it_again(site):
+    own = extra_vars(f"lambdafs_hopsfs_database={OWN_DATABASE}")
+    site.play("site.yml", "--tags", "ndb,driver", *own).succeeded()
+    inodes = f"SELECT COUNT(*) FROM {OWN_DATABASE}.hdfs_inodes"  # noqa: S608
+    assert sql(site, inodes) == [[1]]
+    on_driver(site, "hdfs dfs -mkdir /own", HOPSFS_DRIVER)
+    lost, _address = site.instance(HOPSFS_DRIVER)
+    site.client("ec2").terminate_instances(InstanceIds=[lost])
+    site.play("site.yml", *own).succeeded()
+    assert site.instance(HOPSFS_DRIVER)[0] != lost
+    assert formats(site, HOPSFS_DRIVER) == 0
+    assert sql(site, inodes) == [[2]]
+    assert "/own" in on_driver(site, "hdfs dfs -ls /", HOPSFS_DRIVER)
+    assert "/kept" in on_driver(site, "hdfs dfs -ls /")

@@ -1,0 +1,132 @@
+"""tools/shards.py runs shards, says how each ended, and remembers a pass for exactly the tested files."""
+
+import json
+import os
+import subprocess
+import sys
+
+import psutil
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+
+from tests.repository import ROOT
+
+MAKEFILE = """\
+good: ; @echo all is well && echo run >>build/runs
+bad: ; @echo the cause && test -e build/repaired
+editing: ; @touch new-file
+stuck: ; @trap 'touch build/cleaned; exit 1' INT; echo where it waits; echo $$$$ >build/pid; tail -f /dev/null
+"""
+TABLE = """\
+bad = {make = ["bad"], groups = ["quick"]}
+good = {make = ["good"], groups = ["quick"]}
+editing = {make = ["editing"]}
+stuck = {make = ["stuck"]}
+"""
+
+
+def git(checkout, *arguments):
+    author = ("-c", "user.name=user", "-c", "user.email=user@example.org")
+    return subprocess.check_output(["git", *author, *arguments], cwd=checkout, text=True).strip()
+
+
+@pytest.fixture
+def checkout(tmp_path):
+    directory = tmp_path / "checkout"
+    (directory / "tests").mkdir(parents=True)
+    for name, text in {"Makefile": MAKEFILE, "tests/shards.toml": TABLE, ".gitignore": "/build/\n"}.items():
+        (directory / name).write_text(text)
+    for command in (("init", "--quiet"), ("add", "--all"), ("commit", "--quiet", "--message", "Start")):
+        git(directory, *command)
+    return directory
+
+
+def start(checkout, *arguments):
+    environment = os.environ | {"PYTHONPATH": str(ROOT), "XDG_STATE_HOME": str(checkout.parent / "state")}
+    command = [sys.executable, "-m", "tools.shards", *arguments]
+    options = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "text": True}
+    return subprocess.Popen(command, cwd=checkout, env=environment, **options)
+
+
+def shards(checkout, *arguments):
+    process = start(checkout, *arguments)
+    output = process.communicate(timeout=60)[0]
+    return process.returncode, output
+
+
+def runs(checkout):
+    return len((checkout / "build" / "runs").read_text().split())
+
+
+def test_the_log_of_a_failure_comes_last(checkout):
+    code, output = shards(checkout, "run", "quick")
+    assert code == 1
+    assert output.index("all is well") < output.index("the cause") < output.index("Not passed: bad")
+
+
+def test_a_rerun_resumes_with_the_shards_that_have_not_passed(checkout):
+    assert shards(checkout, "resume", "quick")[0] == 1
+    assert [shards(checkout, "status", name)[0] for name in ("good", "bad", "quick")] == [0, 1, 1]
+    (checkout / "build" / "repaired").touch()
+    assert (shards(checkout, "resume", "quick")[0], runs(checkout)) == (0, 1)
+    code, output = shards(checkout, "status", "quick")
+    assert (code, git(checkout, "rev-parse", "HEAD^{tree}")[:12] in output) == (0, True)
+    assert (shards(checkout, "run", "quick")[0], runs(checkout)) == (0, 2)
+
+
+def test_a_failure_cancels_an_earlier_pass(checkout):
+    (checkout / "build").mkdir()
+    (checkout / "build" / "repaired").touch()
+    assert shards(checkout, "run", "bad")[0] == 0
+    (checkout / "build" / "repaired").unlink()
+    assert [shards(checkout, action, "bad")[0] for action in ("run", "status")] == [1, 1]
+
+
+@pytest.mark.parametrize("name", ["Makefile", "untracked"])
+def test_a_pass_counts_only_for_the_tested_files_whether_committed_or_not(checkout, name):
+    shards(checkout, "run", "good")
+    with (checkout / name).open("a") as file:
+        file.write("# edited\n")
+    assert shards(checkout, "status", "good")[0] == 1
+    assert (shards(checkout, "resume", "good")[0], runs(checkout)) == (0, 2)
+    assert git(checkout, "diff", "--cached", "--name-only") == ""
+    git(checkout, "add", "--all")
+    git(checkout, "commit", "--quiet", "--message", "Edit")
+    assert shards(checkout, "status", "good")[0] == 0
+
+
+def test_a_pass_is_not_recorded_if_files_changed_during_the_run(checkout):
+    assert [shards(checkout, action, "editing")[0] for action in ("run", "status")] == [0, 1]
+    (checkout / "new-file").unlink()
+    assert shards(checkout, "status", "editing")[0] == 1
+
+
+def assert_cleaned_up(checkout):
+    assert (checkout / "build" / "cleaned").exists()
+    assert not psutil.pid_exists(int((checkout / "build" / "pid").read_text()))
+
+
+def test_a_shard_that_times_out_cleans_up_and_the_next_one_runs(checkout):
+    (checkout / "tests" / "shards.toml").write_text('stuck.make = ["stuck"]\ngood.make = ["good"]\n')
+    code, output = shards(checkout, "run", "--jobs", "1", "--timeout", "0.05")
+    assert (code, "stuck: timed out" in output, "where it waits" in output, runs(checkout)) == (1, True, True, 1)
+    assert_cleaned_up(checkout)
+
+
+def test_an_interrupted_shard_cleans_up_and_says_where_it_was(checkout):
+    process = start(checkout, "run", "stuck")
+    poll((checkout / "build" / "pid").exists, bool, 60)
+    process.terminate()
+    output = process.communicate(timeout=60)[0]
+    assert process.returncode == 1
+    assert "stuck was interrupted: build/stuck.log\nwhere it waits" in output
+    assert_cleaned_up(checkout)
+
+
+def test_an_unknown_name_is_rejected_before_any_shard_runs(checkout):
+    code, output = shards(checkout, "run", "good", "god")
+    assert (code, "god" in output, (checkout / "build").exists()) == (1, True, False)
+
+
+def test_the_names_are_listed_for_a_matrix(checkout):
+    assert json.loads(shards(checkout, "list")[1]) == ["bad", "good", "editing", "stuck"]

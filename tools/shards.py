@@ -1,0 +1,170 @@
+"""Runs the shards of tests/shards.toml, two at a time, and reports which have passed on the files of this checkout.
+
+It needs only Python's standard library, so the public workflow can list the shards before anything is installed.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import os
+import signal
+import subprocess
+import sys
+import tomllib
+from collections.abc import Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+from threading import Event
+from time import monotonic
+
+from tools.shard_records import Records, tree_hash
+
+_TABLE = Path("tests/shards.toml")
+# Tests of a module build on each other, so the first failure ends the shard
+_PYTEST = ("pytest", "--verbose", "--exitfirst", "--durations=0", "--durations-min=5")
+_CLEANUP_SECONDS = 120
+_LAST_LINES = 15
+
+
+@dataclass(frozen=True)
+class Shard:
+    """A command that can run alone, and the groups that it belongs to."""
+
+    name: str
+    command: tuple[str, ...]
+    groups: tuple[str, ...]
+
+    @property
+    def log(self) -> Path:
+        return Path("build", f"{self.name}.log")
+
+
+def read_shards(table: Path = _TABLE) -> list[Shard]:
+    """Return the shards in the order in which they start."""
+    return [
+        Shard(
+            name,
+            ("make", "--no-print-directory", *entry["make"]) if "make" in entry else (*_PYTEST, *entry["pytest"]),
+            tuple(entry.get("groups", ())),
+        )
+        for name, entry in tomllib.loads(table.read_text(encoding="utf-8")).items()
+    ]
+
+
+def _select(shards: Sequence[Shard], names: Sequence[str]) -> list[Shard]:
+    """Return the shards with these names or in these groups; all if there is no name."""
+    known = {name for shard in shards for name in (shard.name, *shard.groups)}
+    if unknown := sorted(set(names) - known):
+        sys.exit(f"Found no shard or group {', '.join(unknown)}, expected one of: {', '.join(sorted(known))}")
+    return [shard for shard in shards if not names or {shard.name, *shard.groups}.intersection(names)]
+
+
+def _stop(process: subprocess.Popen[bytes]) -> None:
+    """Interrupt a shard as Ctrl-C does, so that its fixtures remove their labs. Then kill what is left of it."""
+    with suppress(ProcessLookupError, subprocess.TimeoutExpired):
+        os.killpg(process.pid, signal.SIGINT)
+        process.wait(_CLEANUP_SECONDS)
+    with suppress(ProcessLookupError):
+        os.killpg(process.pid, signal.SIGKILL)
+
+
+def _execute(shard: Shard, timeout_minutes: float, interrupted: Event) -> str:
+    """Run a shard into its log. Return why it did not pass, or an empty string."""
+    deadline = monotonic() + 60 * timeout_minutes
+    shard.log.parent.mkdir(exist_ok=True)
+    with (
+        shard.log.open("wb") as log,
+        subprocess.Popen(shard.command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, process_group=0) as process,
+    ):
+        while process.poll() is None:
+            if interrupted.wait(0.1) or monotonic() > deadline:
+                _stop(process)
+                return "was interrupted" if interrupted.is_set() else "timed out"
+    return f"failed with status {process.returncode}" if process.returncode else ""
+
+
+def _print_failures(shards: Sequence[Shard], problems: Mapping[str, str]) -> None:
+    for shard in shards:
+        if problem := problems.get(shard.name):
+            lines = shard.log.read_text(encoding="utf-8", errors="replace").splitlines()
+            print(f"\n== {shard.name} {problem}: {shard.log}")
+            print("\n".join(lines[-_LAST_LINES:] if problem == "was interrupted" else lines))
+
+
+def _run(shards: Sequence[Shard], records: Records, jobs: int, timeout_minutes: float) -> bool:
+    """Run the shards and record each pass. Return whether all have passed."""
+    interrupted = Event()
+    for number in (signal.SIGINT, signal.SIGTERM):
+        signal.signal(number, lambda *_: interrupted.set())
+    problems: dict[str, str] = {}
+
+    def run_one(shard: Shard) -> None:
+        if interrupted.is_set():
+            return
+        tree, began = tree_hash(), monotonic()
+        print(f"{shard.name}: started, see {shard.log}", flush=True)
+        problem = problems[shard.name] = _execute(shard, timeout_minutes, interrupted)
+        seconds = monotonic() - began
+        lines = [f"{shard.name}: {problem or 'passed'} after {seconds / 60:.1f} min"]
+        if not problem:
+            lines += shard.log.read_text(encoding="utf-8", errors="replace").splitlines()[-1:]
+            if tree_hash() == tree:
+                records.add(tree, shard.name, seconds)
+            else:
+                lines.append(f"{shard.name}: the pass is not recorded, because files changed during the run")
+        elif not interrupted.is_set():
+            records.discard(tree, shard.name)
+        print("\n".join(lines), flush=True)
+
+    with ThreadPoolExecutor(jobs) as pool:
+        list(pool.map(run_one, shards))
+    _print_failures(shards, problems)
+    if open_shards := [shard.name for shard in shards if problems.get(shard.name, "not started")]:
+        print(f"\nNot passed: {' '.join(open_shards)}")
+    return not open_shards
+
+
+def _print_status(shards: Sequence[Shard], records: Records) -> bool:
+    """Print the last pass of each shard. Return whether all have passed on the current files."""
+    tree = tree_hash()
+    passes = [records.last(shard.name, tree) for shard in shards]
+    width = max(len(shard.name) for shard in shards)
+    for shard, found in zip(shards, passes, strict=True):
+        state = "not passed"
+        if found:
+            duration = f"in {found.seconds / 60:.1f} min"
+            state = f"passed {duration}" if found.tree == tree else f"{state} (passed on {found.tree[:12]} {duration})"
+        print(f"{shard.name:{width}}  {state}")
+    count = sum(found is not None and found.tree == tree for found in passes)
+    print(f"{count} of {len(shards)} shards have passed on tree {tree[:12]}")
+    return count == len(shards)
+
+
+def main(arguments: Sequence[str]) -> int:
+    """Return 1 if a selected shard has not passed."""
+    parser = argparse.ArgumentParser(prog="python -m tools.shards", description=__doc__)
+    parser.add_argument("action", choices=("run", "resume", "status", "list"), help="resume skips recorded passes")
+    parser.add_argument("names", nargs="*", help="shards or groups; default: all")
+    parser.add_argument("--jobs", type=int, default=2, help="shards that run at a time")
+    parser.add_argument("--timeout", type=float, default=60, help="minutes after which a shard is interrupted")
+    options = parser.parse_args(arguments)
+    shards, records = _select(read_shards(), options.names), Records.of_user()
+    if options.action == "list":
+        print(json.dumps([shard.name for shard in shards]))
+        return 0
+    if options.action == "status":
+        return int(not _print_status(shards, records))
+    if options.action == "resume":
+        tree = tree_hash()
+        done = [shard.name for shard in shards if (found := records.last(shard.name, tree)) and found.tree == tree]
+        if done:
+            print(f"Already passed on tree {tree[:12]}: {' '.join(done)}", flush=True)
+        shards = [shard for shard in shards if shard.name not in done]
+    return int(not _run(shards, records, options.jobs, options.timeout))
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))
