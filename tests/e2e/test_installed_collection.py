@@ -33,16 +33,16 @@ def test_site_succeeds_with_an_unpinned_ansible_and_the_steps_of_the_readme(
 ) -> None:
     python = sys.executable if sys.version_info >= NEWEST_ANSIBLE_NEEDS else SECOND / "python"
     venv = tmp_path / "venv"
-    run(tmp_path, program("uv"), "venv", "--python", str(python), str(venv))
-    pip = [program("pip"), "--python", str(venv / "bin/python")]
+    run(tmp_path, program("uv"), "venv", "--seed", "--python", str(python), str(venv))
+    pip = str(venv / "bin/pip")
     # No program of the development environment or of the lab
     path = os.pathsep.join([str(venv / "bin"), str(packages.ensure(print, packages.HELM_4)), os.defpath])
-    run(tmp_path, *pip, "install", "ansible")
+    run(tmp_path, pip, "install", "ansible")
 
     def install_and_deploy(source: str, target: Path) -> Result:
         own = {"PATH": path, "ANSIBLE_COLLECTIONS_PATH": str(target)}
         run(tmp_path, "ansible-galaxy", "collection", "install", source, **own)
-        run(tmp_path, *pip, "install", "-r", str(target / COLLECTION / "requirements.in"))
+        run(tmp_path, pip, "install", "-r", str(target / COLLECTION / "requirements.in"))
         lab = {name: value for name, value in site.environment.items() if name.startswith(("AWS_", "LAMBDAFS_"))}
         settings = (ROOT / "inventory/lab/group_vars/all/lab.yml").read_text(encoding="utf-8") + SETTINGS
         (tmp_path / "settings.yml").write_text(settings, encoding="utf-8")
