@@ -58,7 +58,8 @@ def ec2_questions(action: str, region: str, parameters: Parameters) -> Iterator[
         yield Question(f"ec2:{action}")
         return
     found = list(_questions(action, region, _named(action, region, parameters), _tags(parameters)))
-    yield from found or [Question(f"ec2:{action}")]
+    # EC2 cannot resolve an association that has ended to its resources
+    yield from found or [Question(f"ec2:{action}", _arn(region, "*", "*") if "AssociationId" in parameters else "*")]
 
 
 def launch_questions(region: str, template: str, subnets: list[str]) -> Iterator[Question]:

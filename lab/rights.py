@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import json
-import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from io import BytesIO
 from typing import Any
 from xml.sax.saxutils import escape
@@ -14,8 +13,9 @@ from moto.iam.models import iam_backends
 
 from lab.api import LIMITED_KEY, ApiRequest, error_body, read_request
 from lab.moto_fixes.identities import OPERATOR, operator_arn
-from lab.needed_rights import Parameters, parameters_of, questions
+from lab.needed_rights import parameters_of, questions
 from lab.policy import ROLE_BOUNDARY, Policy, Question, allows
+from lab.simulator import simulation
 
 _BOUNDARY_PATH, _BOUNDARY = "/LambdaFS/", "lambda-fs-eks-cluster-boundary"
 _XML = "text/xml"
@@ -48,8 +48,8 @@ class Rights:
         is_limited = f"Credential={LIMITED_KEY}/" in authorization
         policy = self._operator_policy() if is_limited else None
         if request.action == "SimulatePrincipalPolicy":
-            answer = simulation(policy, parameters_of(query, body))
-            return _respond(start_response, "200 OK", _XML, answer)
+            status, answer = simulation(policy, parameters_of(query, body))
+            return _respond(start_response, status, _XML, answer)
         if policy is not None:
             asked = questions(request, parameters_of(query, b"" if request.service == "s3" else body))
             refused = next((question for question in asked if not allows(policy, question)), None)
@@ -84,53 +84,6 @@ def refusal(request: ApiRequest, question: Question) -> tuple[str, bytes]:
     if request.service in _FORM_SERVICES:
         return _XML, error_body(request.service, "AccessDenied", words)
     return "application/json", json.dumps({"__type": "AccessDeniedException", "message": words}).encode()
-
-
-def simulation(policy: Policy | None, parameters: Parameters) -> bytes:
-    """The answer of SimulatePrincipalPolicy, for a caller who may do everything where there is no policy."""
-    context = {
-        str(value): str(parameters[name.replace("ContextKeyName", "ContextKeyValues.member.1")])
-        for name, value in parameters.items()
-        if name.endswith(".ContextKeyName")
-    }
-    resources = _members("ResourceArns", parameters) or ["*"]
-    results = "".join(
-        _result(policy, [Question(action, resource, context) for resource in resources])
-        for action in _members("ActionNames", parameters)
-    )
-    return (
-        '<SimulatePrincipalPolicyResponse xmlns="https://iam.amazonaws.com/doc/2010-05-08/">'
-        "<SimulatePrincipalPolicyResult><IsTruncated>false</IsTruncated>"
-        f"<EvaluationResults>{results}</EvaluationResults></SimulatePrincipalPolicyResult>"
-        "</SimulatePrincipalPolicyResponse>"
-    ).encode()
-
-
-def _members(name: str, parameters: Parameters) -> list[str]:
-    return [str(value) for key, value in parameters.items() if re.fullmatch(rf"{name}\.member\.\d+", key)]
-
-
-def _result(policy: Policy | None, questions: list[Question]) -> str:
-    """One action: the most restrictive decision, and, unless any resource is meant, that of each."""
-    decisions = {
-        question.resource: "allowed" if policy is None or allows(policy, question) else "implicitDeny"
-        for question in questions
-    }
-    resource = questions[0].resource
-    fields = {
-        "EvalActionName": questions[0].action,
-        "EvalResourceName": resource,
-        "EvalDecision": max(decisions.values()),
-    }
-    each = "".join(
-        _member({"EvalResourceName": name, "EvalResourceDecision": decision}) for name, decision in decisions.items()
-    )
-    return _member(fields, f"<ResourceSpecificResults>{each}</ResourceSpecificResults>" if resource != "*" else "")
-
-
-def _member(fields: Mapping[str, str], more: str = "") -> str:
-    inner = "".join(f"<{name}>{escape(value)}</{name}>" for name, value in fields.items())
-    return f"<member>{inner}<MissingContextValues/>{more}</member>"
 
 
 def _respond(start_response: Any, status: str, kind: str, body: bytes) -> list[bytes]:

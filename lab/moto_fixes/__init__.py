@@ -11,6 +11,7 @@ _AREAS = (
     "auto_scaling",
     "console_output",
     "dependencies",
+    "ebs_key",
     "eks_api",
     "identities",
     "images",

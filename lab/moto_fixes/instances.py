@@ -109,6 +109,11 @@ def _start(self: Instance) -> InstanceState:
         raise ec2_error(
             "IncorrectInstanceState", f"The instance '{self.id}' is not in a state from which it can be started."
         )
+    # On AWS a new type takes a moment to propagate. Here the first attempt always comes too early
+    if vars(self).pop("lab_type_changed", False):
+        raise ec2_error(
+            "InvalidParameterValue", f"LaunchPlan instance type does not match attribute value {self.instance_type}"
+        )
     set_state(self, "pending")
     self.launch_time = utcnow()
     return previous
@@ -186,8 +191,13 @@ def apply() -> None:
 
 def _require_stop_for_type_change() -> None:
     def modify(self: Any, instance_id: str, key: str, value: str) -> Any:
-        if key == "instance_type" and self.get_instance(instance_id).state != "stopped":
-            raise ec2_error("IncorrectInstanceState", f"The instance '{instance_id}' is not in the 'stopped' state.")
+        if key == "instance_type":
+            instance = self.get_instance(instance_id)
+            if instance.state != "stopped":
+                raise ec2_error(
+                    "IncorrectInstanceState", f"The instance '{instance_id}' is not in the 'stopped' state."
+                )
+            instance.lab_type_changed = True
         return original(self, instance_id, key, value)
 
     original = replace(InstanceBackend, "modify_instance_attribute", modify)

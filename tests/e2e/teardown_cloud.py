@@ -36,6 +36,8 @@ def settle() -> None:
     for instance in list(instances.all_instances()):
         if instance.state == "pending":
             instances.finish_start(instance, [])
+        elif instance.state == "stopping":
+            instances.finish_stop(instance)
         elif instance.state == "shutting-down":
             instances.finish_termination(instance)
     for cluster in eks_store.clusters():

@@ -10,6 +10,7 @@ import pytest
 from lab.api import read_request
 from lab.needed_rights import parameters_of, questions
 from lab.policy import Question, allows, shipped
+from lab.simulator import fits
 
 ROLE = "arn:aws:iam::123456789012:role/LambdaFS/lambdafs/us-east-1/lambdafs-us-east-1-eks"
 SIGNED = {"authorization": "AWS4-HMAC-SHA256 Credential=any/20260101/us-east-1/eks/aws4_request, SignedHeaders=x"}
@@ -58,3 +59,19 @@ def test_a_cluster_needs_rights_in_passing() -> None:
 )
 def test_a_role_is_given_to_eks_alone(resource: str, context: dict[str, Any], expected: bool) -> None:
     assert allows(shipped(), Question("iam:PassRole", resource, context)) is expected
+
+
+@pytest.mark.parametrize(
+    ("action", "resource", "expected"),
+    [
+        ("eks:UpdateAddon", "*", True),
+        ("eks:UpdateAddon", "arn:aws:eks:us-east-1:123456789012:addon/cluster/name/uuid", True),
+        ("eks:UpdateAddon", "arn:aws:eks:us-east-1:123456789012:addon/cluster/name", False),
+        ("eks:UpdateAddon", "arn:aws:eks:us-east-1:123456789012:nodegroup/cluster/name/uuid", False),
+        ("ec2:RunInstances", "arn:aws:ec2:us-east-1::image/ami-1", True),
+        ("ec2:RunInstances", "arn:aws:ec2:us-east-1:123456789012:image/ami-1", False),
+        ("ec2:DescribeInstances", ROLE, False),
+    ],
+)
+def test_the_simulator_accepts_only_arns_of_an_actions_own_types(action: str, resource: str, expected: bool) -> None:
+    assert fits(action, resource) is expected
