@@ -128,6 +128,7 @@ options:
       - IAM policy whose permissions the principal must have, checked with the IAM policy simulator. If empty, no
         permissions are checked.
       - A missing permission that only teardown needs causes a warning.
+      - Unless it is empty, the module also checks that new instances can use the region's default EBS encryption key.
     type: dict
     default: {}
   fail:

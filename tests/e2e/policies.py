@@ -15,6 +15,7 @@ from lab.moto_fixes.identities import OPERATOR
 from tests.e2e.site import CHECKOUT
 
 DEFAULTS = {"project": "LambdaFS", "region": "us-east-1", "eks_cluster": "lambda-fs-eks-cluster"}
+RELEASES = {"0.1.0": "991f2bb", "0.2.0": "212d619"}
 
 
 @contextmanager
@@ -51,9 +52,9 @@ def generated_policy(iam: Any, **settings: str) -> Iterator[None]:
         yield
 
 
-def released_policy() -> str:
-    """The first policy that was released."""
-    command = ["git", "show", "991f2bb:roles/preflight/files/operator-policy.json"]
+def released_policy(release: str = "0.1.0") -> str:
+    """The policy that a release shipped."""
+    command = ["git", "show", f"{RELEASES[release]}:roles/preflight/files/operator-policy.json"]
     shown = subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, check=False)
     assert shown.returncode == 0, f"expected a clone with the full history: {shown.stderr}"
     return shown.stdout

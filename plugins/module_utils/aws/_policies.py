@@ -18,8 +18,8 @@ Statement = dict[str, Any]
 Policy = dict[str, Any]
 
 _TAGGED_WILDCARDS = """autoscaling:*AutoScalingGroup autoscaling:*MetricsCollection autoscaling:*Processes
-    ec2:*InternetGateway ec2:*LaunchTemplate* ec2:*NatGateway ec2:*Route ec2:*RouteTable ec2:*SecurityGroup*
-    ec2:*Subnet* eks:UpdateCluster* iam:*OpenIDConnectProvider*"""
+    ec2:*Address ec2:*Instances ec2:*InternetGateway ec2:*LaunchTemplate* ec2:*NatGateway ec2:*Route ec2:*RouteTable
+    ec2:*SecurityGroup* ec2:*Subnet* eks:UpdateCluster* iam:*OpenIDConnectProvider*"""
 _ARN_WILDCARDS = "eks:*Access* eks:*Addon eks:*Nodegroup* iam:*ServerCertificate ssm:*Parameter*"
 _PARTITIONS = {"cn-": "aws-cn", "us-gov-": "aws-us-gov"}
 _S3 = re.compile(r"s3://(?P<bucket>[a-z0-9][a-z0-9.-]+)(?:/(?P<prefix>[^*?$]*))?")
@@ -164,11 +164,12 @@ def _general(scope: Scope) -> list[Statement]:
     return [
         # AWS has no resource-level permission for DeleteSubnetCidrReservation
         _allow(
-            """autoscaling:Describe* ec2:DeleteSubnetCidrReservation Describe* GetSubnetCidrReservations
-            eks:Describe* List* elasticloadbalancing:Describe* freetier:GetAccountPlanState
+            """autoscaling:Describe* ec2:DeleteSubnetCidrReservation Describe* GetEbsDefaultKmsKeyId
+            GetSubnetCidrReservations eks:Describe* List* elasticloadbalancing:Describe* freetier:GetAccountPlanState
             iam:GetOpenIDConnectProvider GetRole ListAttachedRolePolicies ListInstanceProfiles*
             ListOpenIDConnectProviders ListPolicies ListRole* ListServerCertificates SimulatePrincipalPolicy
-            logs:DescribeLogGroups pricing:GetProducts servicequotas:GetServiceQuota"""
+            kms:DescribeKey GetKeyPolicy ListGrants logs:DescribeLogGroups pricing:GetProducts
+            servicequotas:GetServiceQuota"""
         ),
         _allow(
             f"""autoscaling:CreateAutoScalingGroup ec2:AllocateAddress CreateInternetGateway CreateLaunchTemplate

@@ -8,10 +8,21 @@ Every failed call becomes one line of the report. The responses are evaluated in
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._ebs_key import (
+    AWS_MANAGED_KEY,
+    LAUNCH_ACTIONS,
+    KeyAccess,
+    KeyUsers,
+    key_access_problem,
+    key_state_problem,
+    key_warning,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._simulator import Simulator
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import HOME_REGIONS, Account, Refusal
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import (
     KINDS_BY_NAME,
@@ -22,6 +33,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_ki
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_services import with_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight import (
     ELASTIC_IP_QUOTA,
+    SCALING_SETTINGS,
     STANDARD_VCPU_QUOTA,
     UBUNTU,
     Answer,
@@ -45,11 +57,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight imp
     zones_by_type,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.rights import (
-    ANY_RESOURCE,
     Simulation,
-    are_allowed,
-    missing_rights,
-    request,
     rights_problem,
     rights_warning,
     simulations,
@@ -64,7 +72,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight imp
     access_problem,
     access_warning,
     authentication_problem,
-    principal_of,
     version_problem,
     version_warning,
 )
@@ -74,7 +81,6 @@ __all__ = ["HOME_REGIONS", "Account", "Refusal", "Report", "Wanted", "examine"]
 
 # Canonical's account in each partition
 UBUNTU_OWNERS = {"aws": "099720109477", "aws-cn": "837727238323", "aws-us-gov": "513442679011"}
-_BOUNDARY_KEY = "iam:PermissionsBoundary"
 
 
 @dataclass(frozen=True)
@@ -154,7 +160,7 @@ def examine(account: Account, wanted: Wanted, offers: Mapping[str, Any] | None =
 
 def _report(account: Account, wanted: Wanted, account_id: str) -> Report:
     report = Report(account_id=account_id)
-    for step in (_examine_rights, _examine_zones, _examine_vms, _examine_key_pair, _examine_eks):
+    for step in (_examine_rights, _examine_zones, _examine_vms, _examine_ebs_key, _examine_key_pair, _examine_eks):
         try:
             step(account, wanted, report)
         except Refusal as refusal:
@@ -165,41 +171,53 @@ def _report(account: Account, wanted: Wanted, account_id: str) -> Report:
 def _examine_rights(account: Account, wanted: Wanted, report: Report) -> None:
     """Permissions that IAM cannot simulate do not stop the run, since the real calls will report them."""
     questions = simulations(wanted.policy, report.account_id, account.region, bool(wanted.eks_cluster))
-    if not questions or account.caller.endswith(":root"):
+    if not questions:
         return
     try:
-        principal = principal_of(account.caller)
-        if principal != account.caller:
-            # A session ARN lacks the role's path, which the simulator needs
-            principal = account.read("iam", "get_role", "Role", RoleName=principal.rpartition("/")[2])[0]["Arn"]
-        _drop_missing_boundary(account, wanted, questions)
-        named = [question for question in questions if question.resource != ANY_RESOURCE]
-        if are_allowed(named, _simulated(account, principal, *named)):
-            questions = [question for question in questions if question not in named]
-        results = [result for question in questions for result in _simulated(account, principal, question)]
+        simulator = Simulator(account)
+        denied, unsure, boundary = simulator.missing_with_boundary(questions, wanted.project)
     except Refusal as refusal:
         report.warnings.append(f"permissions were not checked: {refusal}")
         return
-    denied, unsure = missing_rights(results)
-    report.add(rights_problem(principal, denied))
-    report.warn(rights_warning(principal, denied, unsure))
+    report.add(rights_problem(simulator.principal, denied, boundary))
+    report.warn(rights_warning(simulator.principal, denied, unsure))
 
 
-def _drop_missing_boundary(account: Account, wanted: Wanted, questions: Sequence[Simulation]) -> None:
-    """Roles are created without a boundary if it does not exist, so the simulator must not assume one."""
-    for question in (one for one in questions if _BOUNDARY_KEY in one.context):
-        try:
-            found = account.read("iam", "list_policies", "Policies", Scope="Local", PathPrefix=f"/{wanted.project}/")
-        except Refusal:
-            found = []
-        name = question.context[_BOUNDARY_KEY].rpartition("/")[2]
-        arns = (policy["Arn"] for policy in found if policy["PolicyName"] == name)
-        question.context[_BOUNDARY_KEY] = next(arns, f"arn:{account.partition}:iam::aws:policy/none")
+def _examine_ebs_key(account: Account, wanted: Wanted, report: Report) -> None:
+    """Part of the permission check. A deployment that launches nothing does not use the key."""
+    if not wanted.policy or not report.grows:
+        return
+    try:
+        key = account.read("ec2", "get_ebs_default_kms_key_id", "KmsKeyId")[0]
+    except Refusal as refusal:
+        report.warn(f"the region's default EBS key was not checked: {refusal}")
+        return
+    if key.endswith(AWS_MANAGED_KEY):
+        return
+    with_groups = any(tier.count and (tier.managed or tier.name in SCALING_SETTINGS) for tier in wanted.tiers)
+    users = KeyUsers(account.partition, report.account_id, account.caller, with_groups, bool(wanted.eks_cluster))
+    try:
+        metadata = account.read("kms", "describe_key", "KeyMetadata", KeyId=key)[0]
+        if problem := key_state_problem(metadata):
+            report.add(problem)
+        elif metadata["KeyManager"] != "AWS":
+            if locked_out := _locked_out(account, wanted, metadata["Arn"], users):
+                report.add(key_access_problem(key, users, locked_out))
+            else:
+                report.warn(key_warning(key, users))
+    except Refusal as refusal:
+        report.warn(key_warning(key, users, str(refusal)))
 
 
-def _simulated(account: Account, principal: str, *questions: Simulation) -> list[Answer]:
-    arguments = request(principal, *questions)
-    return account.read("iam", "simulate_principal_policy", "EvaluationResults", **arguments) if questions else []
+def _locked_out(account: Account, wanted: Wanted, key: str, users: KeyUsers) -> list[str]:
+    policy = account.read("kms", "get_key_policy", "Policy", KeyId=key, PolicyName="default")[0]
+    access = KeyAccess(json.loads(policy), account.read("kms", "list_grants", "Grants", KeyId=key))
+    simulator = Simulator(account)
+    questions = simulations(wanted.policy, users.account_id, account.region, users.with_eks)
+    context = {name: value for question in questions for name, value in question.context.items()}
+    context["kms:ViaService"] = f"ec2.{account.region}.amazonaws.com"
+    denied, _unsure = simulator.missing([Simulation(key, [*LAUNCH_ACTIONS], context)])
+    return access.locked_out(users, simulator.principal, denied)
 
 
 def _examine_zones(account: Account, wanted: Wanted, report: Report) -> None:

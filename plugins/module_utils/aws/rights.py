@@ -8,8 +8,10 @@ Makes no AWS calls.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from fnmatch import fnmatchcase
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._policies import listed
@@ -26,8 +28,27 @@ REMOVING = ("Delete", "Detach", "Disassociate", "Release", "Remove", "Revoke", "
 # Actions that earlier policies for operators lack, and that only the repair of a security group needs
 _REPAIRING = ("ec2:UpdateSecurityGroupRuleDescriptionsEgress", "ec2:UpdateSecurityGroupRuleDescriptionsIngress")
 # Actions that earlier policies lack, and that the playbooks use only where they are allowed or a volume grows
-_OPTIONAL = frozenset({"ec2:ModifyVolume", "iam:ListPolicies", "iam:PutRolePermissionsBoundary"})
-_PROJECT_TAG = "aws:ResourceTag/Project"
+_OPTIONAL = frozenset(
+    {"ec2:GetEbsDefaultKmsKeyId", "ec2:ModifyVolume", "iam:ListPolicies", "iam:PutRolePermissionsBoundary"}
+)
+# The simulator denies an action on an ARN of another resource type, even to administrators. These actions apply to
+# another type than the first one of their statement
+_RESOURCE_TYPES = {
+    "ec2:CreateInternetGateway": "internet-gateway",
+    "eks:*Access*": "access-entry",
+    "eks:*Addon": "addon",
+}
+_UUID = "00000000-0000-0000-0000-000000000000"
+# The simulator also denies an ARN that lacks a part. In these types, a pattern's first asterisk stands for several
+_FIRST_WILDCARD = {
+    "access-entry": f"role/{{account}}/example/{_UUID}",
+    "addon": f"example/{_UUID}",
+    "autoScalingGroup": f"{_UUID}:autoScalingGroupName/",
+    "nodegroup": f"example/{_UUID}",
+}
+_TYPES_WITHOUT_ACCOUNT = frozenset({"image", "snapshot"})
+# A simulation has this tag for the deployment's EKS cluster. If it is missing, it is that of another cluster
+_CLUSTER_TAG = "aws:ResourceTag/kubernetes.io/cluster/"
 
 
 @dataclass
@@ -78,7 +99,8 @@ def simulations(policy: Answer, account: str, region: str, with_eks: bool) -> li
     """The simulations that cover a policy's statements, one per resource.
 
     The simulator does not accept patterns. Wildcard actions are skipped, and resources and condition values are
-    replaced by examples that match their patterns.
+    replaced by examples that match their patterns. Every simulation has all condition keys of the policy, because the
+    simulator reports a key as missing even if only an unrelated statement tests it.
 
     Args:
         policy: an IAM policy whose statements allow.
@@ -88,38 +110,46 @@ def simulations(policy: Answer, account: str, region: str, with_eks: bool) -> li
     """
     services = SERVICES | EKS_SERVICES if with_eks else SERVICES
     found: dict[str, Simulation] = {}
+    all_keys = {"aws:RequestedRegion": region}
     for statement in policy.get("Statement", []):
-        actions = [
-            action
-            for action in listed(statement["Action"])
-            if "*" not in action and action.partition(":")[0] in services and action not in _OPTIONAL
-        ]
-        if not actions:
-            continue
-        resource = _example(listed(statement["Resource"])[0], account, region)
-        question = found.setdefault(resource, Simulation(resource, context={"aws:RequestedRegion": region}))
-        question.actions += [action for action in actions if action not in question.actions]
-        question.context.update(_context(statement.get("Condition", {})))
-    # The deployment's resources carry the tag, also where this policy does not test it and the principal's does
-    tagged = {key: value for one in found.values() for key, value in one.context.items() if key == _PROJECT_TAG}
-    for question in found.values():
-        question.context.update(tagged)
-    return list(found.values())
+        context = _context(statement.get("Condition", {}), account, region)
+        all_keys |= context
+        for action in listed(statement["Action"]):
+            if "*" in action or action.partition(":")[0] not in services or action in _OPTIONAL:
+                continue
+            resource = _example(_own_resource(action, listed(statement["Resource"])), account, region)
+            question = found.setdefault(resource, Simulation(resource))
+            question.actions += [] if action in question.actions else [action]
+            question.context |= context
+    return [Simulation(one.resource, one.actions, all_keys | one.context) for one in found.values()]
+
+
+def _type_of(arn: str) -> str:
+    return re.split("[:/]", arn.split(":", 5)[-1])[0]
+
+
+def _own_resource(action: str, resources: Sequence[str]) -> str:
+    """Of a statement's resources, one that the action applies to."""
+    types = [name for pattern, name in _RESOURCE_TYPES.items() if fnmatchcase(action, pattern)]
+    return next((resource for resource in resources if _type_of(resource) in types), resources[0])
 
 
 def _example(resource: str, account: str, region: str) -> str:
-    """An example ARN that matches a pattern. A lone asterisk is kept and means any resource."""
+    """A well-formed ARN that matches a pattern. A lone asterisk is kept and means any resource."""
     parts = resource.split(":", 5)
     if len(parts) < 6:
         return resource
     *head, place, owner, name = parts
-    return ":".join([*head, place.replace("*", region), owner.replace("*", account), name.replace("*", "example")])
+    kind = _type_of(resource)
+    name = name.replace("*", _FIRST_WILDCARD.get(kind, "*").format(account=account), 1).replace("*", "example")
+    owner = owner.replace("*", "" if kind in _TYPES_WITHOUT_ACCOUNT else account)
+    return ":".join([*head, place.replace("*", region), owner, name])
 
 
-def _context(conditions: Mapping[str, Mapping[str, Any]]) -> dict[str, str]:
+def _context(conditions: Mapping[str, Mapping[str, Any]], account: str, region: str) -> dict[str, str]:
     """A value for each condition key that satisfies the conditions. Null accepts any value."""
     return {
-        key: "any" if operator == "Null" else listed(values)[0].replace("*", "example")
+        key: "any" if operator == "Null" else _example(listed(values)[0], account, region).replace("*", "example")
         for operator, pairs in conditions.items()
         for key, values in pairs.items()
     }
@@ -137,18 +167,30 @@ def missing_rights(results: Iterable[Answer]) -> tuple[list[str], list[str]]:
         if result["EvalDecision"] != "allowed":
             # For a specific resource, the missing values are in its own result
             missing = any(
-                one.get("MissingContextValues") for one in (result, *result.get("ResourceSpecificResults", []))
+                not key.startswith(_CLUSTER_TAG)
+                for one in (result, *result.get("ResourceSpecificResults", []))
+                for key in one.get("MissingContextValues", [])
             )
             (unsure if missing else denied).append(result["EvalActionName"])
     return denied, unsure
 
 
-def rights_problem(principal: str, denied: Sequence[str]) -> str | None:
-    """The message for a principal that could not create the deployment, or None."""
+def rights_problem(principal: str, denied: Sequence[str], missing_boundary: str = "") -> str | None:
+    """The message for a principal that could not create the deployment, or None.
+
+    Args:
+        principal: ARN of the user or role.
+        denied: the actions that it may not call.
+        missing_boundary: ARN of the permissions boundary, if some of them are denied because it was not found.
+    """
     lacking = [action for action in denied if not _removes(action) and action not in _REPAIRING]
     if not lacking:
         return None
-    return f"{_lacks(principal, lacking)}; if the IAM policy simulator is wrong, set preflight_check_rights to false"
+    cause = f"the permissions boundary {missing_boundary} was not found, and " if missing_boundary else ""
+    return (
+        f"{cause}{_lacks(principal, lacking)}; if the IAM policy simulator is wrong, set preflight_check_rights to "
+        "false"
+    )
 
 
 def rights_warning(principal: str, denied: Sequence[str], unsure: Sequence[str]) -> str | None:

@@ -21,6 +21,7 @@ argument_specs:
         default: true
         description:
           - Whether to check with the IAM policy simulator that the caller has the permissions of the operator's policy.
+          - Also whether to check that new instances can use the region's default EBS encryption key.
           - The check misses permissions that are granted only for specific resources. Turn it off if it is wrong.
       preflight_check_software:
         type: bool

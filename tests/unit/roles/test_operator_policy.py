@@ -22,6 +22,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.rights import
 from botocore import xform_name
 
 from lab.policy import Question, allows, resource_tags
+from lab.simulator import fits
 from tests.e2e.policies import released_policy
 
 ROOT = Path(__file__).parents[3]
@@ -36,7 +37,7 @@ LONGEST = policies(
         "backup_location": "s3://my-company-backups/lambdafs/prod/",
     }
 )
-SERVICES = ("autoscaling", "ec2", "eks", "elb", "freetier", "iam", "logs", "pricing", "service-quotas", "ssm")
+SERVICES = ("autoscaling", "ec2", "eks", "elb", "freetier", "iam", "kms", "logs", "pricing", "service-quotas", "ssm")
 OWN = ("aws", "eks", "scaling", "state")
 # What AWS asks for besides the call itself: to tag what is made, and to act in the caller's name
 IN_PASSING = {
@@ -49,6 +50,8 @@ IN_PASSING = {
 }
 # The modules can, but the playbooks never do
 ONLY_TO_PURGE_TAGS = {"untag_open_id_connect_provider", "untag_resource"}
+# Part of the name of a botocore event, and also an operation of KMS
+NO_CALLS = {"sign"}
 # IAM's limit for a managed policy, without white space
 LARGEST = 6144
 
@@ -85,7 +88,7 @@ def is_allowed(action: str) -> bool:
 
 
 def test_every_call_of_the_collection_is_in_the_policy() -> None:
-    called = words(own_sources()) & operations().keys()
+    called = (words(own_sources()) - NO_CALLS) & operations().keys()
     assert len(called) > 60
     missing = {name for name in called if not any(map(is_allowed, operations()[name]))}
     assert missing == ONLY_TO_PURGE_TAGS
@@ -196,6 +199,14 @@ def test_the_managed_policy_allows_all_that_is_needed_and_no_way_around_the_boun
         "iam:DeleteRolePermissionsBoundary",
         "iam:PutRolePolicy",
     }
+
+
+@pytest.mark.parametrize("policy", [DEFAULT, LONGEST], ids=["default", "longest"])
+def test_every_action_is_simulated_on_a_well_formed_arn_of_its_own_type(policy: dict[str, Any]) -> None:
+    needed = simulations(policy["permissions"], "123456789012", "us-east-1", with_eks=True)
+    asked = [(action, one.resource) for one in needed for action in one.actions if one.resource != "*"]
+    assert len(asked) > 30
+    assert [pair for pair in asked if not expanded(pair[0]) or not fits(*pair)] == []
 
 
 def test_preflight_only_warns_the_holder_of_the_released_policy() -> None:

@@ -37,9 +37,13 @@ POLICY: dict[str, Any] = {
 def test_the_simulator_is_asked_once_for_each_resource_with_what_conditions_need() -> None:
     anything, role = simulations(POLICY, "123456789012", "eu-west-1", with_eks=True)
     assert (anything.resource, anything.actions) == ("*", ["ec2:RunInstances", "ec2:CreateTags"])
-    assert anything.context == {"aws:RequestedRegion": "eu-west-1", "ec2:CreateAction": "any"}
+    assert anything.context == {
+        "aws:RequestedRegion": "eu-west-1",
+        "ec2:CreateAction": "any",
+        "iam:PolicyARN": "arn:aws:iam::aws:policy/Aexample",
+    }
     assert (role.resource, role.actions) == ("arn:aws:iam::123456789012:role/P/example", ["iam:AttachRolePolicy"])
-    assert role.context["iam:PolicyARN"] == "arn:aws:iam::aws:policy/Aexample"
+    assert role.context == anything.context
     sent = request(ME, role)
     assert sent["PolicySourceArn"] == ME
     assert sent["ContextEntries"][0]["ContextKeyValues"] == ["eu-west-1"]
