@@ -90,4 +90,8 @@
     instance_ids: "{{ __aws_compute_plan.start }}"
     state: running
     wait: false
+  register: __aws_compute_started
+  until: __aws_compute_type_pending not in __aws_compute_started.msg | default('')
+  retries: "{{ __aws_compute_start_retries }}"
+  delay: 5
   when: __aws_compute_plan.start | length > 0

@@ -23,4 +23,8 @@
       {{ __aws_compute_powered.resources.instances | selectattr('tags.Component', 'in', __aws_compute_components)
          | selectattr('state', 'in', ['stopped'] if __aws_compute_state == 'running' else ['pending', 'running'])
          | map(attribute='id') }}
+  register: __aws_compute_switched
+  until: __aws_compute_type_pending not in __aws_compute_switched.msg | default('')
+  retries: "{{ __aws_compute_start_retries }}"
+  delay: 5
   when: __aws_compute_ids | length > 0

@@ -8,6 +8,9 @@
     state: running
     wait_timeout: "{{ lambdafs_instance_timeout }}"
   register: __aws_compute_restarted
+  until: __aws_compute_type_pending not in __aws_compute_restarted.msg | default('')
+  retries: "{{ __aws_compute_start_retries }}"
+  delay: 5
   connection: local
   delegate_to: localhost
   become: false
