@@ -62,7 +62,9 @@ BUSY_WORDS = "is currently in use"
 GONE_CODES = frozenset(
     {"Gateway.NotAttached", "LoadBalancerNotFound", "NatGatewayNotFound", "NoSuchEntity", "ResourceNotFoundException"}
 )
-_DENIED_CODES = frozenset({"AccessDenied", "AccessDeniedException", "UnauthorizedOperation"})
+_DENIED_CODES = frozenset({"AccessDenied", "AccessDeniedException", "AuthFailure", "UnauthorizedOperation"})
+# The end of the ARN in EC2's denial of a call whose association has ended
+_UNRESOLVED = ":*/*"
 # States in which a resource cannot be deleted, by kind
 UNSETTLED = {
     "eks_clusters": ("CREATING", "PENDING", "UPDATING"),
@@ -198,20 +200,23 @@ def refused(removal: Removal, kind: str, call: Call, error: Mapping[str, Any]) -
     code, message = error["Code"], error.get("Message", "no message")
     if code.endswith(".NotFound") or code in GONE_CODES or "group name not found" in message.lower():
         return Outcome(final=True, reason="")
-    # A resource that is gone has no tags, so a policy that tests them denies the call
-    if code in _DENIED_CODES and not _still_listed(removal, kind, call.resources):
+    # A resource or association that is gone has no tags, so a policy that tests them denies the call
+    if code in _DENIED_CODES and not _still_needed(removal, kind, call):
         return Outcome(final=True, reason="")
     holders = [holder for resource in call.resources for holder in find_holders(removal, kind, resource)]
     held = f", blocked by {'; '.join(holder.text for holder in holders)}" if holders else ""
     # A holder that is ours is deleted in the same stage, which releases the resource
     lasting = [holder for holder in holders if holder.lasting and not leaves(removal.owner, holder)]
-    final = not (code in BUSY_CODES or BUSY_WORDS in message) or bool(lasting)
+    final = not (code in BUSY_CODES or BUSY_WORDS in message or _UNRESOLVED in message) or bool(lasting)
     return Outcome(final, f"{call.operation}: {code}: {message}{held}")
 
 
-def _still_listed(removal: Removal, kind: str, resources: Iterable[Resource]) -> bool:
-    listed = {resource["id"] for resource in list_kind(removal.clients, KINDS_BY_NAME[kind], removal.owner)}
-    return any(resource["id"] in listed for resource in resources)
+def _still_needed(removal: Removal, kind: str, call: Call) -> bool:
+    ids = {resource["id"] for resource in call.resources}
+    listed = [one for one in list_kind(removal.clients, KINDS_BY_NAME[kind], removal.owner) if one["id"] in ids]
+    planned = [(one.operation, one.arguments) for phase in removal_phases(kind, listed) for one in phase]
+    # The arguments of a call for several resources change as soon as one of them is gone
+    return bool(planned) if len(ids) > 1 else (call.operation, call.arguments) in planned
 
 
 def leaves(owner: Owner, holder: Holder) -> bool:
