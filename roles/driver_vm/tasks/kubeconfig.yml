@@ -54,6 +54,9 @@
     - name: List OpenWhisk's pods from the driver
       ansible.builtin.command:
         argv: [kubectl, get, pods, "--kubeconfig={{ driver_vm_home }}/.kube/config", --request-timeout=20s]
+      environment:
+        KUBERC: "off"
+        NO_PROXY: "*" # the endpoint is inside the VPC
       become: false
       register: __driver_vm_pods
       changed_when: false

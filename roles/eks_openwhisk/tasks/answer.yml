@@ -4,6 +4,7 @@
   ansible.builtin.uri:
     url: "https://{{ lambdafs_openwhisk_api_host }}/api/v1"
     ca_path: "{{ __eks_openwhisk_ca }}"
+    use_proxy: false
   register: __eks_openwhisk_api
   connection: "{{ __eks_openwhisk_client_connection }}"
   delegate_to: "{{ eks_openwhisk_client }}"

@@ -23,6 +23,7 @@
       ansible.builtin.uri:
         url: "https://{{ lambdafs_openwhisk_api_host }}/api/v1"
         ca_path: "{{ __eks_openwhisk_new_ca.path }}"
+        use_proxy: false
       register: __eks_openwhisk_served
       retries: "{{ (eks_openwhisk_load_balancer_timeout | int / 5) | round(0, 'ceil') | int }}"
       delay: 5

@@ -9,6 +9,7 @@
   ansible.builtin.uri:
     url: "http://127.0.0.1:{{ zookeeper_metrics_port }}/metrics"
     return_content: true
+    use_proxy: false
   register: __zookeeper_metrics
   retries: 10
   delay: 1
