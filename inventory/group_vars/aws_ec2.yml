@@ -10,6 +10,7 @@ ansible_ssh_common_args: >-
   -o CheckHostIP=no
   -o ServerAliveInterval=30
   -o ServerAliveCountMax=10
-  -o UserKnownHostsFile={{ (lambdafs_state_dir ~ '/known_hosts') | quote }}
+  {{ (lambdafs_state_dir ~ '/known_hosts') | lambdafs.cluster._ssh_file_options(
+       lambdafs_ssh_private_key_file, lambdafs_ssh_public_key_file, lambdafs_ssh_public_key) }}
   -o StrictHostKeyChecking={{ 'yes' if lambdafs_host_keys == 'console' else 'accept-new' }}
   {{ ('-o ProxyJump=' ~ lambdafs_bastion) if lambdafs_connection == 'bastion' else '' }}

@@ -23,6 +23,8 @@ CONNECTION_SETTINGS = (
     "lambdafs_connection",
     "lambdafs_host_keys",
     "lambdafs_ssh_private_key_file",
+    "lambdafs_ssh_public_key",
+    "lambdafs_ssh_public_key_file",
     "lambdafs_ssh_user",
     "lambdafs_state_dir",
 )

@@ -1,0 +1,52 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The ssh options that select the deployment's host keys and the operator's key."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import shlex
+from pathlib import Path
+
+
+def ssh_file_options(known_hosts: str, private_file: str, public_file: str, public_key: str, scratch: Path) -> str:
+    """Options for ``ansible_ssh_common_args``.
+
+    ssh offers every key of the agent before a key file, and sshd disconnects after six. So a key file is offered
+    alone, and a key that is only in the agent is named by its public key, which makes ssh offer it first.
+
+    Args:
+        known_hosts: path of the pinned host keys.
+        private_file: path of the private key, which Ansible passes to ssh itself; may be empty.
+        public_file: path of the public key.
+        public_key: the public key itself, or empty. It takes precedence over the file.
+        scratch: a directory for a file with that key.
+    """
+    options = [f"UserKnownHostsFile={_ssh_path(known_hosts)}"]
+    if _is_file(private_file):
+        options.append("IdentitiesOnly=yes")
+    public = str(_stored(public_key, scratch)) if public_key else public_file
+    if _is_file(public):
+        options.append(f"IdentityFile={_ssh_path(public)}")
+    return shlex.join(word for option in options for word in ("-o", option))
+
+
+def _is_file(path: str) -> bool:
+    return os.access(Path(path).expanduser(), os.R_OK) and Path(path).expanduser().is_file()
+
+
+def _ssh_path(path: str) -> str:
+    """Quote a path for ssh, which splits the value of an option at spaces and expands % tokens in it."""
+    escaped = str(Path(path).expanduser()).replace("\\", "\\\\").replace('"', '\\"').replace("%", "%%")
+    return f'"{escaped}"'
+
+
+def _stored(public_key: str, directory: Path) -> Path:
+    """A file with this key. The workers of several hosts may write it at once."""
+    path = directory / f"{hashlib.sha256(public_key.encode()).hexdigest()}.pub"
+    if not path.exists():
+        partial = path.with_suffix(f".{os.getpid()}")
+        partial.write_text(f"{public_key.strip()}\n", encoding="utf-8")
+        partial.replace(path)
+    return path
