@@ -32,6 +32,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream
     upstream_sources,
     upstream_value_problem,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._ssh_agent import agent_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys import (
     KeyFile,
     key_pair_problems,
@@ -86,10 +87,9 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         problems += settings_problems(settings)
         if {"lambdafs_ssh_private_key_file", "lambdafs_ssh_public_key_file"} <= settings.keys():
             text = settings.get("lambdafs_ssh_public_key") or ""
-            problems += key_pair_problems(
-                read_private_key(settings["lambdafs_ssh_private_key_file"]),
-                KeyFile("", text) if text else read_key_file(settings["lambdafs_ssh_public_key_file"]),
-            )
+            private = read_private_key(settings["lambdafs_ssh_private_key_file"])
+            public = KeyFile("", text) if text else read_key_file(settings["lambdafs_ssh_public_key_file"])
+            problems += key_pair_problems(private, public) or agent_problems(private, public)
         problems = [name_upstream_sources(problem, sources) for problem in problems]
         warnings += operator_cidr_warnings(settings) + unused_names_warnings(names)
         warnings += shared_database_warnings(settings, len(variables.get("groups", {}).get("namenode_hopsfs", [])))

@@ -9,6 +9,7 @@ import base64
 import binascii
 import codecs
 import re
+import shlex
 import stat
 import struct
 import subprocess
@@ -40,7 +41,7 @@ class KeyFile:
     """The content and permission bits of a file, or why it cannot be read.
 
     A public key that is given as a string has no path. ``refusal`` is ssh's error for a private key that it cannot
-    load.
+    load, and ``encrypted`` whether it needs a passphrase.
     """
 
     path: str
@@ -48,6 +49,7 @@ class KeyFile:
     mode: int = 0
     error: str = ""
     refusal: str = ""
+    encrypted: bool = False
 
 
 def read_key_file(path: str) -> KeyFile:
@@ -81,10 +83,12 @@ def read_private_key(path: str) -> KeyFile:
         )
     except OSError as error:
         return replace(found, refusal=f"ssh-keygen cannot be run: {error.strerror}")
-    said = " ".join(tried.stderr.split())
-    if tried.returncode == 0 or "passphrase" in said:
+    if tried.returncode == 0:
         return found
-    return replace(found, refusal=said.removeprefix(f'Load key "{found.path}": ') or f"exit code {tried.returncode}")
+    said = " ".join(tried.stderr.removeprefix(f'Load key "{found.path}": ').split())
+    if "incorrect passphrase" in said:
+        return replace(found, encrypted=True)
+    return replace(found, refusal=said or f"exit code {tried.returncode}")
 
 
 def key_pair_problems(private: KeyFile, public: KeyFile) -> list[str]:
@@ -147,7 +151,7 @@ def _private_problems(private: KeyFile) -> list[str]:
     if private.mode & (stat.S_IRWXG | stat.S_IRWXO):
         problems.append(
             f"{name} has mode {private.mode:04o}, so other users can access it and ssh rejects it; expected 0600; run "
-            f"chmod 600 {private.path}"
+            f"chmod 600 {shlex.quote(private.path)}"
         )
     if not PRIVATE_KEY.search(private.text):
         problems.append(
@@ -160,18 +164,20 @@ def _private_problems(private: KeyFile) -> list[str]:
 
 def _key_advice(private: KeyFile) -> str:
     if private.text.startswith("PuTTY-User-Key-File"):
-        return f"it is a PuTTY key: run puttygen {private.path} -O private-openssh -o NEW_FILE, and use that file"
+        path = shlex.quote(private.path)
+        return f"it is a PuTTY key: run puttygen {path} -O private-openssh -o NEW_FILE, and use that file"
     return "correct the path"
 
 
 def _repair(private: KeyFile) -> str:
     """Advice for a key file that ssh cannot load, usually because of how it was saved or copied."""
+    path = shlex.quote(private.path)
     if private.text.startswith(BYTE_ORDER_MARK):
         return "it begins with a byte-order mark; expected plain text; save it without one, with Unix line endings"
     if "\r" in private.text:
-        return f"it has Windows line endings; expected Unix line endings; run sed -i 's/\\r$//' {private.path}"
+        return f"it has Windows line endings; expected Unix line endings; run sed -i 's/\\r$//' {path}"
     if not private.text.endswith("\n"):
-        return f"it does not end with a newline; expected one; run echo >> {private.path}"
+        return f"it does not end with a newline; expected one; run echo >> {path}"
     return "expected a complete private key; copy it again, unchanged"
 
 
@@ -182,8 +188,8 @@ def _public_name(public: KeyFile) -> str:
 def _public_advice(public: KeyFile, private: KeyFile) -> str:
     if not private.path:
         return "correct it"
-    command = f"run ssh-keygen -y -f {private.path}"
-    return f"{command} > {public.path}" if public.path else f"{command}, and set it to the output"
+    command = f"run ssh-keygen -y -f {shlex.quote(private.path)}"
+    return f"{command} > {shlex.quote(public.path)}" if public.path else f"{command}, and set it to the output"
 
 
 def _public_problems(public: KeyFile, private: KeyFile) -> list[str]:

@@ -1,6 +1,8 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
 from __future__ import annotations
 
+import os
+import shutil
 import subprocess
 from pathlib import Path
 from typing import Any
@@ -14,6 +16,7 @@ from ansible.template import Templar, trust_as_template
 from ansible_collections.lambdafs.cluster.plugins.action import validate_settings
 
 from tests.repository import ROOT
+from tests.ssh_agent import add_key, crowded_agent
 from tests.unit.roles.role_templates import Roles
 
 DEFAULTS = Roles("settings").variables
@@ -63,6 +66,46 @@ def test_settings_in_order(variables: dict[str, Any]) -> None:
     assert result["problems"] == []
     assert result["changed"] is False
     assert "failed" not in result
+
+
+def encrypt(key: Path) -> None:
+    subprocess.run(["ssh-keygen", "-q", "-p", "-a", "1", "-P", "", "-N", "secret", "-f", key], check=True)
+
+
+def test_a_key_with_a_passphrase_must_be_in_the_agent(
+    variables: dict[str, Any], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    key = tmp_path / "key"
+    plain = Path(shutil.copy(key, tmp_path / "plain"))
+    encrypt(key)
+    monkeypatch.delenv("SSH_AUTH_SOCK", raising=False)
+    assert run(variables)["msg"].endswith(f"run eval $(ssh-agent), then ssh-add {key}")
+    with crowded_agent() as agent:
+        monkeypatch.setenv("SSH_AUTH_SOCK", agent)
+        assert run(variables)["msg"].endswith(f"run ssh-add {key}")
+        add_key(agent, plain)
+        assert run(variables)["problems"] == []
+    assert run(variables)["failed"]
+
+
+@pytest.mark.parametrize("named_by", ["SSH_AUTH_SOCK", "IdentityAgent"])
+def test_a_key_without_a_file_must_be_in_the_agent(
+    variables: dict[str, Any], tmp_path: Path, monkeypatch: pytest.MonkeyPatch, named_by: str
+) -> None:
+    public = (tmp_path / "key.pub").read_text(encoding="ascii")
+    variables |= {"lambdafs_ssh_private_key_file": "", "lambdafs_ssh_public_key": public}
+    with crowded_agent() as agent:
+        if named_by == "IdentityAgent":
+            # ssh finds its configuration through the account, not through HOME
+            wrapper = f'#!/bin/sh\nexec {shutil.which("ssh")} -o IdentityAgent={agent} "$@"\n'
+            (tmp_path / "ssh").write_text(wrapper, encoding="utf-8")
+            (tmp_path / "ssh").chmod(0o700)
+            monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
+        else:
+            monkeypatch.setenv(named_by, agent)
+        assert "ssh-add" in run(variables)["msg"]
+        add_key(agent, tmp_path / "key")
+        assert run(variables)["problems"] == []
 
 
 def test_what_awx_gives_to_a_job_is_no_setting(variables: dict[str, Any]) -> None:

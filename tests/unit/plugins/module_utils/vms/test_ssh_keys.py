@@ -131,6 +131,17 @@ def test_the_repair_repairs(tmp_path: Path, command: str) -> None:
     assert problems(private, public) == []
 
 
+def test_the_commands_in_messages_work_for_a_path_with_a_space(tmp_path: Path) -> None:
+    (tmp_path / "my passphrase").mkdir()
+    private, public = make_pair(tmp_path / "my passphrase", "-t", "ed25519", "-N", "")
+    private.write_bytes(private.read_bytes().replace(b"\n", b"\r\n").rstrip())
+    private.chmod(0o644)
+    public.unlink()
+    for _repair in ("mode", "line endings", "last newline", "public key"):
+        subprocess.run(["sh", "-c", problems(private, public)[0].rpartition("; run ")[2]], check=True)
+    assert problems(private, public) == []
+
+
 def test_a_public_key_as_text(tmp_path: Path) -> None:
     private, public = make_pair(tmp_path, "-t", "ed25519", "-N", "")
     given = ssh_keys.KeyFile("", public.read_text())
