@@ -38,3 +38,10 @@ def project_content() -> list[Path]:
         text=True,
     ).stdout
     return sorted(path for path in map(Path, filter(None, listed.split("\0"))) if (ROOT / path).exists())
+
+
+def commit_all(directory: Path) -> None:
+    """Turn a directory into a Git repository with one commit."""
+    author = ["-c", "user.name=user", "-c", "user.email=user@example.org"]
+    for command in (["init", "--quiet"], ["add", "--all"], [*author, "commit", "--quiet", "--message", "release"]):
+        subprocess.run(["git", *command], cwd=directory, check=True)

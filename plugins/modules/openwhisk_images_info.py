@@ -110,6 +110,7 @@ from dataclasses import asdict
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import isolated
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import (
     ChartError,
     ChartSource,
@@ -187,7 +188,7 @@ def clone(module: AnsibleModule, url: str, version: str, folder: Path) -> None:
         [git, "clone", "--quiet", "--no-checkout", "--", url, str(folder)],
         [git, "-C", str(folder), "checkout", "--quiet", "--detach", version],
     ):
-        code, _output, error = module.run_command(command, environ_update={"GIT_TERMINAL_PROMPT": "0"})
+        code, _output, error = module.run_command(command)
         if code:
             raise ChartError(
                 f"could not check out {version} from {url} ({' '.join(error.split())}); expected the chart's "
@@ -208,7 +209,8 @@ def main() -> None:
     """Run the module."""
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     try:
-        manifest = rendered(module)
+        with isolated():
+            manifest = rendered(module)
     except (ChartError, HelmError) as error:
         module.fail_json(msg=f"the OpenWhisk chart cannot be rendered: {error}")
     findings = ask_all(images_of(manifest, frozenset(module.params["kinds"])), module.params["timeout"])

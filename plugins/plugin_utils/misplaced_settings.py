@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from pathlib import Path
@@ -11,6 +12,7 @@ from typing import Any
 
 from ansible import context
 from ansible.errors import AnsibleError
+from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import kubernetes_problems
 
 COLLECTION = Path(__file__).resolve().parents[2]
 INVENTORY = COLLECTION / "inventory" / "lambdafs.aws_ec2.yml"
@@ -35,6 +37,7 @@ def check_sources(loader: Any, variables: Mapping[str, Any]) -> tuple[list[str],
     """The problems and warnings about where this run's settings are defined, from the variables of a task."""
     inventories, playbooks = variables.get("ansible_inventory_sources", []), context.CLIARGS.get("args", [])
     problems = [*stray_arguments(variables), *misplaced_settings(loader, inventories, playbooks)]
+    problems += kubernetes_problems(os.environ)
     if re.search(r"\{\{[^}]*\bplaybook_dir\b", str(variables.get("lambdafs_state_dir"))):
         problems.append(
             "lambdafs_state_dir depends on playbook_dir, which differs between plays, expected one directory: "

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.e2e.checkouts import copy_checkout
+from tests.repository import commit_all
 
 # Nothing listens there, so that a request to a Galaxy server fails at once
 UNREACHABLE = "http://127.0.0.1:9"
@@ -47,7 +48,5 @@ def tarball(checkout: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="module")
 def git_url(checkout: Path) -> str:
-    author = ["-c", "user.name=user", "-c", "user.email=user@example.org"]
-    for command in (["init", "--quiet"], ["add", "--all"], [*author, "commit", "--quiet", "--message", "release"]):
-        run(checkout, "git", *command)
+    commit_all(checkout)
     return f"git+file://{checkout}"

@@ -1,9 +1,11 @@
 ---
 - name: Check out the OpenWhisk Helm chart
-  ansible.builtin.git:
-    repo: "{{ eks_openwhisk_chart_git }}"
-    version: "{{ eks_openwhisk_chart_git_version }}"
-    dest: "{{ __eks_openwhisk_checkout }}"
+  lambdafs.cluster._isolated:
+    module: ansible.builtin.git
+    arguments:
+      repo: "{{ eks_openwhisk_chart_git }}"
+      version: "{{ eks_openwhisk_chart_git_version }}"
+      dest: "{{ __eks_openwhisk_checkout }}"
   register: __eks_openwhisk_git
   when: eks_openwhisk_chart_git | length > 0
 

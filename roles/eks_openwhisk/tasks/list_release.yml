@@ -1,21 +1,23 @@
 ---
 # kubernetes.core.helm_info would also read the manifests with their keys, and its older versions fail with Helm 4
 - name: Read the status of the OpenWhisk Helm release
-  ansible.builtin.command:
-    argv:
-      - helm
-      - list
-      # Every state: Helm 3 hides some by default, and Helm 4 has no --all
-      - --deployed
-      - --failed
-      - --pending
-      - --superseded
-      - --uninstalled
-      - --uninstalling
-      - --output=json
-      - --kubeconfig={{ lambdafs_kubeconfig | expanduser }}
-      - --namespace={{ lambdafs_openwhisk_namespace }}
-      - --selector=name={{ lambdafs_openwhisk_release }}
+  lambdafs.cluster._isolated:
+    module: ansible.builtin.command
+    arguments:
+      argv:
+        - helm
+        - list
+        # Every state: Helm 3 hides some by default, and Helm 4 has no --all
+        - --deployed
+        - --failed
+        - --pending
+        - --superseded
+        - --uninstalled
+        - --uninstalling
+        - --output=json
+        - --kubeconfig={{ lambdafs_kubeconfig | expanduser }}
+        - --namespace={{ lambdafs_openwhisk_namespace }}
+        - --selector=name={{ lambdafs_openwhisk_release }}
   register: __eks_openwhisk_listed_releases
   check_mode: false
   changed_when: false

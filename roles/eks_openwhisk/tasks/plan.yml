@@ -8,15 +8,17 @@
   when: __eks_openwhisk_has_cluster
 
 - name: Read the values of the Helm release
-  ansible.builtin.command:
-    argv:
-      - helm
-      - get
-      - values
-      - "{{ lambdafs_openwhisk_release }}"
-      - --output=json
-      - --kubeconfig={{ lambdafs_kubeconfig | expanduser }}
-      - --namespace={{ lambdafs_openwhisk_namespace }}
+  lambdafs.cluster._isolated:
+    module: ansible.builtin.command
+    arguments:
+      argv:
+        - helm
+        - get
+        - values
+        - "{{ lambdafs_openwhisk_release }}"
+        - --output=json
+        - --kubeconfig={{ lambdafs_kubeconfig | expanduser }}
+        - --namespace={{ lambdafs_openwhisk_namespace }}
   register: __eks_openwhisk_release_values
   check_mode: false
   changed_when: false
