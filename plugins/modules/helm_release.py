@@ -16,6 +16,8 @@ description:
     recreates objects with immutable fields (Jobs, StatefulSets), adds files to a chart, avoids repeating the work of a
     first install, and reports why a release did not become ready before it rolls back.
   - Values are passed to Helm on standard input, never in a file or an argument.
+  - Helm's environment variables are ignored, except those that locate its repositories, registry logins, caches and
+    plugins. The release is always recorded in Secrets.
   - In check mode, the module runs C(helm upgrade --dry-run=server) to find out what would change.
 author:
   - lambdafs.cluster developers (@lambdafs)
@@ -130,6 +132,8 @@ options:
     description:
       - Values for the first revision only, such as one that initializes a database. A second revision without them
         follows immediately, so that neither an upgrade nor a rollback repeats that work.
+      - They are not used if Helm has no record of the release, but one of its PersistentVolumeClaims, Deployments or
+        StatefulSets exists. The module then adopts the existing objects, and does not uninstall them after a failure.
     type: dict
     default: {}
   timeout:
@@ -159,7 +163,7 @@ RETURN = r"""
 action:
   description:
     - The action that was taken, or would be in check mode. V(take over) finishes an interrupted upgrade, and
-      V(start over) an interrupted install.
+      V(start over) an interrupted install. V(adopt) records a release whose objects already existed.
   returned: success
   type: str
   sample: upgrade
@@ -191,6 +195,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
+from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import isolated
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import (
     ChartError,
     ChartSource,
@@ -275,7 +280,7 @@ def run(module: AnsibleModule) -> Outcome:
         values = with_chart(merged(plain, given["secret_values"]), digest(chart), given["origin"])
         services = [Replacement("Service", name, keep_pods=False) for name in given["recreate_services"]]
         cluster = KubernetesCluster(given["kubeconfig"], target)
-        wanted = Wanted(chart, values, given["first_values"], services, cluster.drift)
+        wanted = Wanted(chart, values, given["first_values"], services, cluster.drift, cluster.has_data)
         outcome = ensure(helm, cluster, wanted, module.check_mode)
         return replace(outcome, chart=title(chart))
 
@@ -290,7 +295,8 @@ def main() -> None:
     except ImportError:
         module.fail_json(msg=missing_required_lib("kubernetes"))
     try:
-        outcome = run(module)
+        with isolated():
+            outcome = run(module)
     except (ChartError, HelmError, ReleaseFailed) as error:
         module.fail_json(msg=f"release {module.params['release']}: {error}")
     module.exit_json(

@@ -14,7 +14,7 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._drift import drifted_objects
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import HelmError, Target
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.diagnosis import diagnosis
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import Replacement
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import Replacement, by_key, parse
 
 POLL_SECONDS = 0.5
 REQUEST_SECONDS = 30
@@ -77,6 +77,13 @@ class KubernetesCluster:
         """See `Wanted.find_drift`."""
         with _named_errors():
             return drifted_objects(self._api, manifest, self._target.namespace, REQUEST_SECONDS)
+
+    def has_data(self, manifest: str) -> bool:
+        """See `Wanted.has_data`. Without persistence, the data is in the pods of a Deployment or StatefulSet."""
+        readers = {kind: self._kinds[kind][1] for kind in ("Deployment", "StatefulSet")}
+        readers["PersistentVolumeClaim"] = self._core.read_namespaced_persistent_volume_claim
+        objects = by_key(parse(manifest))
+        return any(self._ask(readers[kind], name) is not None for kind, name in objects if kind in readers)
 
     def forget_revision(self, number: int) -> None:
         """See `Cluster`; Helm keeps each revision in a secret of this name."""

@@ -52,6 +52,8 @@ class Wanted:
     """Objects that an upgrade deletes and creates again, even if the release is current."""
     find_drift: Callable[[str], list[str]] | None = None
     """Returns a phrase for each live object that differs from a manifest. An upgrade then repairs them."""
+    has_data: Callable[[str], bool] | None = None
+    """Returns whether an object of a manifest that can hold data exists. The first values are then not used."""
 
 
 @dataclass
@@ -104,8 +106,12 @@ def ensure(helm: Helm, cluster: Cluster, wanted: Wanted, check_mode: bool) -> Ou
 
 def _change(helm: Helm, cluster: Cluster, wanted: Wanted, live: Revision | None, check_mode: bool) -> Outcome:
     action = action_for(live)
+    if action == "start over" and live is not None and _may_hold_data(live, wanted.first_values):
+        action = "take over"
     if check_mode:
-        values = wanted.values if live else merged(wanted.values, wanted.first_values)
+        if live is None and _has_unrecorded_data(helm, wanted):
+            action = "adopt"
+        values = merged(wanted.values, wanted.first_values) if action == "install" else wanted.values
         planned = _planned(helm, action, live, wanted.chart, values)
         planned.replaced = list(dict.fromkeys([*planned.replaced, *_names(wanted.recreate if live else [])]))
         return planned
@@ -117,7 +123,9 @@ def _change(helm: Helm, cluster: Cluster, wanted: Wanted, live: Revision | None,
         cluster.forget_revision(live.number)
         live = helm.revision()
         manifests += [live.manifest] if live else []
-    if live is None:
+    if live is None and _has_unrecorded_data(helm, wanted):
+        action = "adopt"
+    elif live is None:
         values = merged(wanted.values, wanted.first_values)
         first = _apply(helm, cluster, wanted.chart, values, [], wanted.first_values)
         if not wanted.first_values:
@@ -126,10 +134,22 @@ def _change(helm: Helm, cluster: Cluster, wanted: Wanted, live: Revision | None,
     new = helm.upgrade(wanted.chart, wanted.values, dry_run=True).manifest
     _refuse_lost_claims(manifests, new)
     changed = [item for old in manifests for item in replacements(old, new)]
-    replaced = list(dict.fromkeys([*changed, *(wanted.recreate if live else [])]))
+    replaced = list(dict.fromkeys([*changed, *(wanted.recreate if live or action == "adopt" else [])]))
     done = _apply(helm, cluster, wanted.chart, wanted.values, replaced, wanted.first_values)
-    before = "" if action in {"install", "start over"} else shown(manifests[0])
+    before = "" if action in {"install", "start over", "adopt"} else shown(manifests[0])
     return Outcome(True, action, done.number, before, shown(done.manifest), _names(replaced))
+
+
+def _has_unrecorded_data(helm: Helm, wanted: Wanted) -> bool:
+    """Whether the first values could destroy data, although Helm has no record of the release."""
+    if not wanted.first_values or wanted.has_data is None:
+        return False
+    return wanted.has_data(helm.upgrade(wanted.chart, wanted.values, dry_run=True).manifest)
+
+
+def _may_hold_data(revision: Revision, first_values: Values) -> bool:
+    """Whether the objects of a revision can be older than it. Only one with the first values started from nothing."""
+    return bool(first_values) and not contains(revision.values, first_values)
 
 
 def remove(helm: Helm, check_mode: bool) -> Outcome:
@@ -190,6 +210,8 @@ def _undo(helm: Helm, cluster: Cluster, first_values: Values) -> str:
         if live.status == DEPLOYED:
             return f"revision {live.number} is unchanged"
         if not any(status in GOOD for _number, status in helm.history()):
+            if _may_hold_data(live, first_values):
+                return "it was not uninstalled, because its objects may hold data"
             helm.uninstall()
             return "it was uninstalled"
         good = _back_to_a_good_revision(helm, cluster, first_values)

@@ -112,10 +112,10 @@ __eks_openwhisk_secret_values:
   db:
     auth:
       password: "{{ __eks_openwhisk_keys.database }}"
-# The chart's Job that initializes the database also wipes it, so it runs only with the first revision
-__eks_openwhisk_first_values:
-  db:
-    wipeAndInit: true
+# The chart's Job that initializes the database also wipes it, so it runs only with the first revision, and never
+# on an external database, which may hold data
+__eks_openwhisk_first_values: >-
+  {{ {} if __eks_openwhisk_values.db.external | default(false) else {'db': {'wipeAndInit': true} } }}
 __eks_openwhisk_json_files:
   - name: runtimes-lambdafs.json
     base: runtimes.json

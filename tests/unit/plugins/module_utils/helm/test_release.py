@@ -187,6 +187,43 @@ def test_a_rollback_never_repeats_the_work_of_a_first_install() -> None:
     assert helm.log == ["upgrade 2"]
 
 
+def with_data(helm: MemoryHelm, check_mode: bool = False, exists: bool = True) -> Outcome:
+    wanted = Wanted(Path("chart"), VALUES, FIRST, has_data=lambda _manifest: exists)
+    return ensure(helm, MemoryCluster(helm), wanted, check_mode)
+
+
+@pytest.mark.parametrize(("exists", "action"), [(True, "adopt"), (False, "install")])
+def test_without_a_record_the_first_values_are_used_only_if_there_is_no_data(exists: bool, action: str) -> None:
+    helm = MemoryHelm()
+    planned = with_data(helm, check_mode=True, exists=exists)
+    assert (planned.action, "wipeAndInit: true" in planned.after, helm.log) == (action, not exists, [])
+    assert with_data(helm, exists=exists).action == action
+    assert helm.revisions[1].values["db"]["wipeAndInit"] is not exists
+    assert not with_data(helm).changed
+
+
+def test_a_failed_adoption_is_not_uninstalled_and_the_next_run_finishes_it() -> None:
+    helm = MemoryHelm()
+    helm.fails = 1
+    with pytest.raises(ReleaseFailed, match="not uninstalled"):
+        with_data(helm)
+    with_data(helm)
+    assert helm.log == ["upgrade 1", "upgrade 2"]
+    assert [revision.values for revision in helm.revisions.values()] == [VALUES, VALUES]
+
+
+def test_an_interrupted_adoption_is_not_uninstalled() -> None:
+    helm = MemoryHelm(("pending-install", VALUES))
+    assert with_data(helm).action == "adopt"
+    assert (helm.log, newest(helm).values) == (["upgrade 1"], VALUES)
+
+
+def test_an_interrupted_upgrade_without_earlier_records_keeps_the_data() -> None:
+    helm = MemoryHelm(("pending-upgrade", VALUES))
+    with_data(helm)
+    assert (helm.log, newest(helm).values) == (["upgrade 1"], VALUES)
+
+
 def test_a_failed_revision_is_upgraded() -> None:
     helm = MemoryHelm(("deployed", VALUES), ("failed", VALUES))
     assert run(helm)[0].action == "upgrade"
