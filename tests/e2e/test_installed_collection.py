@@ -1,25 +1,29 @@
-"""The installed collection deploys with the newest Ansible, by the steps of the README."""
+"""The installed collection deploys with the newest Ansible, by the steps of the README.
+
+The operator is not root, cannot write to the collection, and has a shell that was set up for other work.
+"""
 
 from __future__ import annotations
 
-import os
-import sys
+import json
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
-from lab.kubernetes import packages
-from tests.e2e.packaging import COLLECTION, run
-from tests.e2e.result import Result
+from tests.e2e.drivers import DRIVER
+from tests.e2e.links import ZOOKEEPER
+from tests.e2e.openwhisk import Platform
+from tests.e2e.packaging import COLLECTION, UNREACHABLE, run
+from tests.e2e.result import Result, Task
 from tests.e2e.shell import as_typed
-from tests.e2e.site import SECOND, Site, program, running_site
-from tests.repository import ROOT
+from tests.e2e.site import Site, program, running_site
+from tests.e2e.unprivileged import Operator, unprivileged_operator
+from tests.ssh_agent import add_key
 
-SETTINGS = "lambdafs_size: trial\nlambdafs_zookeeper_count: 1\n"
-NEWEST_ANSIBLE_NEEDS = (3, 13)
 UNAVOIDABLE = "iam_role.assume_role_policy_document_raw"
 """amazon.aws.iam_role warns of this return value on every call; the roles do not use it."""
+OTHER_WORK = {"HELM_DRIVER": "configmap", "HELM_KUBECONTEXT": "another", "GIT_DIR": "another.git"}
 
 
 @pytest.fixture
@@ -28,33 +32,67 @@ def site(tmp_path: Path) -> Iterator[Site]:
         yield made
 
 
+@pytest.fixture
+def operator(site: Site) -> Iterator[Operator]:
+    with unprivileged_operator(site, lambdafs_size="trial", lambdafs_zookeeper_count=1) as made:
+        run(made.home, program("uv"), "venv", "--seed", "--python", str(made.python), str(made.venv))
+        run(made.home, str(made.venv / "bin/pip"), "install", "ansible")
+        yield made
+
+
+def install(operator: Operator, source: str, name: str) -> Path:
+    """Install the collection as root; returns the collections path."""
+    target = operator.home / name
+    own = {"PATH": operator.environment["PATH"], "ANSIBLE_COLLECTIONS_PATH": str(target)}
+    run(operator.home, "ansible-galaxy", "collection", "install", source, **own)
+    run(operator.home, str(operator.venv / "bin/pip"), "install", "-r", str(target / COLLECTION / "requirements.in"))
+    assert operator.run(["find", str(target), "-writable"]).succeeded().output == ""
+    return target
+
+
+def deploy(operator: Operator, collections: Path, log: Path, *arguments: str, **variables: str) -> Result:
+    command = as_typed(
+        'ansible-playbook -i "$collection/inventory/lambdafs.aws_ec2.yml" -e @settings.yml lambdafs.cluster.site',
+        after=arguments,
+    )
+    own = {"collection": str(collections / COLLECTION), "ANSIBLE_COLLECTIONS_PATH": str(collections)}
+    # A connection that an earlier run left open would keep the VM's earlier environment
+    own["ANSIBLE_SSH_CONTROL_PATH_DIR"] = str(operator.home / ".ssh" / log.stem)
+    result = operator.run(command, **own | variables)
+    log.write_text(result.output, encoding="utf-8")
+    return result.succeeded()
+
+
+def key_in_agent(operator: Operator) -> dict[str, str]:
+    """Move the SSH key into the agent, behind the others; returns the settings for that."""
+    private, public = operator.home / ".ssh/id_ed25519", operator.home / ".ssh/id_ed25519.pub"
+    add_key(operator.environment["SSH_AUTH_SOCK"], private)
+    settings = {"lambdafs_ssh_private_key_file": "", "lambdafs_ssh_public_key": public.read_text(encoding="utf-8")}
+    private.unlink()
+    public.unlink()
+    return settings
+
+
 def test_site_succeeds_with_an_unpinned_ansible_and_the_steps_of_the_readme(
-    site: Site, tarball: Path, git_url: str, tmp_path: Path
+    site: Site, operator: Operator, tarball: Path, git_url: str, tmp_path: Path
 ) -> None:
-    python = sys.executable if sys.version_info >= NEWEST_ANSIBLE_NEEDS else SECOND / "python"
-    venv = tmp_path / "venv"
-    run(tmp_path, program("uv"), "venv", "--seed", "--python", str(python), str(venv))
-    pip = str(venv / "bin/pip")
-    # No program of the development environment or of the lab
-    path = os.pathsep.join([str(venv / "bin"), str(packages.ensure(print, packages.HELM_4)), os.defpath])
-    run(tmp_path, pip, "install", "ansible")
-
-    def install_and_deploy(source: str, target: Path) -> Result:
-        own = {"PATH": path, "ANSIBLE_COLLECTIONS_PATH": str(target)}
-        run(tmp_path, "ansible-galaxy", "collection", "install", source, **own)
-        run(tmp_path, pip, "install", "-r", str(target / COLLECTION / "requirements.in"))
-        lab = {name: value for name, value in site.environment.items() if name.startswith(("AWS_", "LAMBDAFS_"))}
-        settings = (ROOT / "inventory/lab/group_vars/all/lab.yml").read_text(encoding="utf-8") + SETTINGS
-        (tmp_path / "settings.yml").write_text(settings, encoding="utf-8")
-        command = as_typed(
-            "ansible-playbook -i $collection/inventory/lambdafs.aws_ec2.yml -e @settings.yml lambdafs.cluster.site"
-        )
-        output = run(tmp_path, *command, collection=str(target / COLLECTION), **lab | own)
-        (tmp_path / f"{target.name}.log").write_text(output, encoding="utf-8")
-        return Result(0, output)
-
-    first = install_and_deploy(str(tarball), tmp_path / "from_tarball")
+    first = deploy(operator, install(operator, str(tarball), "from_tarball"), tmp_path / "first.log")
     assert "[SUCCESS]" in first.output
-    second = install_and_deploy(git_url, tmp_path / "from_git").unchanged()
+    openwhisk = Platform(site)
+    actions = openwhisk.actions()
+
+    for host in (ZOOKEEPER, DRIVER):
+        site.ssh(site.instance(host), f"printf '%s_proxy={UNREACHABLE}\\n' http https | sudo tee -a /etc/environment")
+        assert site.ssh(site.instance(host), "printenv https_proxy").strip() == UNREACHABLE
+    from_git = install(operator, git_url, "from_git")
+    second = deploy(operator, from_git, tmp_path / "second.log", **OTHER_WORK).unchanged()
     warnings = [line for line in (first.output + second.output).splitlines() if "DEPRECATION WARNING" in line]
     assert [line for line in warnings if UNAVOIDABLE not in line] == []
+
+    # Helm loses its record, and the key is only in the agent. ZooKeeper's health is checked only after a change
+    openwhisk.run("kubectl", "delete", "secrets", "--namespace=openwhisk", "--selector=owner=helm")
+    changes = ("--tags", "zookeeper,openwhisk", "-e", json.dumps({"zookeeper_sync_limit": 7} | key_in_agent(operator)))
+    third = deploy(operator, from_git, tmp_path / "third.log", *changes, **OTHER_WORK)
+    assert "\nok: " in third.of_task(Task("Check the metrics endpoint"))
+    assert openwhisk.revisions() == [(1, "deployed")]
+    assert openwhisk.actions() == actions
