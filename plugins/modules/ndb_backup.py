@@ -89,6 +89,7 @@ databases:
 tables:
   description:
     - All user tables in NDB. C(rows) and C(checksum) are as of the start of the backup.
+    - The checksum does not depend on the order of the rows. C(checksum_version) identifies its formula.
     - If C(changed) is true, the table was written to during the backup, and the backup contains between C(min_rows) and
       C(max_rows) of its rows.
   returned: with O(state=taken), not in check mode

@@ -21,6 +21,8 @@ options:
       - V(bare) drops the databases with all their data, and recreates them with empty tables that have no unique keys
         or foreign keys. It sets a marker that flags the restore as incomplete.
       - V(verified) adds the keys, and fails unless each table has the row count and checksum given in O(tables).
+        A different checksum is only a warning for a table without C(checksum_version), as in backups of earlier
+        releases.
       - V(finished) removes the marker.
       - V(whole) adds the keys and removes the marker without verifying the tables.
       - V(absent) drops the databases.
@@ -79,7 +81,7 @@ summary:
   description: Summary of the verification.
   returned: with O(state=verified), not in check mode
   type: str
-  sample: 901 rows in 119 tables match the backup; 118 tables exactly, the others were written to during it
+  sample: 901 rows in 119 tables match the backup
 """
 
 from collections.abc import Callable, Mapping
@@ -88,7 +90,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import JOB_SPEC, run_job
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._row_bounds import compare
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._row_bounds import checksum_version, compare
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     SqlError,
     SqlServer,
@@ -102,17 +104,19 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import
 def _verify(server: SqlServer, values: Mapping[str, Any], progress: Callable[[str], None]) -> dict[str, Any]:
     saved, prefix = values["tables"], values["prefix"]
     present = read_tables(server, [prefix + name for name in values["databases"]])
-    found = read_content(server, present, any(table["checksum"] is not None for table in saved), progress)
+    has_checksums = any(table["checksum"] is not None for table in saved)
+    found = read_content(server, present, has_checksums, progress, checksum_version(saved))
     result = compare(saved, found, prefix)
     if result.differences:
         lines = "; ".join(result.differences[:5])
         return {"failed": True, "msg": f"{len(result.differences)} tables differ from the backup: {lines}"}
-    exact = sum(not table["changed"] for table in saved)
-    others = ", the others were written to during it" if exact < len(saved) else ""
+    changed = sum(table["changed"] for table in saved)
+    others = f"; {changed} tables were written to during it and are compared by row count" if changed else ""
+    doubts = f"; see the warnings for {len(result.doubts)} tables" if result.doubts else ""
     rows = sum(content.rows for content in found.values())
     return {
-        "summary": f"{rows} rows in {len(saved)} tables match the backup; {exact} tables exactly{others}",
-        "notes": [f"{line}; its format does not record how many were deleted meanwhile" for line in result.doubts],
+        "summary": f"{rows} rows in {len(saved)} tables match the backup{others}{doubts}",
+        "notes": result.doubts,
     }
 
 

@@ -9,8 +9,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._table_checksums import (
+    LEGACY_VERSION,
+    VERSION,
+    read_checksum,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import schema_objects
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login, SqlServer
 from ansible_collections.lambdafs.cluster.plugins.modules import (
     ndb_backup,
     ndb_restore_info,
@@ -27,6 +33,8 @@ from tests.ndb.schema_run import start
 
 DATABASE = "vanilla_hopsfs"
 DRILL = "drill_"
+STORED_CHECKSUM = 6487078011
+"""Backups contain checksums of version 2, so their formula must not change."""
 
 
 class Writer(threading.Thread):
@@ -100,13 +108,32 @@ class Backup:
         """Tables that were not written to while the backup was taken, and are not what they were."""
         found = run_module(
             ndb_tables_info, databases=[f"{prefix}{DATABASE}"], checksums=True, login_socket=str(ndb.socket)
-        )["tables"]
+        )
+        assert "failed" not in found, found
         return [
             table["name"]
             for table in self.told["tables"]
             if not table["changed"]
-            and found[f"{prefix}{DATABASE}.{table['name']}"] != {key: table[key] for key in ("rows", "checksum")}
+            and found["tables"][f"{prefix}{DATABASE}.{table['name']}"]
+            != {key: table[key] for key in ("rows", "checksum")}
         ]
+
+
+def add_files(connection: Any) -> None:
+    """Inodes of which some are open, and blobs; both with NULLs, non-ASCII names and gaps from deleted rows."""
+    query(connection, "CREATE TABLE contents (id INT PRIMARY KEY, name VARCHAR(40), data LONGBLOB) ENGINE=NDB")
+    with connection.cursor() as cursor:
+        cursor.executemany(
+            "INSERT INTO hdfs_inodes (partition_id, parent_id, name, id, client_name, quota_enabled, is_dir,"
+            " under_construction) VALUES (%s, %s, %s, %s, %s, %s, %s, %s)",
+            [(n % 37, n % 37, f"café-{n}", n, None if n % 3 else f"client-{n}", 0, 0, 0) for n in range(100, 1200)],
+        )
+        cursor.executemany(
+            "INSERT INTO contents VALUES (%s, %s, %s)",
+            [(n, f"λ-文件-{n}" if n % 2 else None, bytes([n]) * n * 300 if n % 3 else None) for n in range(60)],
+        )
+    query(connection, "DELETE FROM hdfs_inodes WHERE id % 11 = 0")
+    query(connection, "DELETE FROM contents WHERE id % 11 = 0")
 
 
 @contextmanager
@@ -126,6 +153,7 @@ def source(ndb_programs: Path, tmp_path_factory: pytest.TempPathFactory) -> Iter
     with running(ndb_programs, tmp_path_factory.mktemp("source"), 2) as cluster:
         with cluster.connect(database=DATABASE) as connection:
             fill(connection, DATABASE)
+            add_files(connection)
         yield cluster
 
 
@@ -174,6 +202,33 @@ def test_a_table_that_was_written_to_fails_the_comparison_when_it_is_empty(
     run_module(ndb_tables, state="absent", prefix=DRILL, **given)
 
 
+def test_the_checksum_changes_with_every_value_but_not_with_the_time_zone(source: NdbCluster) -> None:
+    server = SqlServer(Login(str(source.socket)))
+    server.execute("CREATE DATABASE sums")
+    server.execute(
+        "CREATE TABLE sums.t (id INT PRIMARY KEY, a VARCHAR(9), b VARCHAR(9) CHARSET latin1, data LONGBLOB, f FLOAT,"
+        " bits BIT(9), time TIMESTAMP NULL) ENGINE=NDB"
+    )
+    changes = [
+        *("a = ''", "a = NULL, b = ''", "a = '-1'", "a = 'x', b = 'y'", "a = 'y', b = 'x'", "a = 'xy', b = ''"),
+        *("a = 'λ'", "a = 'Λ'", "b = 'é'", "b = 'e'", "f = 1.0000001", "f = 1.0000002", "bits = 256", "bits = 257"),
+        *("data = REPEAT(x'ff', 99999)", "data = CONCAT(REPEAT(x'ff', 99998), x'fe')", "time = '2026-01-01'"),
+    ]
+    statements = [
+        "DELETE FROM sums.t",
+        "INSERT INTO sums.t (id) VALUES (1), (2)",
+        *(f"UPDATE sums.t SET {change} WHERE id = 1" for change in changes),  # noqa: S608
+        "UPDATE sums.t SET a = IF(id = 1, NULL, 'Λ')",
+    ]
+    checksums = []
+    for statement in (*statements, "SET time_zone = '+09:00'"):
+        server.execute(statement)
+        checksums.append(read_checksum(server, "sums", "t", VERSION))
+    server.execute("DROP DATABASE sums")
+    assert len(set(checksums)) == len(statements)
+    assert checksums[-2:] == [STORED_CHECKSUM] * 2
+
+
 def test_what_a_restore_would_drop_unsaved_is_named(source: NdbCluster, written: tuple[Backup, set[int]]) -> None:
     backup, _before = written
     kinds = {"VIEW v": "AS SELECT 1", "TABLE t": "(id INT) ENGINE=InnoDB", "PROCEDURE p": "() SELECT 1"}
@@ -205,6 +260,18 @@ def test_it_is_restored_into_the_same_cluster(source: NdbCluster, written: tuple
             query(connection, "INSERT INTO hdfs_users (name) VALUES ('new')")
 
 
+def compare_as_earlier_release(backup: Backup, source: NdbCluster, target: NdbCluster) -> dict[str, Any]:
+    """Verify the target against the checksums that formats 1 and 2 would have stored for the source."""
+    server = SqlServer(Login(str(source.socket)))
+    tables = [
+        {key: value for key, value in table.items() if key != "checksum_version"}
+        | {"checksum": read_checksum(server, DATABASE, table["name"], LEGACY_VERSION)}
+        for table in backup.told["tables"]
+    ]
+    given = {"databases": backup.told["databases"], "tables": tables, "login_socket": str(target.socket)}
+    return run_module(ndb_tables, state="verified", **given)
+
+
 def test_it_is_restored_into_twice_the_data_nodes_and_back(
     source: NdbCluster, written: tuple[Backup, set[int]], ndb_programs: Path, tmp_path: Path
 ) -> None:
@@ -212,6 +279,7 @@ def test_it_is_restored_into_twice_the_data_nodes_and_back(
     with running(ndb_programs, tmp_path / "four", 4) as cluster:
         backup.restore(cluster)
         assert backup.differences(cluster) == []
+        assert "see the warnings for" in compare_as_earlier_release(backup, source, cluster)["summary"]
         assert before <= users(cluster)
         with cluster.connect() as connection:
             fragments = query(

@@ -3,7 +3,8 @@
 """The manifest of a stored backup, and verification of its files.
 
 Format 1 contains the data nodes' files as they were written. Format 2 contains them in compressed pieces. Its manifest
-has `ndb_cluster` instead of `ndb`, so that a release that cannot unpack them fails before it drops anything.
+has `ndb_cluster` instead of `ndb`, so that a release that cannot unpack them fails before it drops anything. Format 3
+has table checksums of version 2, and its number makes a release that cannot compute them fail as early.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import OWN_TABLES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import drill_databases
 
-FORMAT = 2
+FORMAT = 3
 MANIFEST = "manifest.json"
 ZNODES = "znodes.gz"
 TIME_FORMAT = "%Y-%m-%dT%H:%M:%SZ"
@@ -37,7 +38,7 @@ class Backup:
     Attributes:
         name: name of its directory.
         problem: why it cannot be restored; empty if no problem is known.
-        format: 1 or 2.
+        format: 1 to 3.
         cluster: the deployment that it belongs to.
         time: when it began, in seconds since 1970. Format 1 can be off by the time zone of the control node.
         sequence: its position among the deployment's backups, independent of the clock; 0 in format 1.
@@ -112,7 +113,7 @@ def parse(name: str, sums_file: bytes, manifest_file: bytes, sizes: Mapping[str,
         if sums.get(MANIFEST) != hashlib.sha256(manifest_file).hexdigest():
             return Backup(name, f"{MANIFEST} does not match {SUMS}")
         manifest = json.loads(manifest_file)
-        if manifest["format"] not in (1, FORMAT):
+        if manifest["format"] not in range(1, FORMAT + 1):
             return Backup(name, f"format {manifest['format']} needs a newer release of the collection")
         backup = Backup(
             name,

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from operator import sub
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._table_checksums import LEGACY_VERSION
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import Content
@@ -80,10 +81,15 @@ def bounds(rows: int, writes: Writes) -> tuple[int, int]:
 
 @dataclass(frozen=True)
 class Comparison:
-    """One line for each table that is wrong, and one for each that a backup without bounds leaves in doubt."""
+    """One line for each table that is wrong, and one for each that a backup of an earlier release leaves in doubt."""
 
     differences: list[str]
     doubts: list[str]
+
+
+def checksum_version(tables: Sequence[Mapping[str, Any]]) -> int:
+    """The version of the checksums in a manifest's tables; formats 1 and 2 do not state it."""
+    return int(tables[0].get("checksum_version", LEGACY_VERSION)) if tables else LEGACY_VERSION
 
 
 def compare(tables: Sequence[Mapping[str, Any]], found: Mapping[str, Content], prefix: str) -> Comparison:
@@ -97,12 +103,22 @@ def compare(tables: Sequence[Mapping[str, Any]], found: Mapping[str, Content], p
         elif not table["changed"]:
             if content.rows != rows:
                 result.differences.append(f"{name} has {content.rows} rows instead of {rows}")
-            elif table["checksum"] not in (None, content.checksum):
+            elif table["checksum"] in (None, content.checksum):
+                continue
+            elif checksum_version(tables) == LEGACY_VERSION:
+                result.doubts.append(
+                    f"{name} has the expected {rows} rows but a different checksum; in backups of earlier releases,"
+                    " the checksum of a table with NULL values can differ although the rows are equal"
+                )
+            else:
                 result.differences.append(f"{name} has a different checksum")
         elif "min_rows" in table:
             if not table["min_rows"] <= content.rows <= table["max_rows"]:
                 expected = f"{table['min_rows']} to {table['max_rows']}"
                 result.differences.append(f"{name} has {content.rows} rows instead of {expected}")
         elif content.rows * 2 < rows:
-            result.doubts.append(f"{name} has {content.rows} rows, and had {rows} when the backup began")
+            result.doubts.append(
+                f"{name} has {content.rows} rows, and had {rows} when the backup began; backups of earlier releases do"
+                " not record how many were deleted meanwhile"
+            )
     return result

@@ -16,6 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._row_bounds i
     read_counters,
     writes_between,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._table_checksums import VERSION
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import (
     Space,
     read_configuration,
@@ -246,5 +247,6 @@ def _table_result(backup: Backup, table: Table) -> dict[str, Any]:
         "min_rows": fewest,
         "max_rows": most,
         "checksum": content.checksum,
+        "checksum_version": VERSION,
         "changed": table.full_name in backup.changed,
     }

@@ -14,6 +14,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import no_progress
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._table_checksums import VERSION, read_checksum
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import OWN_TABLES, text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     SqlError,
@@ -110,7 +111,11 @@ def read_changes(server: SqlServer) -> dict[str, int]:
 
 
 def read_content(
-    server: SqlServer, tables: Sequence[Table], checksums: bool, progress: Callable[[str], None] = no_progress
+    server: SqlServer,
+    tables: Sequence[Table],
+    checksums: bool,
+    progress: Callable[[str], None] = no_progress,
+    checksum_version: int = VERSION,
 ) -> dict[str, Content]:
     """The row count and checksum of each table, by full name; checksums read every row."""
     found: dict[str, Content] = {}
@@ -118,7 +123,7 @@ def read_content(
         progress(f"reading table {number} of {len(tables)}, {table.full_name}")
         name = quoted(table.database, table.name)
         rows = int(server.query(f"SELECT COUNT(*) FROM {name}")[0][0])  # noqa: S608 - quoted
-        checksum = int(server.query(f"CHECKSUM TABLE {name} EXTENDED")[0][1]) if checksums else None
+        checksum = read_checksum(server, table.database, table.name, checksum_version) if checksums else None
         found[table.full_name] = Content(rows, checksum)
     return found
 

@@ -156,6 +156,14 @@ def test_format_1_opens_unless_a_part_was_skipped():
     assert format_1(node_ids=[3]).problem == "the part of data node 4 missing"
 
 
+@pytest.mark.parametrize(("number", "problem"), [(2, ""), (3, ""), (4, "format 4 needs a newer release")])
+def test_every_format_up_to_the_current_one_opens(number, problem):
+    content = {"format": number, "cluster": "own", "time": "2026-12-20T03:00:00Z", "znodes": 0, "ndb_cluster": {}}
+    manifest = json.dumps(content).encode()
+    backup = parse("b", format_sums({"manifest.json": sha256(manifest)}).encode(), manifest, {"manifest.json": 1})
+    assert backup.problem.removesuffix(" of the collection") == problem
+
+
 def test_what_a_drill_left_in_format_1_is_not_restored():
     names = ("db", "drill_db", "drill_drill_db", "drill_press")
     tables = [{"database": name, "name": "t", "rows": 1} for name in names]

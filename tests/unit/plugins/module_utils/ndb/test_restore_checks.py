@@ -105,10 +105,21 @@ def test_writes_count_once_for_all_replicas_and_include_open_transactions():
     ],
 )
 def test_every_table_is_compared(saved, found, difference):
-    table = {"database": "db", "name": "t", "rows": 10**6, "checksum": 7, "changed": True} | saved
+    table = {"database": "db", "name": "t", "rows": 10**6, "checksum": 7, "checksum_version": 2, "changed": True}
+    table |= saved
     assert "".join(compare([table], {"x_db.t": found} if found else {}, "x_").differences) == difference
 
 
 def test_format_1_has_no_bounds_so_that_a_loss_is_a_warning():
     table = {"database": "db", "name": "t", "rows": 900, "checksum": 7, "changed": True}
-    assert compare([table], {"db.t": Content(0)}, "").doubts == ["db.t has 0 rows, and had 900 when the backup began"]
+    (doubt,) = compare([table], {"db.t": Content(0)}, "").doubts
+    assert doubt.startswith("db.t has 0 rows, and had 900 when the backup began")
+
+
+@pytest.mark.parametrize(
+    ("found", "differences", "doubts"), [(Content(900, 7), 0, 0), (Content(900, 8), 0, 1), (Content(899, 8), 1, 0)]
+)
+def test_a_checksum_of_an_earlier_release_only_warns(found, differences, doubts):
+    table = {"database": "db", "name": "t", "rows": 900, "checksum": 7, "changed": False}
+    result = compare([table], {"db.t": found}, "")
+    assert (len(result.differences), len(result.doubts)) == (differences, doubts)

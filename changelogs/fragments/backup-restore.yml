@@ -1,0 +1,6 @@
+---
+bugfixes:
+  - >-
+    restore.yml - a correct restore or drill no longer fails with a different checksum for a table with NULL values. Table
+    checksums are now independent of the order of the rows. Existing backups still restore, and a difference in their
+    checksums is a warning. Earlier releases reject the new backups before they change anything.
