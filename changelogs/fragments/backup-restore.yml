@@ -4,3 +4,7 @@ bugfixes:
     restore.yml - a correct restore or drill no longer fails with a different checksum for a table with NULL values. Table
     checksums are now independent of the order of the rows. Existing backups still restore, and a difference in their
     checksums is a warning. Earlier releases reject the new backups before they change anything.
+  - >-
+    backup.yml - in S3, a backup that lacks ``SHA256SUMS`` is no longer deleted or silently skipped, and an unreadable
+    manifest no longer blocks all backups and restores. Both stores list such a backup as ``DAMAGED`` (formerly
+    ``INCOMPLETE``), keep it, and warn about it.

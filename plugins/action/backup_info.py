@@ -17,7 +17,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog i
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import verify
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import BackupError, DirectoryStore, Store
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._backup_action import STORE_SPEC, with_store
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._backup_action import (
+    STORE_SPEC,
+    warn_of_damage,
+    with_store,
+)
 
 _SPEC = STORE_SPEC | {
     "query": {"type": "str", "choices": ["list", "verify", "open"], "default": "list"},
@@ -47,6 +51,7 @@ def _inspect(given: Mapping[str, Any], store: Store) -> dict[str, Any]:
         return {"lines": [f"{len(backups)} backups in {store.url}", *describe(backups, cluster)]}
     backup = choose(backups, given["name"], cluster, store.url)
     found: dict[str, Any] = {"name": backup.name, "summary": f"{store.url}/{backup.name}: {backup.summary}"}
+    warn_of_damage(backups, store)
     if given["query"] == "verify":
         _require_intact(store, verify(store, backup, list(backup.files)), backup.name)
         return found

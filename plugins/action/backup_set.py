@@ -14,7 +14,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._s3 import S3Store
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import BackupError, Store
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._writing import plan_backup, prune, seal
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._backup_action import STORE_SPEC, with_store
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._backup_action import (
+    STORE_SPEC,
+    warn_of_damage,
+    with_store,
+)
 
 _SPEC = STORE_SPEC | {
     "state": {"type": "str", "choices": ["started", "sealed", "pruned", "cleaned", "closed"], "required": True},
@@ -53,10 +57,12 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 store.clean_staging()
             return {"changed": False}
         if state == "started":
-            new = plan_backup(read_catalog(store), given["name"], given["prefix"], time.time())
+            backups = read_catalog(store)
+            new = plan_backup(backups, given["name"], given["prefix"], time.time())
             if not is_dry:
                 store.clean()
                 store.begin(new["name"])
+            warn_of_damage(backups, store)
             return {"changed": True, "new": new | {"directory": str(store.work)}}
         if is_dry:
             return {"changed": False}

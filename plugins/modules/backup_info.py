@@ -10,7 +10,7 @@ version_added: 0.2.0
 short_description: List, verify or open the backups of a deployment
 description:
   - Does not require a database or a VM.
-  - Fails if the backup is incomplete, is damaged, or belongs to another deployment.
+  - Fails if the backup is damaged or belongs to another deployment. Warns if other backups are damaged.
 author:
   - lambdafs.cluster developers (@lambdafs)
 options:

@@ -10,6 +10,7 @@ version_added: 0.2.0
 short_description: Start, seal and prune the backups of a deployment
 description:
   - A backup is listed only when it is complete, and older backups are removed only after that.
+  - A backup that was damaged later, or cannot be read, is never removed. O(state=started) warns about it.
   - M(amazon.aws.s3_object) handles individual objects, and has no concept of a backup set with a manifest and
     retention.
 author:
@@ -86,7 +87,7 @@ new:
   description: The new backup. Write its small files to C(directory).
   returned: with O(state=started)
   type: dict
-  sample: {name: 20261220T030000Z, time: 1797735600, sequence: 8, directory: /backups/lambdafs/.unfinished}
+  sample: {name: 20261220T030000Z, time: 1797735600, sequence: 1797735600, directory: /backups/lambdafs/.unfinished}
 summary:
   description: Location, time and content of the backup.
   returned: with O(state=sealed), not in check mode

@@ -4,11 +4,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from ansible.utils.display import Display
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import damage_warnings
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import Backup
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._s3 import S3Store
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import BackupError, DirectoryStore, Store
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import PartError
@@ -44,3 +47,9 @@ def with_store(given: Mapping[str, str], base: str, work: Callable[[Store], dict
     except OSError as error:
         message = f"{error}; expected to read and write backups there: check backup_location and its free space"
     return {"failed": True, "msg": message}
+
+
+def warn_of_damage(backups: Sequence[Backup], store: Store) -> None:
+    """Print a warning if any of the backups is damaged."""
+    for warning in damage_warnings(backups, store.url):
+        Display().warning(warning)

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import Backup, load
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import Backup, load, shorten
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention import collapses, in_order, rotated
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import TIMED_NAME, BackupError, Store
 
@@ -23,7 +23,7 @@ def describe(backups: Sequence[Backup], cluster: str) -> list[str]:
 
     def line(backup: Backup) -> str:
         if backup.problem:
-            return f"{backup.name}: INCOMPLETE: {backup.problem}"
+            return f"{backup.name}: DAMAGED: {backup.problem}"
         remarks = [f"belongs to {backup.cluster}"] if backup.cluster != cluster else []
         if backup.name in collapsed:
             remarks.append(f"COLLAPSE: {collapsed[backup.name].name} has {collapsed[backup.name].rows} rows")
@@ -32,11 +32,21 @@ def describe(backups: Sequence[Backup], cluster: str) -> list[str]:
     return [line(backup) for backup in backups]
 
 
+def damage_warnings(backups: Sequence[Backup], url: str) -> list[str]:
+    """A warning that names the damaged backups, if there are any."""
+    names = sorted((backup.name for backup in backups if backup.problem), reverse=True)
+    warning = (
+        f"{url} has damaged or unreadable backups ({shorten(names)}), expected none. They are neither restored nor"
+        " deleted: playbooks/backup.yml --tags list shows the reasons"
+    )
+    return [warning] if names else []
+
+
 def choose(backups: Sequence[Backup], name: str, cluster: str, url: str) -> Backup:
     """The backup with this name; without a name, the newest one with a timestamp name, unless it is suspect.
 
     Raises:
-        BackupError: it does not exist, is incomplete, has lost most rows, or belongs to another deployment.
+        BackupError: it does not exist, is damaged, has lost most rows, or belongs to another deployment.
     """
     listing = "".join(f"\n{line}" for line in describe(backups, cluster))
     chosen = next((backup for backup in backups if backup.name == name), None) if name else _last(backups, cluster)
@@ -47,7 +57,7 @@ def choose(backups: Sequence[Backup], name: str, cluster: str, url: str) -> Back
         )
     if chosen.problem:
         raise BackupError(
-            f"{url}/{chosen.name} is incomplete ({chosen.problem}), expected all files to be intact: choose another "
+            f"{url}/{chosen.name} is damaged ({chosen.problem}), expected all files to be intact: choose another "
             f"with -e backup_name=NAME{listing}"
         )
     if chosen.cluster != cluster:
@@ -65,7 +75,7 @@ def choose(backups: Sequence[Backup], name: str, cluster: str, url: str) -> Back
 
 
 def _last(backups: Sequence[Backup], cluster: str) -> Backup | None:
-    """An incomplete backup that may be the newest is not skipped, which would silently restore older data."""
+    """A damaged backup that may be the newest is not skipped, which would silently restore older data."""
     last = next(reversed(rotated(backups, cluster)), None)
     for backup in backups:
         is_suspect = backup.problem and backup.cluster in ("", cluster) and TIMED_NAME.fullmatch(backup.name)

@@ -18,7 +18,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._checksums import stream_sha256
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import SUMS, Store
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import SUMS, BackupError, Store
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import ARCHIVE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import OWN_TABLES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import drill_databases
@@ -41,7 +41,7 @@ class Backup:
         format: 1 to 3.
         cluster: the deployment that it belongs to.
         time: when it began, in seconds since 1970. Format 1 can be off by the time zone of the control node.
-        sequence: its position among the deployment's backups, independent of the clock; 0 in format 1.
+        sequence: orders the deployment's backups even if the clock was wrong; 0 in format 1.
         accepts_collapse: whether its operator has declared that it is expected to have far fewer rows.
         znodes: number of znodes.
         ndb: what M(lambdafs.cluster.ndb_backup) returned, with `id` and `part_bytes`; empty without NDB.
@@ -102,8 +102,11 @@ def load(store: Store, name: str, sizes: Mapping[str, int]) -> Backup:
     absent = [file for file in (SUMS, MANIFEST) if file not in sizes]
     if absent:
         return Backup(name, f"{' and '.join(absent)} missing")
-    with store.open(name, SUMS) as sums, store.open(name, MANIFEST) as manifest:
-        return parse(name, sums.read(), manifest.read(), sizes)
+    try:
+        with store.open(name, SUMS) as sums, store.open(name, MANIFEST) as manifest:
+            return parse(name, sums.read(), manifest.read(), sizes)
+    except (BackupError, OSError) as error:
+        return Backup(name, str(error))
 
 
 def parse(name: str, sums_file: bytes, manifest_file: bytes, sizes: Mapping[str, int]) -> Backup:
@@ -133,20 +136,24 @@ def parse(name: str, sums_file: bytes, manifest_file: bytes, sizes: Mapping[str,
         gaps += _absent_parts(backup)
     except (AttributeError, KeyError, TypeError, ValueError) as error:
         return Backup(name, f"unreadable ({type(error).__name__}: {error})")
-    return replace(backup, problem=_shorten(gaps))
+    return replace(backup, problem=shorten(gaps))
 
 
 def verify(store: Store, backup: Backup, paths: list[str]) -> str:
-    """Read these files; returns which differ from their checksums, or an empty string."""
+    """Read these files; returns which are unreadable or differ from their checksums, or an empty string."""
     differing = []
     for path in paths:
-        with store.open(backup.name, path) as stream:
-            if stream_sha256(stream) != backup.files[path]["sha256"]:
-                differing.append(f"{path} does not match {SUMS}")
-    return _shorten(differing)
+        try:
+            with store.open(backup.name, path) as stream:
+                if stream_sha256(stream) != backup.files[path]["sha256"]:
+                    differing.append(f"{path} does not match {SUMS}")
+        except (BackupError, OSError) as error:
+            differing.append(f"{path} unreadable ({error})")
+    return shorten(differing)
 
 
-def _shorten(lines: list[str]) -> str:
+def shorten(lines: list[str]) -> str:
+    """The first few lines, and the number of the others."""
     return ", ".join(lines[:_SHOWN]) + (f" and {len(lines) - _SHOWN} more" if len(lines) > _SHOWN else "")
 
 

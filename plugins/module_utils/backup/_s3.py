@@ -8,16 +8,17 @@ import base64
 import re
 import shutil
 from collections.abc import Iterable, Mapping
+from http import HTTPStatus
 from pathlib import Path
 from typing import IO, Any, Literal
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import (
     SUMS,
-    TIMED_NAME,
     UNFINISHED,
     BackupError,
     create_private,
     file_sizes,
+    is_hidden,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import below, remove_tree
 
@@ -31,6 +32,7 @@ except ImportError:
 _LOCATION = re.compile(r"s3://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9])(?:/(.*))?")
 _URL_SECONDS = 12 * 3600
 _DELETED_AT_ONCE = 1000
+_ARCHIVED = "InvalidObjectState"
 
 
 def _client(bucket: str, region: str) -> Any:
@@ -46,8 +48,14 @@ def _client(bucket: str, region: str) -> Any:
     return boto3.client("s3", region_name=region, config=config)
 
 
+def _is_unfinished(files: Mapping[str, int]) -> bool:
+    return UNFINISHED in files and SUMS not in files
+
+
 class S3Store:
-    """A `Store` below a prefix of a bucket. A backup is listed once it has its checksums, which are written last.
+    """A `Store` below a prefix of a bucket.
+
+    While a backup is written or removed, it has a marker object. Its checksums are written last and deleted first.
 
     Raises:
         BackupError: the location is not an S3 URL.
@@ -66,11 +74,18 @@ class S3Store:
 
     def list(self) -> dict[str, dict[str, int]]:
         """See `Store`."""
-        return {name: files for name, files in self._objects().items() if SUMS in files}
+        return {name: files for name, files in self._objects().items() if not _is_unfinished(files)}
 
     def open(self, name: str, file: str) -> IO[bytes]:
         """See `Store`."""
-        body: IO[bytes] = self._client.get_object(**self._object(name, file))["Body"]
+        try:
+            body: IO[bytes] = self._client.get_object(**self._object(name, file))["Body"]
+        except ClientError as error:
+            if error.response["ResponseMetadata"]["HTTPStatusCode"] >= HTTPStatus.INTERNAL_SERVER_ERROR:
+                raise
+            code = error.response["Error"]["Code"]
+            advice = "restore it from its archive storage class" if code == _ARCHIVED else "check its permissions"
+            raise BackupError(f"S3 returned {code} for {name}/{file}, expected to read it: {advice}") from error
         return body
 
     def local(self, name: str, files: Iterable[str]) -> Path:
@@ -82,9 +97,9 @@ class S3Store:
         return self._staging / name
 
     def begin(self, name: str) -> None:
-        """See `Store`. The empty object proves the permission to write, and shows the bucket's default encryption."""
+        """See `Store`. The marker proves the permission to write, and shows the bucket's default encryption."""
         create_private(self.work)
-        self._client.put_object(**self._object(name, UNFINISHED), Body=b"")
+        self._mark(name)
 
     def written(self, name: str) -> dict[str, int]:
         """See `Store`."""
@@ -101,19 +116,16 @@ class S3Store:
 
     def remove(self, name: str) -> None:
         """See `Store`."""
+        self._mark(name)
         self._delete(name, [SUMS])
-        self._delete(name, self._objects(f"{name}/").get(name, {}))
+        self._delete_marked(name, self._objects(f"{name}/").get(name, {}))
 
     def clean(self) -> bool:
-        """See `Store`. Objects that no run of this collection can have left are not touched."""
-        unfinished = {
-            name: files
-            for name, files in self._objects().items()
-            if SUMS not in files and (UNFINISHED in files or TIMED_NAME.fullmatch(name))
-        }
-        for name, files in unfinished.items():
-            self._delete(name, sorted(files, key=lambda file: file == UNFINISHED))
-        return self.clean_staging() or bool(unfinished)
+        """See `Store`. A complete backup only loses its marker, so that later damage cannot make it unfinished."""
+        marked = {name: files for name, files in self._objects().items() if UNFINISHED in files}
+        for name, files in marked.items():
+            self._delete_marked(name, files if _is_unfinished(files) else [])
+        return self.clean_staging() or bool(marked)
 
     def clean_staging(self) -> bool:
         """Remove the copies on the control node; returns whether there were any."""
@@ -150,9 +162,17 @@ class S3Store:
         for page in paginator.paginate(Bucket=self._bucket, Prefix=self._prefix + beginning):
             for entry in page.get("Contents", []):
                 name, _slash, file = entry["Key"].removeprefix(self._prefix).partition("/")
-                if file:
+                if file and not is_hidden(name):
                     found.setdefault(name, {})[file] = entry["Size"]
         return found
+
+    def _mark(self, name: str) -> None:
+        self._client.put_object(**self._object(name, UNFINISHED), Body=b"")
+
+    def _delete_marked(self, name: str, files: Iterable[str]) -> None:
+        """The marker goes last, in a request of its own, since S3 may refuse any key of a batch."""
+        self._delete(name, [file for file in files if file != UNFINISHED])
+        self._delete(name, [UNFINISHED])
 
     def _delete(self, name: str, files: Iterable[str]) -> None:
         keys = [{"Key": self._object(name, file)["Key"]} for file in files]

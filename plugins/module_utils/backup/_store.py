@@ -25,7 +25,10 @@ class BackupError(Exception):
 
 
 class Store(Protocol):
-    """The backups of one deployment. A new backup is not listed until it is published.
+    """The backups of one deployment.
+
+    Every directory that is not hidden is a backup, whatever it lacks, unless the store itself has marked it as being
+    written or removed. Only such marked ones are ever cleaned up.
 
     Attributes:
         url: the directory or S3 prefix, for messages.
@@ -39,7 +42,11 @@ class Store(Protocol):
         """For each backup, the size of each of its files."""
 
     def open(self, name: str, file: str) -> IO[bytes]:
-        """A file of a backup, to be read once."""
+        """A file of a backup, to be read once.
+
+        Raises:
+            BackupError, OSError: this file cannot be read; others may still be.
+        """
 
     def local(self, name: str, files: Iterable[str]) -> Path:
         """A directory on the control node that contains at least these files of a backup."""
@@ -58,6 +65,11 @@ class Store(Protocol):
 
     def clean(self) -> bool:
         """Remove temporary files and unfinished backups; returns whether there were any."""
+
+
+def is_hidden(name: str) -> bool:
+    """Whether a directory of a store cannot be a backup."""
+    return name.startswith(".")
 
 
 def file_sizes(directory: Path) -> dict[str, int]:
@@ -84,7 +96,7 @@ class DirectoryStore:
     def list(self) -> dict[str, dict[str, int]]:
         """See `Store`."""
         found = self._directory.iterdir() if self._directory.exists() else ()
-        return {path.name: file_sizes(path) for path in found if path.is_dir() and not path.name.startswith(".")}
+        return {path.name: _readable_sizes(path) for path in found if path.is_dir() and not is_hidden(path.name)}
 
     def open(self, name: str, file: str) -> IO[bytes]:
         """See `Store`."""
@@ -118,6 +130,14 @@ class DirectoryStore:
         """See `Store`."""
         removed = [remove_tree(self.work), remove_tree(self._directory / _REMOVED)]
         return any(removed)
+
+
+def _readable_sizes(backup: Path) -> dict[str, int]:
+    """A backup that cannot be read has no files, and is therefore listed as damaged."""
+    try:
+        return file_sizes(backup)
+    except OSError:
+        return {}
 
 
 def _sync(path: Path) -> None:

@@ -50,7 +50,9 @@ def plan_backup(backups: Sequence[Backup], name: str, prefix: str, now: float) -
     time = int(now)
     while (timed := prefix + datetime.fromtimestamp(time, UTC).strftime("%Y%m%dT%H%M%SZ")) in taken:
         time += 1
-    return {"name": name or timed, "time": time, "sequence": max((one.sequence for one in backups), default=0) + 1}
+    # The time places it after backups whose sequence numbers cannot be read at present
+    sequence = max([time, *(backup.sequence + 1 for backup in backups)])
+    return {"name": name or timed, "time": time, "sequence": sequence}
 
 
 def seal(store: Store, cluster: str, new: Mapping[str, Any], content: Mapping[str, Any]) -> Backup:

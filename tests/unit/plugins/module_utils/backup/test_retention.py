@@ -108,10 +108,10 @@ def test_pruning_resumes_after_a_restore_or_when_the_collapse_is_accepted():
     assert gone(accepted, 1) == backups[:4]
 
 
-def test_incomplete_and_foreign_backups_neither_count_nor_expire():
+def test_damaged_and_foreign_backups_neither_count_nor_expire():
     backups = taken(taken(nightly(1000), NOW + DAY, problem="a part missing"), NOW + 2 * DAY, cluster="other")
     assert gone(backups, 1) == []
-    with pytest.raises(BackupError, match="is incomplete"):
+    with pytest.raises(BackupError, match="is damaged"):
         choose(backups, "", "own", "")
     with pytest.raises(BackupError, match="belongs to other, expected own"):
         choose(backups, backups[-1].name, "own", "")

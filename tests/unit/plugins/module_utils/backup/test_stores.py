@@ -4,10 +4,18 @@ from __future__ import annotations
 
 import hashlib
 import json
+from itertools import product
+from pathlib import Path
+from unittest.mock import Mock
 
 import boto3
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import read_catalog
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import (
+    choose,
+    damage_warnings,
+    describe,
+    read_catalog,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import (
     format_sums,
     parse,
@@ -117,13 +125,94 @@ def test_pruning_needs_a_complete_new_backup_without_a_collapse(place):
     assert read_catalog(store) == [second, empty]
 
 
+def damage(store, name, file, kind):
+    """Delete, overwrite or lock away a file of a backup; returns a function that repairs it."""
+    with store.open(name, file) as stream:
+        content = stream.read()
+    if isinstance(store, S3Store):
+        client, where = boto3.client("s3", "us-east-1"), {"Bucket": "backups", "Key": f"mine/own/{name}/{file}"}
+        client.delete_object(**where)
+        if kind == "overwritten":
+            client.put_object(**where, Body=b"x")
+        elif kind == "unreadable":
+            client.put_object(**where, Body=content, StorageClass="GLACIER")
+        return lambda: client.put_object(**where, Body=content)
+    path = Path(store.url, name, file)
+    path.unlink()
+    if kind == "overwritten":
+        path.write_bytes(b"x")
+    elif kind == "unreadable":
+        path.symlink_to("/proc/self/mem")  # a regular file whose first byte gives an I/O error, also for root
+    return lambda: (path.unlink(missing_ok=True), path.write_bytes(content))
+
+
+@pytest.mark.parametrize(
+    ("file", "kind"),
+    [
+        *product(["SHA256SUMS", "manifest.json"], ["deleted", "overwritten", "unreadable"]),
+        *product([f"ndb/3/{PIECE}"], ["deleted", "overwritten"]),
+    ],
+)
+def test_a_damaged_backup_is_reported_and_kept_and_affects_no_other(place, file, kind):
+    store = place[0]
+    good, damaged = write(place, NOW), write(place, NOW + 1)
+    repair = damage(store, damaged.name, file, kind)
+    backups = read_catalog(store)
+    assert [line.split(":")[0] for line in describe(backups, "own") if "DAMAGED" in line] == [damaged.name]
+    assert damaged.name in damage_warnings(backups, "")[0]
+    with pytest.raises(BackupError, match=f"{damaged.name} is damaged"):
+        choose(backups, "", "own", "")
+    assert choose(backups, good.name, "own", "") == good
+
+    store.clean()
+    new = write(place, NOW + 2)
+    assert prune(store, "own", new.name, 1, 0, NOW) == [good.name]
+    assert choose(read_catalog(store), "", "own", "") == new
+    repair()
+    assert read_catalog(store) == [damaged, new]
+    assert damage_warnings(read_catalog(store), "") == []
+
+
+def test_a_backup_is_newer_than_those_that_were_unreadable_when_it_was_taken(place):
+    earlier = [write(place, NOW), write(place, NOW + 1)]
+    repairs = [damage(place[0], backup.name, "manifest.json", "unreadable") for backup in earlier]
+    new = write(place, NOW + 2)
+    for repair in repairs:
+        repair()
+    assert read_catalog(place[0]) == [*earlier, new]
+
+
+def test_verification_names_an_unreadable_file(place):
+    backup = write(place, NOW)
+    damage(place[0], backup.name, "znodes.gz", "unreadable")
+    assert "znodes.gz" in verify(place[0], backup, list(backup.files))
+
+
+def test_an_interrupted_removal_leaves_no_damaged_backup(place, monkeypatch):
+    store = place[0]
+    backup = write(place, NOW)
+    with monkeypatch.context() as patch:
+        patch.setattr(S3Store, "_delete_marked", Mock(side_effect=InterruptedError))
+        patch.setattr("shutil.rmtree", Mock(side_effect=InterruptedError))
+        with pytest.raises(InterruptedError):
+            store.remove(backup.name)
+    assert (read_catalog(store), store.clean(), store.written(backup.name), store.clean()) == ([], True, {}, False)
+
+
+def test_a_complete_backup_in_s3_loses_the_marker_of_a_killed_run(s3, tmp_path):
+    for file in ("SHA256SUMS", ".unfinished"):
+        s3.put_object(Bucket="backups", Key=f"own/b/{file}", Body=b"")
+    store = S3Store("s3://backups", "own", tmp_path, "us-east-1")
+    assert (store.clean(), store.list()) == (True, {"b": {"SHA256SUMS": 0}})
+
+
 def test_s3_objects_are_encrypted_and_those_of_others_stay(s3, tmp_path):
-    for key in ("own/notes/x", "own/20261101T030000Z/ndb/3/x", "own-2/20261101T030000Z/x"):
+    for key in ("own/notes/x", "own/20261101T030000Z/.unfinished", "own-2/20261101T030000Z/.unfinished"):
         s3.put_object(Bucket="backups", Key=key, Body=b"")
     store = S3Store("s3://backups", "own", tmp_path, "us-east-1")
     store.clean()
     assert [one["Key"] for one in s3.list_objects_v2(Bucket="backups")["Contents"]] == [
-        "own-2/20261101T030000Z/x",
+        "own-2/20261101T030000Z/.unfinished",
         "own/notes/x",
     ]
     store.begin("b")
