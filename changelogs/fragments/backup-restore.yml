@@ -8,3 +8,7 @@ bugfixes:
     backup.yml - in S3, a backup that lacks ``SHA256SUMS`` is no longer deleted or silently skipped, and an unreadable
     manifest no longer blocks all backups and restores. Both stores list such a backup as ``DAMAGED`` (formerly
     ``INCOMPLETE``), keep it, and warn about it.
+  - >-
+    backup.yml - fails if the state directory lacks the database password, the drivers' SSH key or the passphrase of earlier
+    backups. It used to store no secrets, and retention then removed the backups that had them. ``restore.yml --tags state``
+    fails for such a backup.

@@ -7,11 +7,13 @@ from __future__ import annotations
 import time
 from collections.abc import Mapping
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import read_catalog
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._s3 import S3Store
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._secrets import require_secrets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import BackupError, Store
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._writing import plan_backup, prune, seal
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._backup_action import (
@@ -24,6 +26,8 @@ _SPEC = STORE_SPEC | {
     "state": {"type": "str", "choices": ["started", "sealed", "pruned", "cleaned", "closed"], "required": True},
     "name": {"type": "str", "default": ""},
     "prefix": {"type": "str", "default": ""},
+    "state_dir": {"type": "path", "default": ""},
+    "generated": {"type": "dict", "default": {}},
     "new": {"type": "dict"},
     "znodes": {"type": "int", "default": 0},
     "ndb": {"type": "dict", "default": {}},
@@ -58,6 +62,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             return {"changed": False}
         if state == "started":
             backups = read_catalog(store)
+            require_secrets(Path(given["state_dir"]), given["generated"], backups, cluster)
             new = plan_backup(backups, given["name"], given["prefix"], time.time())
             if not is_dry:
                 store.clean()

@@ -36,6 +36,17 @@ options:
     description: Prefix of a generated name. A backup with an explicit name or a prefix never expires.
     type: str
     default: ""
+  state_dir:
+    description: The deployment's state directory, which contains the files of O(generated).
+    type: path
+    default: ""
+  generated:
+    description:
+      - For each file name, whether the deployment uses that generated secret. O(state=started) fails if such a file is
+        missing or empty.
+      - C(backup_passphrase) is required only if a backup with secrets is subject to retention.
+    type: dict
+    default: {}
   new:
     description: RV(new), for O(state=sealed) and O(state=pruned).
     type: dict

@@ -92,6 +92,15 @@ def test_no_backup_is_kept_without_the_part_of_a_started_data_node(site: Site) -
     assert stored(site, "*") == before
 
 
+def test_without_the_secrets_no_backup_is_written_or_removed(site: Site) -> None:
+    before, password = stored(site, "*"), password_file(site)
+    hidden = password.rename(site.state_root / "password")
+    site.play(BACKUP, "-e", "backup_keep=1").failed(password.name, "--tags state")
+    assert stored(site, "*") == before
+    site.play(RESTORE, "--tags", "state").succeeded()
+    assert password.read_bytes() == hidden.read_bytes()
+
+
 def test_a_restore_that_needs_confirmation_or_would_drop_a_view_changes_nothing(site: Site) -> None:
     unconfirmed = site.play(RESTORE).rejected(f"({TABLE})", f"confirm_restore={CLUSTER}", stored(site)[-1].name)
     assert f"{ROWS} rows" in unconfirmed.text

@@ -19,6 +19,7 @@
   vars:
     __backup_new_name: "{{ backup_name }}"
     __backup_new_prefix: ""
+    __backup_required_secrets: "{{ __backup_generated_secrets }}"
     __backup_saves_ndb: "{{ __backup_has_ndb }}"
   block:
     - name: Start the backup with ZooKeeper's tree

@@ -5,6 +5,7 @@
     __backup_prefix: ""
     __backup_new_name: ""
     __backup_new_prefix: before-restore-
+    __backup_required_secrets: {}
     __backup_saves_ndb: "{{ __backup_target.filled | length > 0 }}"
   block:
     - name: Stage the parts

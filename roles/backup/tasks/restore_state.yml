@@ -47,9 +47,9 @@
 
 - name: Check that the backup has this deployment's secrets
   ansible.builtin.assert:
-    that: __backup_secrets is defined
+    that: __backup_secrets | default({}) | length > 0
     fail_msg: >-
       {{ __backup_source.name }} holds no secrets of {{ lambdafs_cluster_name }}, expected a backup that backup.yml took of
-      it: correct backup_name or backup_cluster
+      it: select an earlier one with backup_name, or correct backup_cluster
     quiet: true
   when: "'state' in ansible_run_tags"

@@ -5,6 +5,8 @@
     store: "{{ __backup_own_store }}"
     name: "{{ __backup_new_name }}"
     prefix: "{{ __backup_new_prefix }}"
+    state_dir: "{{ lambdafs_state_dir }}"
+    generated: "{{ __backup_required_secrets }}"
     keep: "{{ backup_keep }}"
     keep_days: "{{ backup_keep_days }}"
   register: __backup_started

@@ -37,6 +37,12 @@ __backup_passphrase_hint: "The passphrase for its secrets is in {{ __backup_pass
 __backup_passphrase_problem: >-
   No passphrase decrypts the secrets of {{ __backup_source.name }}, expected the one that it was written with in
   LAMBDAFS_BACKUP_PASSPHRASE, backup_passphrase or {{ __backup_passphrase_file }}.
+__backup_drivers: "{{ groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([]) }}"
+# For each file of the state directory, whether it is in use; a secret that a setting supplies has no file
+__backup_generated_secrets:
+  backup_passphrase: "{{ backup_passphrase | length == 0 }}"
+  ndb_password: "{{ __backup_has_ndb and lambdafs_ndb_password | length == 0 }}"
+  vm_ssh_key: "{{ __backup_drivers | map('extract', hostvars) | selectattr('driver_vm_ssh_key', 'undefined') | length > 0 }}"
 __backup_setting_prefixes: "{{ ['lambdafs'] + __backup_roles.files | map(attribute='path') | map('basename') }}"
 __backup_setting_names: >-
   {{ hostvars['localhost'] | select('match', '(' ~ __backup_setting_prefixes | join('|') ~ ')_') | sort }}
