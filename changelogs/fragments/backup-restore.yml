@@ -12,3 +12,6 @@ bugfixes:
     backup.yml - fails if the state directory lacks the database password, the drivers' SSH key or the passphrase of earlier
     backups. It used to store no secrets, and retention then removed the backups that had them. ``restore.yml --tags state``
     fails for such a backup.
+  - >-
+    restore.yml - runs ``ndb_restore`` on every staged part before the drop, so that a program that cannot start, read the
+    backup or connect leaves the data in service.

@@ -20,11 +20,13 @@ options:
         and removes other staged files.
       - V(received) and V(staged) are the steps of M(lambdafs.cluster.backup_transfer), after which the parts are
         verified and unpacked.
+      - V(rehearsed) runs C(ndb_restore) on each part without loading a row. It fails if the program cannot start, read
+        the part, or connect to the cluster.
       - V(loaded) loads each part into existing tables with C(ndb_restore). After a transient error, such as an
         overload, it retries that part with fewer parallel transactions.
       - V(absent) removes all staged files.
     type: str
-    choices: [prepared, received, staged, loaded, absent]
+    choices: [prepared, received, staged, rehearsed, loaded, absent]
     required: true
   id:
     description: NDB backup ID.
@@ -137,6 +139,9 @@ def _work(module: AnsibleModule, progress: Callable[[str], None]) -> dict[str, A
         parts.receive(values["files"][0]["name"], Path(values["src"]), values["offset"])
     elif state == "staged":
         parts.stage(progress)
+    elif state == "rehearsed":
+        parts.rehearse(values["program"], values["connectstring"], progress)
+        return {"changed": False}
     else:
         command = restore_command(values["program"], values["connectstring"], values["databases"], values["prefix"])
         parts.load(command, progress)
@@ -151,7 +156,7 @@ def main() -> None:
         "sha256": {"type": "str", "required": True},
         "url": {"type": "str", "no_log": True},
     }
-    states = ["prepared", "received", "staged", "loaded", "absent"]
+    states = ["prepared", "received", "staged", "rehearsed", "loaded", "absent"]
     module = AnsibleModule(
         argument_spec={
             "state": {"type": "str", "choices": states, "required": True},
@@ -167,7 +172,11 @@ def main() -> None:
             "prefix": {"type": "str", "default": ""},
             **JOB_SPEC,
         },
-        required_if=[("state", "received", ["src"]), ("state", "loaded", ["program", "connectstring", "databases"])],
+        required_if=[
+            ("state", "received", ["src"]),
+            ("state", "rehearsed", ["program", "connectstring"]),
+            ("state", "loaded", ["program", "connectstring", "databases"]),
+        ],
         supports_check_mode=True,
     )
     run_job(module, partial(_work, module), (PartError, OSError))

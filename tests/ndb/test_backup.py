@@ -70,27 +70,29 @@ class Backup:
         self.told = run_module(ndb_backup, connectstring=ndb.connectstring, id=number, login_socket=str(ndb.socket))
         assert "failed" not in self.told, self.told
 
-    def restore(self, ndb: NdbCluster, prefix: str = "") -> None:
-        """Do what the role backup does."""
-        given = {"databases": self.told["databases"], "tables": self.told["tables"], "login_socket": str(ndb.socket)}
-        made = run_module(ndb_tables, state="bare", prefix=prefix, **given)
-        assert "failed" not in made, made
+    def run_ndb_restore(self, ndb: NdbCluster, **arguments: Any) -> dict[str, Any]:
+        """Stage all parts, and run the module on them."""
         staged = self.folder.parents[1] / "BACKUP" / "restore" / self.folder.name / "ndb"
         for node_id in self.told["node_ids"]:
             (staged / str(node_id)).mkdir(parents=True, exist_ok=True)
             if not (link := staged / str(node_id) / self.folder.name).exists():
                 link.symlink_to(self.folder)
-        loaded = run_module(
+        return run_module(
             ndb_restore_part,
-            state="loaded",
             id=self.number,
             data_dir=str(self.folder.parents[1]),
             files=[{"name": f"ndb/{node_id}/x", "size": 0, "sha256": ""} for node_id in self.told["node_ids"]],
             program=ndb.program("ndb_restore"),
             connectstring=ndb.connectstring,
-            databases=[DATABASE],
-            prefix=prefix,
+            **arguments,
         )
+
+    def restore(self, ndb: NdbCluster, prefix: str = "") -> None:
+        """Do what the role backup does."""
+        given = {"databases": self.told["databases"], "tables": self.told["tables"], "login_socket": str(ndb.socket)}
+        made = run_module(ndb_tables, state="bare", prefix=prefix, **given)
+        assert "failed" not in made, made
+        loaded = self.run_ndb_restore(ndb, state="loaded", databases=[DATABASE], prefix=prefix)
         assert "failed" not in loaded, loaded
         verified = run_module(ndb_tables, state="verified", prefix=prefix, **given)
         assert "failed" not in verified, verified
@@ -186,6 +188,22 @@ def test_a_drill_restores_beside_the_rows_in_use(source: NdbCluster, written: tu
     assert run_module(ndb_tables, state="absent", **given)["changed"] is True
     assert run_module(ndb_tables, state="absent", **given)["changed"] is False
     assert users(source) == now
+
+
+def test_the_trial_run_writes_no_row_and_fails_for_a_part_that_it_cannot_read(
+    source: NdbCluster, written: tuple[Backup, set[int]]
+) -> None:
+    backup, before = written
+    with source.connect(database=DATABASE) as connection:
+        query(connection, f"DELETE FROM hdfs_users WHERE id = {min(before)}")  # noqa: S608
+    rehearsed = backup.run_ndb_restore(source, state="rehearsed")
+    assert "failed" not in rehearsed, rehearsed
+    assert min(before) not in users(source)
+    control = next(backup.folder.rglob("*.4.ctl"))
+    hidden = control.rename(control.with_suffix(".hidden"))
+    rehearsed = backup.run_ndb_restore(source, state="rehearsed")
+    hidden.rename(control)
+    assert "for part 4" in rehearsed["msg"]
 
 
 def test_a_table_that_was_written_to_fails_the_comparison_when_it_is_empty(

@@ -26,6 +26,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_http import download
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_saving import parts_directory
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.errors import TEMPORARY_NDB
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import MARK
 
 # Parallel transactions, and seconds to wait before the attempt; the first is the default of ndb_restore
 _ATTEMPTS = ((128, 0.0), (64, 5.0), (32, 10.0), (16, 20.0), (8, 40.0))
@@ -135,6 +136,20 @@ class StagedParts:
                     f"ndb_restore exited with {code} for part {node_id}, expected 0:"
                     f" {' | '.join(lines[-_SHOWN_LINES:])}"
                 )
+
+    def rehearse(self, program: str, connectstring: str, progress: Callable[[str], None]) -> None:
+        """Run ndb_restore as for loading, but for a database that no backup contains, so that it writes no row.
+
+        Raises:
+            PartError: it cannot start, read a part, or connect to the cluster.
+        """
+        try:
+            self.load(restore_command(program, connectstring, [MARK], ""), progress)
+        except (PartError, OSError) as error:
+            raise PartError(
+                f"{program} failed in a trial run ({error}), expected it to read the backup and connect to"
+                f" {connectstring}: repair its installation on this VM, or free an API slot, then run again"
+            ) from error
 
     def remove(self) -> bool:
         """Remove all staged parts; returns whether there were any."""

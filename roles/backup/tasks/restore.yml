@@ -11,6 +11,9 @@
     - name: Stage the parts
       ansible.builtin.import_tasks: stage.yml
 
+    - name: Test ndb_restore before the drop
+      ansible.builtin.import_tasks: rehearse.yml
+
     - name: Start the safety backup
       ansible.builtin.include_tasks: start.yml
       when: __backup_needs_safety

@@ -118,6 +118,22 @@ def test_a_part_is_loaded_again_after_an_overload_only(tmp_path, share, monkeypa
     assert len((tmp_path / "calls").read_text().split()) == attempts
 
 
+@pytest.mark.parametrize(
+    ("content", "mode", "words"),
+    [
+        ("#!/bin/sh\n", 0o644, "Permission denied"),
+        ("\x7fELF", 0o755, "Exec format error"),
+        ("#!/bin/sh\nkill -ILL $$\n", 0o755, "exited with -4"),
+    ],
+)
+def test_a_program_that_cannot_run_fails_the_trial_run(tmp_path, share, content, mode, words):
+    program = tmp_path / "ndb_restore"
+    program.write_text(content, encoding="ascii")
+    program.chmod(mode)
+    with pytest.raises(PartError, match=words):
+        share[0].rehearse(str(program), "127.0.0.1:9", no_progress)
+
+
 class Unreliable(BaseHTTPRequestHandler):
     """Sends 20,000 bytes of each download, and is busy at the first upload."""
 
