@@ -15,3 +15,6 @@ bugfixes:
   - >-
     restore.yml - runs ``ndb_restore`` on every staged part before the drop, so that a program that cannot start, read the
     backup or connect leaves the data in service.
+  - >-
+    restore.yml - ``--check`` no longer overwrites the staged znodes of a running restore or removes the staged files of a
+    running backup to S3.

@@ -58,7 +58,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             raise BackupError("backup_keep or backup_keep_days is negative, expected 0 or more: correct it")
         if state == "closed":
             if isinstance(store, S3Store):
-                store.clean_staging()
+                store.remove_copies()
             return {"changed": False}
         if state == "started":
             backups = read_catalog(store)

@@ -24,7 +24,7 @@ options:
         type: str
         required: true
       staging_dir:
-        description: Directory on the control node in which the small files of an S3 backup are staged.
+        description: Directory on the control node in which the small files of a new S3 backup are staged.
         type: str
         required: true
       region:

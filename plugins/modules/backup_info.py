@@ -61,7 +61,7 @@ summary:
   returned: unless O(query=list)
   type: str
 directory:
-  description: Directory on the control node that contains RV(files).
+  description: Directory on the control node that contains RV(files). For S3, it lasts until the end of the run.
   returned: with O(query=open)
   type: str
 files:

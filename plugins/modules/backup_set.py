@@ -24,7 +24,8 @@ options:
       - V(pruned) removes expired backups. If the new backup has lost more than half of the rows, it fails and removes
         none.
       - V(cleaned) removes unfinished backups and temporary files.
-      - V(closed) removes the local copies that M(lambdafs.cluster.backup_info) created, and does not change the store.
+      - V(closed) removes the local copies that M(lambdafs.cluster.backup_info) created in this run, and does not
+        change the store.
     type: str
     choices: [started, sealed, pruned, cleaned, closed]
     required: true

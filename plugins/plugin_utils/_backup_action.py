@@ -9,6 +9,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from ansible import constants
 from ansible.utils.display import Display
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import damage_warnings
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import Backup
@@ -36,9 +37,10 @@ def with_store(given: Mapping[str, str], base: str, work: Callable[[Store], dict
         if not location or ("://" in location and not location.startswith("s3://")):
             raise BackupError(f"backup_location is '{location}', expected a directory or s3://BUCKET/PREFIX")
         if location.startswith("s3://"):
-            return work(
-                S3Store(location, cluster, Path(base) / Path(given["staging_dir"]).expanduser(), given["region"])
-            )
+            staging = Path(base) / Path(given["staging_dir"]).expanduser()
+            # Ansible creates this temporary directory for each run, and removes it afterwards
+            copies = Path(constants.DEFAULT_LOCAL_TMP) / "lambdafs-backup"
+            return work(S3Store(location, cluster, staging, copies, given["region"]))
         return work(DirectoryStore(Path(base) / Path(location).expanduser() / cluster))
     except (BackupError, PartError) as error:
         message = str(error)

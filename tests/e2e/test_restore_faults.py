@@ -5,6 +5,8 @@ The tests of this module share one lab and run in the order in which they stand.
 
 from __future__ import annotations
 
+from contextlib import AbstractContextManager
+
 import pytest
 
 from tests.e2e.backups import (
@@ -118,6 +120,20 @@ def test_after_the_drop_every_fault_gives_the_same_command_which_brings_the_data
         site.play(*arguments).failed("restore.yml")
     (command,) = commands
     follow_advice(site, command, "-e", "lambdafs_ssh_timeout=300").succeeded()
+    assert_untouched(site)
+
+
+def test_check_mode_beside_a_running_restore_leaves_its_files_alone(site: Site) -> None:
+    def staged() -> str:
+        return site.ssh(site.instance(ZOOKEEPER), "sudo find /run -maxdepth 1 -name '*znodes*' -printf '%p %i %C@'")
+
+    def check(pid: int) -> AbstractContextManager[None]:
+        before = staged()
+        site.play(RESTORE, "--check", *CONFIRMED).succeeded()
+        assert staged() == before != ""
+        return killed(pid)
+
+    play_with_fault(site, Task("Find the znodes that would be replaced"), check, RESTORE, *CONFIRMED)
     assert_untouched(site)
 
 

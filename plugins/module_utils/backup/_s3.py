@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import base64
+import hashlib
 import re
 import shutil
 from collections.abc import Iterable, Mapping
@@ -57,20 +58,28 @@ class S3Store:
 
     While a backup is written or removed, it has a marker object. Its checksums are written last and deleted first.
 
+    Args:
+        location: the S3 URL.
+        cluster: name of the deployment.
+        staging: holds the files of new backups, in a directory for each store. Only the run that has locked the
+            deployment writes there.
+        copies: holds the files that are read, and belongs to this run.
+        region: where to query the bucket first.
+
     Raises:
         BackupError: the location is not an S3 URL.
     """
 
-    def __init__(self, location: str, cluster: str, staging: Path, region: str) -> None:
+    def __init__(self, location: str, cluster: str, staging: Path, copies: Path, region: str) -> None:
         found = _LOCATION.fullmatch(location)
         if not found:
             raise BackupError(f"backup_location is '{location}', expected s3://BUCKET or s3://BUCKET/PREFIX")
         self._bucket = found[1]
         self._prefix = f"{(found[2] or '').rstrip('/')}/{cluster}/".lstrip("/")
         self._client = _client(self._bucket, region)
-        self._staging = staging / cluster
+        self._copies = copies
         self.url = f"s3://{self._bucket}/{self._prefix.rstrip('/')}"
-        self.work = self._staging / UNFINISHED
+        self.work = staging / f"{cluster}-{hashlib.sha256(self.url.encode()).hexdigest()[:16]}"
 
     def list(self) -> dict[str, dict[str, int]]:
         """See `Store`."""
@@ -90,11 +99,11 @@ class S3Store:
 
     def local(self, name: str, files: Iterable[str]) -> Path:
         """See `Store`."""
-        create_private(self._staging / name)
+        create_private(self._copies / name)
         for file in files:
-            with self.open(name, file) as source, below(self._staging / name, file).open("wb") as target:
+            with self.open(name, file) as source, below(self._copies / name, file).open("wb") as target:
                 shutil.copyfileobj(source, target)
-        return self._staging / name
+        return self._copies / name
 
     def begin(self, name: str) -> None:
         """See `Store`. The marker proves the permission to write, and shows the bucket's default encryption."""
@@ -125,11 +134,11 @@ class S3Store:
         marked = {name: files for name, files in self._objects().items() if UNFINISHED in files}
         for name, files in marked.items():
             self._delete_marked(name, files if _is_unfinished(files) else [])
-        return self.clean_staging() or bool(marked)
+        return remove_tree(self.work) or bool(marked)
 
-    def clean_staging(self) -> bool:
-        """Remove the copies on the control node; returns whether there were any."""
-        return remove_tree(self._staging)
+    def remove_copies(self) -> None:
+        """Remove what `local` has downloaded."""
+        remove_tree(self._copies)
 
     def uploads(self, name: str, directory: str, files: Iterable[Mapping[str, Any]]) -> Iterable[dict[str, Any]]:
         """For each file its `name`, and the `url` and `headers` with which S3 accepts exactly its content."""

@@ -18,7 +18,7 @@ argument_specs:
       backup_staging_dir:
         type: path
         default: /var/tmp/lambdafs-backups
-        description: Directory on the control node for the small files of a backup in S3. No table data passes through it.
+        description: Directory on the control node for the small files of a new backup in S3. No table data passes through it.
       backup_cluster:
         type: str
         default: "{{ lambdafs_cluster_name }}"

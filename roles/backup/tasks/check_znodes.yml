@@ -4,25 +4,22 @@
   delegate_to: "{{ __backup_zookeeper.host }}"
   become: true
   block:
-    - name: Copy the znodes of the backup to the VM
-      ansible.builtin.copy:
-        src: "{{ __backup_source.directory }}/znodes.gz"
-        dest: "{{ __backup_staged_znodes }}"
-        mode: "0600"
-      check_mode: false
-      changed_when: false
-      diff: false
+    - name: Stage the znodes
+      ansible.builtin.import_tasks: stage_znodes.yml
 
     - name: Find the znodes that would be replaced
       lambdafs.cluster.zookeeper_copy:
         state: restored
-        path: "{{ __backup_staged_znodes }}"
+        path: "{{ __backup_znodes_file }}"
         hosts: "{{ __backup_zookeeper.address }}"
         super_password_file: "{{ __backup_zookeeper.password_file }}"
         overwrite: true
       check_mode: true
       changed_when: false
       register: __backup_tree
+  always:
+    - name: Remove the file of znodes
+      ansible.builtin.import_tasks: unstage_znodes.yml
 
 - name: Check that the znodes may be replaced
   ansible.builtin.assert:

@@ -20,19 +20,17 @@
     - name: Save the znodes
       lambdafs.cluster.zookeeper_copy:
         state: saved
-        path: "{{ __backup_saved_znodes }}"
+        path: "{{ __backup_znodes_file }}"
         hosts: "{{ __backup_zookeeper.address }}"
         super_password_file: "{{ __backup_zookeeper.password_file }}"
       register: __backup_znodes
 
     - name: Fetch the znodes
       ansible.builtin.fetch:
-        src: "{{ __backup_saved_znodes }}"
+        src: "{{ __backup_znodes_file }}"
         dest: "{{ __backup_started.new.directory }}/znodes.gz"
         flat: true
       when: not ansible_check_mode
   always:
-    - name: Remove the saved znodes from the VM
-      ansible.builtin.file:
-        path: "{{ __backup_saved_znodes }}"
-        state: absent
+    - name: Remove the file of znodes
+      ansible.builtin.import_tasks: unstage_znodes.yml

@@ -24,8 +24,8 @@ __backup_absent_hosts: >-
 __backup_has_zookeeper: "{{ lambdafs_zookeeper_count | int + __lambdafs_zookeeper_staying | length > 0 }}"
 __backup_has_ndb: "{{ lambdafs_ndb_datanode_count | int + __lambdafs_ndb_datanode_hosts | length > 0 }}"
 
-__backup_saved_znodes: /run/lambdafs-saved-znodes.gz
-__backup_staged_znodes: /run/lambdafs-staged-znodes.gz
+# Named after the run, because a run in check mode takes no lock
+__backup_znodes_file: /run/lambdafs-znodes-{{ __backup_run }}.gz
 __backup_invoker: "{{ lambdafs_openwhisk_release }}-invoker"
 
 # Settings and secrets

@@ -18,7 +18,7 @@ def test_the_small_files_are_copied_and_verified(tmp_path, monkeypatch):
     with mock_aws():
         s3 = boto3.client("s3", region_name="us-east-1")
         s3.create_bucket(Bucket="backups")
-        store = S3Store("s3://backups", "own", tmp_path, "us-east-1")
+        store = S3Store("s3://backups", "own", tmp_path, tmp_path / "own", "us-east-1")
         store.begin("b")
         (store.work / "znodes.gz").write_bytes(b"tree")
         seal(

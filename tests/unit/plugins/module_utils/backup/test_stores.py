@@ -59,7 +59,7 @@ def place(request, tmp_path):
     """A store, and a function that puts a piece where a transfer would."""
     if request.param == "s3":
         client = request.getfixturevalue("s3")
-        store = S3Store("s3://backups/mine/", "own", tmp_path, "us-east-1")
+        store = S3Store("s3://backups/mine/", "own", tmp_path, tmp_path / "copies", "us-east-1")
         return store, lambda name, path, data: client.put_object(
             Bucket="backups", Key=f"mine/own/{name}/{path}", Body=data
         )
@@ -88,7 +88,7 @@ def test_a_sealed_backup_is_listed_and_verifies(place):
     backup = write(place, NOW)
     assert read_catalog(place[0]) == [backup]
     assert (backup.problem, backup.rows, verify(place[0], backup, list(backup.files))) == ("", 1000, "")
-    assert place[0].clean() is isinstance(place[0], S3Store)  # its empty staging directory
+    assert not place[0].clean()
     assert read_catalog(place[0]) == [backup]
 
 
@@ -202,14 +202,29 @@ def test_an_interrupted_removal_leaves_no_damaged_backup(place, monkeypatch):
 def test_a_complete_backup_in_s3_loses_the_marker_of_a_killed_run(s3, tmp_path):
     for file in ("SHA256SUMS", ".unfinished"):
         s3.put_object(Bucket="backups", Key=f"own/b/{file}", Body=b"")
-    store = S3Store("s3://backups", "own", tmp_path, "us-east-1")
+    store = S3Store("s3://backups", "own", tmp_path, tmp_path / "copies", "us-east-1")
     assert (store.clean(), store.list()) == (True, {"b": {"SHA256SUMS": 0}})
+
+
+def test_runs_that_share_the_staging_directory_keep_their_own_files(s3, tmp_path):
+    def run(name, location="s3://backups"):
+        return S3Store(location, "own", tmp_path / "staging", tmp_path / name, "us-east-1")
+
+    s3.put_object(Bucket="backups", Key="own/old/znodes.gz", Body=b"tree")
+    restore, check, elsewhere = run("restore"), run("check"), run("elsewhere", "s3://backups/elsewhere")
+    copy = restore.local("old", ["znodes.gz"]) / "znodes.gz"
+    restore.clean()
+    restore.begin("safety")
+    checked = check.local("old", ["znodes.gz"])
+    check.remove_copies()
+    elsewhere.clean()
+    assert (copy.exists(), restore.work.exists(), checked.exists()) == (True, True, False)
 
 
 def test_s3_objects_are_encrypted_and_those_of_others_stay(s3, tmp_path):
     for key in ("own/notes/x", "own/20261101T030000Z/.unfinished", "own-2/20261101T030000Z/.unfinished"):
         s3.put_object(Bucket="backups", Key=key, Body=b"")
-    store = S3Store("s3://backups", "own", tmp_path, "us-east-1")
+    store = S3Store("s3://backups", "own", tmp_path, tmp_path / "copies", "us-east-1")
     store.clean()
     assert [one["Key"] for one in s3.list_objects_v2(Bucket="backups")["Contents"]] == [
         "own-2/20261101T030000Z/.unfinished",
@@ -224,7 +239,7 @@ def test_s3_objects_are_encrypted_and_those_of_others_stay(s3, tmp_path):
 def test_the_kms_key_of_a_bucket_is_not_overridden(s3, tmp_path):
     rule = {"ApplyServerSideEncryptionByDefault": {"SSEAlgorithm": "aws:kms", "KMSMasterKeyID": "key"}}
     s3.put_bucket_encryption(Bucket="backups", ServerSideEncryptionConfiguration={"Rules": [rule]})
-    store = S3Store("s3://backups", "own", tmp_path, "us-east-1")
+    store = S3Store("s3://backups", "own", tmp_path, tmp_path / "copies", "us-east-1")
     store.begin("b")
     (upload,) = store.uploads("b", "ndb/3", [{"name": PIECE, "sha256": sha256(b"")}])
     assert list(upload["headers"]) == ["x-amz-checksum-sha256"]
