@@ -18,3 +18,6 @@ bugfixes:
   - >-
     restore.yml - ``--check`` no longer overwrites the staged znodes of a running restore or removes the staged files of a
     running backup to S3.
+  - >-
+    backup.yml - a full database can be backed up on the default volumes. The space check counts only the rows that each data
+    node writes, and compression frees their space as it proceeds.

@@ -14,7 +14,7 @@ description:
   - This filter is internal to the collection. Do not use it in your own playbooks.
 author:
   - lambdafs.cluster developers (@lambdafs)
-positional: memory_mb, cpus, deployments
+positional: memory_mb, cpus, deployments, replicas
 options:
   _input:
     description: Data node parameters, by their NDB names. An empty value counts as unset.
@@ -32,6 +32,11 @@ options:
     description: Number of NameNode deployments.
     type: int
     required: true
+  replicas:
+    description:
+      - Number of replicas. If set, the estimate includes the data node's share of a backup of the full database.
+    type: int
+    default: 0
 """
 
 EXAMPLES = r"""
@@ -43,10 +48,10 @@ EXAMPLES = r"""
 RETURN = r"""
 _value:
   description:
-    - C(data_memory) is the C(DataMemory) parameter. C(checkpoints_gib), C(redo_log_gib) and C(needed_gib) (their sum
-      plus a margin) are in whole GiB.
+    - C(data_memory) is the C(DataMemory) parameter. C(checkpoints_gib), C(redo_log_gib), C(backup_gib) and
+      C(needed_gib) (their sum plus a margin) are in whole GiB.
   type: dict
-  sample: {data_memory: 8G, checkpoints_gib: 13, redo_log_gib: 8, needed_gib: 22}
+  sample: {data_memory: 8G, checkpoints_gib: 13, redo_log_gib: 8, backup_gib: 0, needed_gib: 22}
 """
 
 from collections.abc import Callable, Mapping
@@ -60,7 +65,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters im
 )
 
 
-def ndb_needed_disk(given: Mapping[str, Any], memory_mb: int, cpus: int, deployments: int) -> dict[str, Any]:
+def ndb_needed_disk(
+    given: Mapping[str, Any], memory_mb: int, cpus: int, deployments: int, replicas: int = 0
+) -> dict[str, Any]:
     """See DOCUMENTATION.
 
     Raises:
@@ -70,11 +77,12 @@ def ndb_needed_disk(given: Mapping[str, Any], memory_mb: int, cpus: int, deploym
         parameters, _needed = data_node_parameters(given, int(memory_mb), int(cpus), int(deployments))
     except InvalidParameter as error:
         raise AnsibleFilterError(str(error)) from error
-    disk = disk_of(parameters)
+    disk = disk_of(parameters, int(replicas))
     return {
         "data_memory": parameters["DataMemory"],
         "checkpoints_gib": in_gib(disk.checkpoints),
         "redo_log_gib": in_gib(disk.redo_log),
+        "backup_gib": in_gib(disk.backup),
         "needed_gib": in_gib(disk.needed),
     }
 

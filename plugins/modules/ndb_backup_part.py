@@ -16,7 +16,7 @@ options:
   state:
     description:
       - V(reserved) aborts and removes the backups of interrupted runs, and records this one.
-      - V(packed) compresses the part into pieces of 256 MiB.
+      - V(packed) replaces the part with compressed pieces of 256 MiB, and frees its disk space as it proceeds.
       - V(uploaded) and V(exported) are the steps of M(lambdafs.cluster.backup_transfer) to S3 and to the control node.
       - V(absent) removes the part.
     type: str

@@ -5,6 +5,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -14,9 +15,13 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._table_checks
     VERSION,
     read_checksum,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import schema_objects
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import (
+    read_memory,
+    read_primary_rows,
+    schema_objects,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login, SqlServer
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login, SqlServer, patiently
 from ansible_collections.lambdafs.cluster.plugins.modules import (
     ndb_backup,
     ndb_restore_info,
@@ -245,6 +250,22 @@ def test_the_checksum_changes_with_every_value_but_not_with_the_time_zone(source
     server.execute("DROP DATABASE sums")
     assert len(set(checksums)) == len(statements)
     assert checksums[-2:] == [STORED_CHECKSUM] * 2
+
+
+def test_a_data_node_needs_disk_space_for_its_share_of_the_rows(source: NdbCluster) -> None:
+    server = SqlServer(Login(str(source.socket)))
+    server.execute("CREATE DATABASE large")
+    server.execute("CREATE TABLE large.t (id INT PRIMARY KEY, a VARBINARY(1000), b BLOB) ENGINE=NDB")
+    numbers = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 100)"
+    for start_id in range(0, 4000, 100):
+        values = f"SELECT i + {start_id}, RANDOM_BYTES(1000), REPEAT('b', 4000) FROM n"  # noqa: S608
+        patiently(partial(server.execute, f"INSERT INTO large.t {numbers} {values}"), 60)
+    estimates, memory = read_primary_rows(server), read_memory(server)
+    backup = Backup(source, 5)
+    server.execute("DROP DATABASE large")
+    for node_id in source.data_node_ids:
+        size = sum(path.stat().st_size for path in backup.folder.rglob(f"*.{node_id}.Data"))
+        assert size < estimates[node_id] < 0.55 * memory[node_id].used
 
 
 def test_what_a_restore_would_drop_unsaved_is_named(source: NdbCluster, written: tuple[Backup, set[int]]) -> None:

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import gzip
+import mmap
 import os
 import shutil
 import tarfile
@@ -16,6 +17,8 @@ from typing import Any, BinaryIO, cast
 from ansible_collections.lambdafs.cluster.plugins.module_utils._checksums import BLOCK_BYTES, sha256_of
 
 PIECE_BYTES = 256 * 2**20
+SPARE_BYTES = 256 * 2**20
+"""Disk space that parts leave free, for logs and for the changes made during a backup."""
 ARCHIVE = ".tar.gz."
 """Separates the name of a part from the number of its piece."""
 
@@ -64,6 +67,22 @@ class _Cutter:
         return len(data)
 
 
+class _Consumer:
+    """A readable file object that frees the disk space of each block once it has been read."""
+
+    def __init__(self, file: BinaryIO) -> None:
+        self._file = file
+
+    def read(self, size: int = -1) -> bytes:
+        offset = self._file.tell()
+        data = self._file.read(size)
+        if len(data) == BLOCK_BYTES:
+            # Punches a hole; the standard library has no fallocate(2)
+            with mmap.mmap(self._file.fileno(), BLOCK_BYTES, offset=offset) as block:
+                block.madvise(mmap.MADV_REMOVE)
+        return data
+
+
 class _Joiner:
     """A readable file object that concatenates the pieces."""
 
@@ -85,7 +104,7 @@ class _Joiner:
 
 
 def pack(source: Path, target: Path, progress: Callable[[str], None], piece_bytes: int = PIECE_BYTES) -> dict[str, Any]:
-    """Pack the directory that a data node wrote into pieces in `target`.
+    """Move the directory that a data node wrote into pieces in `target`, so that the disk never holds both.
 
     Returns:
         `bytes`, the unpacked size, and `files`, each with `name`, `size` and `sha256`.
@@ -93,22 +112,27 @@ def pack(source: Path, target: Path, progress: Callable[[str], None], piece_byte
     Raises:
         PartError: the data node wrote nothing.
     """
-    members = sorted(path for path in source.rglob("*") if path.is_file())
-    if not any(path.suffix == ".ctl" for path in members):
+    if not any(source.rglob("*.ctl")):
         raise PartError(
             f"{source} contains no backup, expected the files of the data node: check whether BackupDataDir is set"
         )
     remove_tree(target)
     target.mkdir(mode=0o700)
+    # Moved first, so that a second attempt cannot pack the holes that an interrupted one has left
+    moved = source.rename(target / source.name)
+    members = sorted(path for path in moved.rglob("*") if path.is_file())
+    size = sum(path.stat().st_size for path in members)
     cutter = _Cutter(target / f"{source.name}{ARCHIVE}", piece_bytes, progress)
     # Python 3.8 cannot set the level of a tar stream, and the default is several times slower
     compressed = gzip.GzipFile("", "wb", 1, cast(BinaryIO, cutter), mtime=0)
     with compressed, tarfile.open(fileobj=compressed, mode="w|", bufsize=BLOCK_BYTES) as archive:
         archive.copybufsize = BLOCK_BYTES  # type: ignore[attr-defined] # not in the type stubs
         for path in members:
-            archive.add(path, str(path.relative_to(source.parent)))
+            with path.open("r+b") as file:
+                archive.addfile(archive.gettarinfo(path, str(path.relative_to(target))), _Consumer(file))
+    remove_tree(moved)
     files = [{"name": path.name, "size": path.stat().st_size, "sha256": sha256_of(path)} for path in cutter.paths]
-    return {"bytes": sum(path.stat().st_size for path in members), "files": files}
+    return {"bytes": size, "files": files}
 
 
 def unpack(pieces: Sequence[Path], target: Path, progress: Callable[[str], None]) -> None:

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import shutil
 from collections.abc import Callable, Mapping, Sequence
@@ -52,8 +53,11 @@ class SavedPart:
         return shutil.disk_usage(directory).free
 
     def pack(self, progress: Callable[[str], None]) -> dict[str, Any]:
-        """Compress what the data node wrote; returns its size and the pieces."""
-        return pack(self._written, self._packed, progress)
+        """Replace what the data node wrote with compressed pieces, once; returns its size and the pieces."""
+        record = self._packed / "pieces.json"
+        if not record.exists():
+            record.write_text(json.dumps(pack(self._written, self._packed, progress)), encoding="utf-8")
+        return dict(json.loads(record.read_text(encoding="utf-8")))
 
     def upload(self, files: Sequence[Mapping[str, Any]], progress: Callable[[str], None]) -> None:
         """Upload pieces, each with `name`, `url` and `headers`."""

@@ -17,6 +17,13 @@ SELECT SUBSTRING_INDEX(COALESCE(parent_fq_name, fq_name), '/', 1),
   SUM(fixed_elem_alloc_bytes + var_elem_alloc_bytes + hash_index_alloc_bytes)
 FROM ndbinfo.memory_per_fragment GROUP BY 1
 """
+_PRIMARY_ROWS = """
+SELECT m.node_id, SUM(m.fixed_elem_alloc_bytes - m.fixed_elem_free_bytes + m.var_elem_alloc_bytes)
+FROM ndbinfo.memory_per_fragment AS m JOIN (
+  SELECT DISTINCT table_id, fragment_id, current_primary FROM ndbinfo.table_fragments
+) AS f ON (f.table_id, f.fragment_id, f.current_primary) = (m.table_id, m.fragment_num, m.node_id)
+WHERE m.type IN ('User table', 'System table') GROUP BY 1
+"""
 _TABLESPACES = """
 SELECT TABLESPACE_NAME, SUM((TOTAL_EXTENTS - FREE_EXTENTS) * EXTENT_SIZE), SUM(TOTAL_EXTENTS * EXTENT_SIZE)
 FROM information_schema.FILES WHERE ENGINE = 'ndbcluster' AND FILE_TYPE = 'DATAFILE' GROUP BY 1
@@ -53,6 +60,11 @@ def read_memory(server: SqlServer) -> dict[int, Space]:
 def read_memory_of_databases(server: SqlServer) -> dict[str, int]:
     """The data memory of each database, summed over the data nodes."""
     return {text(name): int(size) for name, size in server.query(_MEMORY_OF_DATABASES)}
+
+
+def read_primary_rows(server: SqlServer) -> dict[int, int]:
+    """The memory of the rows that each data node writes to a backup: those of its primary replicas, without indexes."""
+    return {int(node_id): int(size) for node_id, size in server.query(_PRIMARY_ROWS)}
 
 
 def read_tablespaces(server: SqlServer) -> dict[str, Space]:

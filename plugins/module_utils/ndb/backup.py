@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import no_progress
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import mib
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import SPARE_BYTES, mib
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._row_bounds import (
     Writes,
     bounds,
@@ -18,9 +18,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._row_bounds i
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._table_checksums import VERSION
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import (
-    Space,
     read_configuration,
     read_memory,
+    read_primary_rows,
     read_tablespaces,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import Cluster, complaints
@@ -94,15 +94,15 @@ def _started(cluster: Cluster) -> list[Node]:
     return [node for node in cluster.nodes if node.started]
 
 
-def _require_room(memory: Mapping[int, Space], on_disk: int, free: Mapping[int, int]) -> None:
-    """A node writes its share of its group's rows, all of them if it is alone, and then compresses them."""
-    for node_id, space in sorted(memory.items()):
+def _require_room(sizes: Mapping[int, int], free: Mapping[int, int]) -> None:
+    """Reject a backup if a data node has less free disk space than the size given for it."""
+    for node_id, size in sorted(sizes.items()):
         if node_id not in free:
             raise Refused(
                 f"data node {node_id} is started but its VM is unreachable, expected to collect its part of the "
                 "backup: restore SSH access to it and run again"
             )
-        needed = (space.used + on_disk) * 3 // 2
+        needed = size + SPARE_BYTES
         if free[node_id] < needed:
             raise Refused(
                 f"data node {node_id} has {mib(free[node_id])} of disk free, expected {mib(needed)} for the backup:"
@@ -165,7 +165,8 @@ def take(
         raise Refused("NDB has no tables, expected the schema: restore a backup, or create it with site.yml")
     memory, tablespaces = read_memory(server), read_tablespaces(server)
     if free is not None:
-        _require_room(memory, sum(space.used for space in tablespaces.values()), free)
+        rows, on_disk = read_primary_rows(server), sum(space.used for space in tablespaces.values())
+        _require_room({node_id: rows.get(node_id, 0) + on_disk for node_id in memory}, free)
     before = read_counters(server)
     content = read_content(server, tables, checksums, progress)
     progress("the data nodes are writing the backup")

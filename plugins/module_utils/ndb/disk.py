@@ -23,15 +23,16 @@ _REST = GIB
 
 @dataclass(frozen=True)
 class Disk:
-    """Bytes of a data node's checkpoints, which contain all rows and recent changes, and of its redo log."""
+    """Bytes of a data node's checkpoints, which contain all rows and recent changes, its redo log, and a backup."""
 
     checkpoints: int
     redo_log: int
+    backup: int = 0
 
     @property
     def needed(self) -> int:
         """The required volume size in bytes."""
-        return self.checkpoints + self.redo_log + _REST
+        return self.checkpoints + self.redo_log + self.backup + _REST
 
 
 def in_gib(size: int) -> int:
@@ -39,10 +40,11 @@ def in_gib(size: int) -> int:
     return -(-size // GIB)
 
 
-def disk_of(parameters: Mapping[str, str]) -> Disk:
-    """The disk space for a data node with these parameters, excluding backups."""
+def disk_of(parameters: Mapping[str, str], replicas: int = 0) -> Disk:
+    """The disk space for a data node with these parameters; with `replicas`, also for its share of a backup."""
     values = {**_DEFAULTS, **{name: number_of(parameters[name]) or 0 for name in _DEFAULTS if name in parameters}}
     return Disk(
         checkpoints=values["DataMemory"] * (100 + values["RecoveryWork"]) // 100,
         redo_log=values["NoOfFragmentLogParts"] * values["NoOfFragmentLogFiles"] * values["FragmentLogFileSize"],
+        backup=values["DataMemory"] // replicas if replicas else 0,
     )

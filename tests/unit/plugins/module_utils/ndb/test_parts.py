@@ -10,6 +10,7 @@ import tarfile
 import threading
 import tracemalloc
 from http.server import BaseHTTPRequestHandler, HTTPServer
+from unittest.mock import Mock
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import no_progress
@@ -21,12 +22,16 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_saving 
 DATA = random.Random(1).randbytes(50_000)  # noqa: S311
 
 
-def packed(tmp_path, data=DATA, piece_bytes=7000):
+def written(tmp_path, data=DATA):
     source = tmp_path / "BACKUP-7"
     (source / "PART-1").mkdir(parents=True)
     (source / "PART-1" / "x.Data").write_bytes(data)
     (source / "x.ctl").write_bytes(b"control")
-    return pack(source, tmp_path / "packed", no_progress, piece_bytes)
+    return source
+
+
+def packed(tmp_path):
+    return pack(written(tmp_path), tmp_path / "packed", no_progress, 7000)
 
 
 def test_the_pieces_unpack_by_our_code_and_by_tar(tmp_path):
@@ -40,11 +45,36 @@ def test_the_pieces_unpack_by_our_code_and_by_tar(tmp_path):
     assert subprocess.run(["tar", "-xzO"], input=joined, capture_output=True, check=True).stdout == DATA + b"control"
 
 
+def test_packing_needs_little_more_disk_than_the_part_even_if_it_does_not_compress(tmp_path):
+    data, used = random.Random(2).randbytes(24 * 2**20 + 1), []  # noqa: S311
+
+    def measure(_text):
+        used.append(sum(path.stat().st_blocks * 512 for path in tmp_path.rglob("*")))
+
+    pack(written(tmp_path, data), tmp_path / "packed", measure, 2**20)
+    assert len(data) < max(used) < 1.1 * len(data)
+    unpack(sorted((tmp_path / "packed").iterdir()), tmp_path / "out", no_progress)
+    assert (tmp_path / "out/BACKUP-7/PART-1/x.Data").read_bytes() == data
+
+
+def test_a_part_is_packed_once_and_never_from_what_an_interruption_left(tmp_path):
+    part = SavedPart(tmp_path, tmp_path / "marks", 7)
+    written(tmp_path / "BACKUP")
+    assert part.pack(no_progress) == part.pack(no_progress)
+    part.remove()
+    written(tmp_path / "BACKUP")
+    with pytest.raises(InterruptedError):
+        part.pack(Mock(side_effect=InterruptedError))
+    with pytest.raises(PartError, match="contains no backup"):
+        part.pack(no_progress)
+    part.remove()
+    assert list((tmp_path / "BACKUP").iterdir()) == []
+
+
 def test_memory_does_not_grow_with_the_part(tmp_path):
     def peak(directory, size):
         directory.mkdir()
-        packed(directory)
-        with (directory / "BACKUP-7/PART-1/x.Data").open("wb") as file:
+        with (written(directory) / "PART-1/x.Data").open("wb") as file:
             file.truncate(size)
         tracemalloc.start()
         pack(directory / "BACKUP-7", directory / "packed", no_progress)
