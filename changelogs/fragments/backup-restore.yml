@@ -21,3 +21,6 @@ bugfixes:
   - >-
     backup.yml - a full database can be backed up on the default volumes. The space check counts only the rows that each data
     node writes, and compression frees their space as it proceeds.
+  - >-
+    preflight - the volume of a new data node must also hold its share of a backup. With ``lambdafs_ndb_replicas=1``, the
+    default size needs a larger ``lambdafs_ndb_datanode_data_volume_gib``.
