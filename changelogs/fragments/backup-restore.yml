@@ -24,3 +24,7 @@ bugfixes:
   - >-
     preflight - the volume of a new data node must also hold its share of a backup. With ``lambdafs_ndb_replicas=1``, the
     default size needs a larger ``lambdafs_ndb_datanode_data_volume_gib``.
+  - >-
+    backup.yml, restore.yml - parts on a data node's volume now leave room for the growth of its checkpoints and redo log. A
+    restore that fails before the drop removes its parts, and the next backup removes those of a killed drill or restore
+    unless they are needed to finish it.

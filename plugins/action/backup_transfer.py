@@ -23,6 +23,7 @@ _SPEC = STORE_SPEC | {
     "name": {"type": "str", "required": True},
     "id": {"type": "int", "required": True},
     "node": {"type": "dict", "required": True},
+    "checkpoint_bytes": {"type": "int", "default": 0},
     "job": {"type": "str", "required": True},
 }
 _ATTEMPTS = 3
@@ -79,7 +80,8 @@ class ActionModule(JobAction):
         node, name, job = given["node"], given["name"], given["job"]
         files = node["files"]
         share = {"id": given["id"], "data_dir": node["data_dir"], "files": files}
-        preparation = {"state": "prepared", "unpacked_bytes": node["unpacked_bytes"], "job": f"{job}-prepare"}
+        sizes = {"unpacked_bytes": node["unpacked_bytes"], "checkpoint_bytes": given["checkpoint_bytes"]}
+        preparation = sizes | {"state": "prepared", "job": f"{job}-prepare"}
         incomplete = self.call("ndb_restore_part", share | preparation)["incomplete"]
         if isinstance(store, S3Store):
             share["files"] = [file | {"url": store.download_url(name, file["name"])} for file in files]

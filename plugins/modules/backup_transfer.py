@@ -39,6 +39,12 @@ options:
       The data node's C(id) and C(data_dir). For a restore, a share returned by M(lambdafs.cluster.backup_info).
     type: dict
     required: true
+  checkpoint_bytes:
+    description:
+      - The size that the data node's checkpoints can reach, as returned by M(lambdafs.cluster.ndb_restore_info).
+      - O(direction=restore) leaves room for that, and for the whole redo log.
+    type: int
+    default: 0
   job:
     description: A unique name for the work on the data node.
     type: str

@@ -48,6 +48,11 @@ options:
       - Free disk space by node ID, for the data nodes whose parts can be collected.
       - If set, the module fails when a started data node is not listed or has too little space.
     type: dict
+  checkpoint_bytes:
+    description:
+      - Current size of the checkpoints by node ID. The space that they can still grow by does not count as free.
+    type: dict
+    default: {}
 extends_documentation_fragment:
   - lambdafs.cluster.detached_job
   - lambdafs.cluster.attributes
@@ -111,7 +116,7 @@ replicas:
   type: int
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any
 
@@ -142,6 +147,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connectio
 _ANSWER_SECONDS = 10.0
 
 
+def _by_node(sizes: Mapping[str, Any]) -> dict[int, int]:
+    return {int(node_id): int(size) for node_id, size in sizes.items()}
+
+
 def _work(module: AnsibleModule, progress: Callable[[str], None]) -> dict[str, Any]:
     values = module.params
     look = partial(ask_cluster, parse_connectstring(values["connectstring"]), _ANSWER_SECONDS)
@@ -152,10 +161,10 @@ def _work(module: AnsibleModule, progress: Callable[[str], None]) -> dict[str, A
     if module.check_mode:
         require_whole(look())
         return {"changed": True}
-    given = values["free_bytes"]
-    free = None if given is None else {int(node_id): int(size) for node_id, size in given.items()}
+    free = None if values["free_bytes"] is None else _by_node(values["free_bytes"])
+    checkpoints = _by_node(values["checkpoint_bytes"])
     server = SqlServer(login_of(values))
-    backup = take(server, look, values["id"], values["checksums"], values["timeout"], free, progress)
+    backup = take(server, look, values["id"], values["checksums"], values["timeout"], free, progress, checkpoints)
     notes = [f"{line}; the backup is complete without it" for line in complaints(look(), "started", [])]
     unsaved = read_local_objects(server, backup.databases)
     if unsaved:
@@ -173,6 +182,7 @@ def main() -> None:
             "checksums": {"type": "bool", "default": True},
             "timeout": {"type": "float", "default": 7200},
             "free_bytes": {"type": "dict"},
+            "checkpoint_bytes": {"type": "dict", "default": {}},
             **JOB_SPEC,
             **LOGIN_SPEC,
         },

@@ -81,7 +81,11 @@ EXAMPLES = r"""
 
 RETURN = r"""
 free_bytes:
-  description: Free space for the part.
+  description: Free disk space, less what the redo log has yet to allocate.
+  returned: with O(state=reserved), not in check mode
+  type: int
+checkpoint_bytes:
+  description: Current size of the data node's checkpoints.
   returned: with O(state=reserved), not in check mode
   type: int
 bytes:
@@ -102,6 +106,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import JOB_SPEC, run_job
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_usage import checkpoint_bytes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import PartError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_saving import SavedPart
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.backup import abort
@@ -126,7 +131,8 @@ def _work(module: AnsibleModule, progress: Callable[[str], None]) -> dict[str, A
     if state == "absent":
         return {"changed": part.remove()}
     if state == "reserved":
-        return {"changed": True, "free_bytes": part.reserve(partial(_abort, values["connectstring"]))}
+        free = part.reserve(partial(_abort, values["connectstring"]))
+        return {"changed": True, "free_bytes": free, "checkpoint_bytes": checkpoint_bytes(Path(values["data_dir"]))}
     if state == "packed":
         return {"changed": True, **part.pack(progress)}
     if state == "uploaded":

@@ -58,6 +58,10 @@ filled:
   returned: success
   type: list
   elements: str
+checkpoint_bytes:
+  description: The size that the checkpoints of a data node can reach during the restore or drill.
+  returned: success
+  type: int
 restoring:
   description: Whether an earlier restore was interrupted.
   returned: success
@@ -76,6 +80,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import _usage
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._restore_checks import (
     Target,
     capacity_problems,
+    largest_checkpoints,
     replacement_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import ask_cluster, complaints
@@ -123,6 +128,7 @@ def _inspect(values: Mapping[str, Any]) -> tuple[list[str], dict[str, Any]]:
     restoring = is_being_restored(server)
     return problems, {
         "filled": [name for name, content in read_content(server, replaced, False).items() if content.rows],
+        "checkpoint_bytes": largest_checkpoints(backup, target, values["drill"]),
         "restoring": restoring,
         "note": read_note(server) if restoring else "",
     }

@@ -29,9 +29,8 @@ options:
     choices: [prepared, received, staged, rehearsed, loaded, absent]
     required: true
   id:
-    description: NDB backup ID.
+    description: NDB backup ID. Required unless O(state=absent).
     type: int
-    required: true
   data_dir:
     description: Data directory of the data node.
     type: path
@@ -59,6 +58,12 @@ options:
         type: str
   unpacked_bytes:
     description: Space that the compressed parts need when unpacked, for O(state=prepared).
+    type: int
+    default: 0
+  checkpoint_bytes:
+    description:
+      - The size that the data node's checkpoints can reach, as returned by M(lambdafs.cluster.ndb_restore_info).
+      - O(state=prepared) leaves room for that, and for the whole redo log.
     type: int
     default: 0
   src:
@@ -134,7 +139,7 @@ def _work(module: AnsibleModule, progress: Callable[[str], None]) -> dict[str, A
     if state == "absent":
         return {"changed": parts.remove()}
     if state == "prepared":
-        return {"changed": True, "incomplete": parts.prepare(values["unpacked_bytes"])}
+        return {"changed": True, "incomplete": parts.prepare(values["unpacked_bytes"], values["checkpoint_bytes"])}
     if state == "received":
         parts.receive(values["files"][0]["name"], Path(values["src"]), values["offset"])
     elif state == "staged":
@@ -160,10 +165,11 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "state": {"type": "str", "choices": states, "required": True},
-            "id": {"type": "int", "required": True},
+            "id": {"type": "int"},
             "data_dir": {"type": "path", "required": True},
             "files": {"type": "list", "elements": "dict", "default": [], "options": file},
             "unpacked_bytes": {"type": "int", "default": 0},
+            "checkpoint_bytes": {"type": "int", "default": 0},
             "src": {"type": "path"},
             "offset": {"type": "int", "default": 0},
             "program": {"type": "path"},
@@ -173,6 +179,7 @@ def main() -> None:
             **JOB_SPEC,
         },
         required_if=[
+            *(("state", state, ["id"]) for state in states if state != "absent"),
             ("state", "received", ["src"]),
             ("state", "rehearsed", ["program", "connectstring"]),
             ("state", "loaded", ["program", "connectstring", "databases"]),

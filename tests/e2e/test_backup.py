@@ -57,6 +57,7 @@ def test_the_next_backup_cleans_up_after_a_killed_run_and_a_drill(site: Site) ->
     assert (stored(site), "ndb-backup-" in leftovers(site)) == ([], True)
     sql(site, f"CREATE DATABASE drill_{DATABASE}")
     sql(site, f"CREATE TABLE drill_{DATABASE}.t (id INT PRIMARY KEY) ENGINE=NDB")
+    site.ssh(site.instance(DATA_NODES[1]), "sudo mkdir -p /data/ndb/BACKUP/restore/BACKUP-1")
     output = site.play(BACKUP, "-vvv").succeeded().output
     transfers = [line for line in output.splitlines() if "SSH: EXEC sftp" in line]
     assert len(transfers) >= len(DATA_NODES)

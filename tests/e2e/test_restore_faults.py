@@ -56,6 +56,11 @@ def assert_untouched(site: Site) -> None:
     assert sql(site, "SHOW DATABASES LIKE 'lambdafs_restore'") == []
 
 
+def staged_parts(site: Site) -> list[str]:
+    """The data nodes that have parts of a restore."""
+    return [vm for vm in DATA_NODES if site.ssh(site.instance(vm), f"sudo find {PARTS} -maxdepth 1 -name restore")]
+
+
 @pytest.mark.parametrize(
     ("task", "name"),
     [
@@ -77,6 +82,7 @@ def test_an_ndb_restore_that_cannot_run_ends_the_restore_before_the_drop(site: S
     site.ssh(node, f"sudo chmod a+x {program}")
     result.failed(NODE, "ndb_restore")
     assert_untouched(site)
+    assert staged_parts(site) == []
 
 
 @pytest.mark.parametrize(
@@ -118,6 +124,7 @@ def test_after_the_drop_every_fault_gives_the_same_command_which_brings_the_data
         assert not vm or advised_command(result) in result.errors, task
     for arguments in ([BACKUP], [RESTORE, "--tags", "namenodes"]):
         site.play(*arguments).failed("restore.yml")
+    assert staged_parts(site) == list(DATA_NODES), "they are needed to finish the restore"
     (command,) = commands
     follow_advice(site, command, "-e", "lambdafs_ssh_timeout=300").succeeded()
     assert_untouched(site)

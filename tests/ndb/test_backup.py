@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import SPARE_BYTES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._table_checksums import (
     LEGACY_VERSION,
     VERSION,
@@ -261,8 +262,14 @@ def test_a_data_node_needs_disk_space_for_its_share_of_the_rows(source: NdbClust
         values = f"SELECT i + {start_id}, RANDOM_BYTES(1000), REPEAT('b', 4000) FROM n"  # noqa: S608
         patiently(partial(server.execute, f"INSERT INTO large.t {numbers} {values}"), 60)
     estimates, memory = read_primary_rows(server), read_memory(server)
+    given = {"connectstring": source.connectstring, "login_socket": str(source.socket), "id": 6}
+    given["free_bytes"] = {str(node_id): SPARE_BYTES + space.used * 3 // 4 for node_id, space in memory.items()}
+    without_checkpoints = run_module(ndb_backup, checkpoint_bytes={"3": 0, "4": 0}, **given)
+    with_checkpoints = run_module(ndb_backup, checkpoint_bytes={"3": 2**30, "4": 2**30}, **given)
     backup = Backup(source, 5)
     server.execute("DROP DATABASE large")
+    assert "growth of its checkpoints" in without_checkpoints["msg"]
+    assert "failed" not in with_checkpoints, with_checkpoints
     for node_id in source.data_node_ids:
         size = sum(path.stat().st_size for path in backup.folder.rglob(f"*.{node_id}.Data"))
         assert size < estimates[node_id] < 0.55 * memory[node_id].used

@@ -14,8 +14,10 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._checksums import BLOCK_BYTES
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_usage import checkpoint_bytes, free_bytes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import (
     ARCHIVE,
+    SPARE_BYTES,
     PartError,
     below,
     is_intact,
@@ -34,7 +36,6 @@ _TRANSIENT = re.compile(
     rf"Temporary error|Retried transaction|Failed to initialize consumers|\b(?:{'|'.join(map(str, TEMPORARY_NDB))}): "
 )
 _SHOWN_LINES = 8
-_RESERVE_BYTES = 16 * 2**20
 
 
 class StagedParts:
@@ -52,8 +53,8 @@ class StagedParts:
         self._directory = self._root / f"BACKUP-{backup_id}"
         self._node_ids = sorted({int(file["name"].split("/")[1]) for file in files})
 
-    def prepare(self, unpacked_bytes: int) -> dict[str, int]:
-        """Keep what an interrupted run has copied, and check the disk for the rest.
+    def prepare(self, unpacked_bytes: int, largest_checkpoints: int = 0) -> dict[str, int]:
+        """Keep what an interrupted run has copied, and check the disk for the rest and for the data node's own growth.
 
         Returns:
             For each file that is not complete, the number of bytes that it has.
@@ -72,11 +73,13 @@ class StagedParts:
                     path.unlink()
                 present[file["name"]] = path.stat().st_size if path.exists() else 0
         lacking = sum(file["size"] - present[file["name"]] for file in self._files if file["name"] in present)
-        needed, free = lacking + unpacked_bytes + _RESERVE_BYTES, shutil.disk_usage(parts).free
-        if free < needed:
+        needed, free = lacking + unpacked_bytes + SPARE_BYTES, free_bytes(self._data_dir, parts)
+        growth = max(largest_checkpoints - checkpoint_bytes(self._data_dir), 0)
+        if free < needed + growth:
             raise PartError(
-                f"{parts} has {mib(free)} free, expected {mib(needed)} for this node's share of the backup: free"
-                " space or enlarge the volume, then run again"
+                f"{parts} has {mib(free)} free besides the redo log, expected {mib(needed)} for this node's share of"
+                f" the backup and {mib(growth)} for the growth of its checkpoints: free space or enlarge the volume,"
+                " then run again"
             )
         self._root.mkdir(mode=0o700, exist_ok=True)
         for path in wanted:

@@ -11,6 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_usage import free_bytes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import below, pack, remove_tree
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_http import upload
 
@@ -50,7 +51,7 @@ class SavedPart:
             SavedPart(self._data_dir, self._marks, earlier).remove()
         directory = parts_directory(self._data_dir)
         self._mark.touch()
-        return shutil.disk_usage(directory).free
+        return free_bytes(self._data_dir, directory)
 
     def pack(self, progress: Callable[[str], None]) -> dict[str, Any]:
         """Replace what the data node wrote with compressed pieces, once; returns its size and the pieces."""

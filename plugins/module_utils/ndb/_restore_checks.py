@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import mib
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import Space, schema_objects
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import Space, checkpoints_of, schema_objects
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import Table
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.versions import numbers
 
@@ -81,6 +81,19 @@ def replacement_problems(
     return problems
 
 
+def largest_checkpoints(backup: Mapping[str, Any], target: Target, is_drill: bool) -> int:
+    """The size that a data node's checkpoints can reach before or after the backup is loaded."""
+    used, loaded = max(memory.used for memory in target.memory.values()), _per_node(backup["memory"], backup, target)
+    memory = used + loaded if is_drill else max(used, _kept(backup, target) + loaded)
+    return checkpoints_of(memory, target.configuration)
+
+
+def _kept(backup: Mapping[str, Any], target: Target) -> int:
+    """The memory per data node of the databases that a restore does not replace."""
+    replaced = (*_SYSTEM_DATABASES, *backup["databases"])
+    return sum(size for name, size in target.memory_of_databases.items() if name not in replaced) // len(target.memory)
+
+
 def _per_node(size: int, backup: Mapping[str, Any], target: Target) -> int:
     """Convert bytes summed over the backup's replicas to bytes per data node of the target."""
     replicas = target.configuration["NoOfReplicas"]
@@ -88,9 +101,7 @@ def _per_node(size: int, backup: Mapping[str, Any], target: Target) -> int:
 
 
 def _memory(backup: Mapping[str, Any], target: Target, is_drill: bool) -> Iterator[str]:
-    needed = _per_node(backup["memory"], backup, target)
-    replaced = (*_SYSTEM_DATABASES, *backup["databases"])
-    kept = sum(size for name, size in target.memory_of_databases.items() if name not in replaced) // len(target.memory)
+    needed, kept = _per_node(backup["memory"], backup, target), _kept(backup, target)
     reserve = target.configuration["MinFreePct"]
     for node_id, memory in sorted(target.memory.items()):
         free = max(memory.total * (100 - reserve) // 100 - (memory.used if is_drill else kept), 0)

@@ -5,9 +5,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk import disk_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer
 
@@ -32,7 +33,7 @@ _CONFIGURATION = """
 SELECT p.param_name, MIN(CAST(v.config_value AS UNSIGNED))
 FROM ndbinfo.config_values AS v JOIN ndbinfo.config_params AS p ON p.param_number = v.config_param
 WHERE p.param_name IN ('MaxNoOfTables', 'MaxNoOfOrderedIndexes', 'MaxNoOfUniqueHashIndexes', 'MaxNoOfAttributes',
-  'MinFreePct', 'NoOfReplicas')
+  'MinFreePct', 'NoOfReplicas', 'RecoveryWork')
 GROUP BY 1
 """
 _LOCAL_OBJECTS = """
@@ -75,6 +76,11 @@ def read_tablespaces(server: SqlServer) -> dict[str, Space]:
 def read_configuration(server: SqlServer) -> dict[str, int]:
     """The parameters of the data nodes that limit a restore."""
     return {text(name): int(value) for name, value in server.query(_CONFIGURATION)}
+
+
+def checkpoints_of(memory: int, configuration: Mapping[str, int]) -> int:
+    """The size that the checkpoints of a data node can reach with this much data memory in use."""
+    return disk_of({"DataMemory": str(memory), "RecoveryWork": str(configuration["RecoveryWork"])}).checkpoints
 
 
 def read_local_objects(server: SqlServer, databases: Collection[str]) -> list[str]:

@@ -18,6 +18,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._row_bounds i
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._table_checksums import VERSION
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import (
+    Space,
+    checkpoints_of,
     read_configuration,
     read_memory,
     read_primary_rows,
@@ -94,6 +96,17 @@ def _started(cluster: Cluster) -> list[Node]:
     return [node for node in cluster.nodes if node.started]
 
 
+def _needed_disk(server: SqlServer, memory: Mapping[int, Space], checkpoints: Mapping[int, int]) -> dict[int, int]:
+    """For each data node, the size of its part plus the possible growth of its checkpoints."""
+    rows, configuration = read_primary_rows(server), read_configuration(server)
+    on_disk = sum(space.used for space in read_tablespaces(server).values())
+    needed = {}
+    for node_id, space in memory.items():
+        largest = checkpoints_of(space.used, configuration)
+        needed[node_id] = rows.get(node_id, 0) + on_disk + max(largest - checkpoints.get(node_id, largest), 0)
+    return needed
+
+
 def _require_room(sizes: Mapping[int, int], free: Mapping[int, int]) -> None:
     """Reject a backup if a data node has less free disk space than the size given for it."""
     for node_id, size in sorted(sizes.items()):
@@ -105,8 +118,8 @@ def _require_room(sizes: Mapping[int, int], free: Mapping[int, int]) -> None:
         needed = size + SPARE_BYTES
         if free[node_id] < needed:
             raise Refused(
-                f"data node {node_id} has {mib(free[node_id])} of disk free, expected {mib(needed)} for the backup:"
-                " free space or enlarge its volume"
+                f"data node {node_id} has {mib(free[node_id])} of disk free besides its redo log, expected"
+                f" {mib(needed)} for the backup and the growth of its checkpoints: free space or enlarge its volume"
             )
 
 
@@ -139,6 +152,7 @@ def take(
     timeout: float,
     free: Mapping[int, int] | None = None,
     progress: Callable[[str], None] = no_progress,
+    checkpoints: Mapping[int, int] | None = None,
 ) -> Backup:
     """Drop what a drill left behind, start a backup on the started data nodes, and wait for it to finish.
 
@@ -150,6 +164,7 @@ def take(
         timeout: seconds to wait for the backup.
         free: bytes of disk by node id, for each data node whose part can be collected; None skips that check.
         progress: gets the current step.
+        checkpoints: their current bytes by node id, to keep room for their growth.
 
     Raises:
         Refused: the cluster, its tables or NDB itself do not allow it.
@@ -165,8 +180,7 @@ def take(
         raise Refused("NDB has no tables, expected the schema: restore a backup, or create it with site.yml")
     memory, tablespaces = read_memory(server), read_tablespaces(server)
     if free is not None:
-        rows, on_disk = read_primary_rows(server), sum(space.used for space in tablespaces.values())
-        _require_room({node_id: rows.get(node_id, 0) + on_disk for node_id in memory}, free)
+        _require_room(_needed_disk(server, memory, checkpoints or {}), free)
     before = read_counters(server)
     content = read_content(server, tables, checksums, progress)
     progress("the data nodes are writing the backup")

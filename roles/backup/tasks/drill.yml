@@ -9,6 +9,9 @@
     - name: Load and compare the rows
       ansible.builtin.import_tasks: load.yml
   always:
+    # First, because this also ends an ndb_restore that is still loading
+    - name: Remove the staged parts
+      ansible.builtin.import_tasks: unstage.yml
     - name: Drop the scratch databases of the restore drill
       lambdafs.cluster.ndb_tables:
         state: absent
@@ -19,5 +22,3 @@
       connection: ssh
       delegate_to: "{{ __backup_sql.host }}"
       become: true
-    - name: Remove the staged parts
-      ansible.builtin.import_tasks: unstage.yml

@@ -26,6 +26,9 @@
       ansible.builtin.import_tasks: start.yml
     - name: Add settings and secrets
       ansible.builtin.import_tasks: save_state.yml
+    - name: Clean up after a killed restore or drill
+      ansible.builtin.include_tasks: unstage_abandoned.yml
+      when: __backup_has_ndb
     - name: Add the database and seal the backup
       ansible.builtin.import_tasks: finish.yml
   always:

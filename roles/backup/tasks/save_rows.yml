@@ -4,6 +4,7 @@
   become: true
   vars:
     __backup_id: "{{ __backup_started.new.time }}"
+    __backup_node_ids: "{{ __backup_data_nodes | map(attribute='id') | map('string') }}"
     __backup_writing_nodes: "{{ __backup_data_nodes | selectattr('id', 'in', __backup_ndb.node_ids | default([])) }}"
   block:
     - name: Prepare the data nodes for the backup
@@ -26,9 +27,9 @@
         id: "{{ __backup_id }}"
         checksums: "{{ backup_checksums }}"
         timeout: "{{ backup_timeout }}"
-        free_bytes: >-
-          {{ dict(__backup_data_nodes | map(attribute='id') | map('string')
-                  | zip(__backup_reserved.results | map(attribute='free_bytes', default=0))) }}
+        free_bytes: "{{ dict(__backup_node_ids | zip(__backup_reserved.results | map(attribute='free_bytes', default=0))) }}"
+        checkpoint_bytes: >-
+          {{ dict(__backup_node_ids | zip(__backup_reserved.results | map(attribute='checkpoint_bytes', default=0))) }}
         job: "{{ __backup_run }}-backup"
       delegate_to: "{{ __backup_sql.host }}"
       register: __backup_ndb

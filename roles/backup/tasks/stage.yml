@@ -24,6 +24,7 @@
         name: "{{ __backup_source.name }}"
         id: "{{ __backup_source.ndb.id }}"
         node: "{{ item }}"
+        checkpoint_bytes: "{{ __backup_target.checkpoint_bytes }}"
         job: "{{ __backup_run }}-stage"
       delegate_to: "{{ item.host }}"
       loop: "{{ __backup_source.shares }}"

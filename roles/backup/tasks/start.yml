@@ -16,6 +16,7 @@
   connection: ssh
   delegate_to: "{{ __backup_zookeeper.host }}"
   become: true
+  ignore_unreachable: "{{ not ansible_check_mode }}"
   block:
     - name: Save the znodes
       lambdafs.cluster.zookeeper_copy:
@@ -30,7 +31,11 @@
         src: "{{ __backup_znodes_file }}"
         dest: "{{ __backup_started.new.directory }}/znodes.gz"
         flat: true
+      register: __backup_step
       when: not ansible_check_mode
+
+    - name: Check that ZooKeeper was reached
+      ansible.builtin.import_tasks: reached.yml
   always:
     - name: Remove the file of znodes
       ansible.builtin.import_tasks: unstage_znodes.yml

@@ -1,13 +1,19 @@
 ---
-- name: Remove the staged parts
-  lambdafs.cluster.ndb_restore_part:
-    state: absent
-    id: "{{ __backup_source.ndb.id }}"
-    data_dir: "{{ item.data_dir }}"
-    job: "{{ __backup_run }}-unstage"
-  connection: ssh
-  delegate_to: "{{ item.host }}"
-  become: true
-  loop: "{{ __backup_source.shares }}"
-  loop_control:
-    label: "{{ item.host }}"
+# On all data nodes, since an earlier run may have shared another backup differently
+- name: Free the disks of the data nodes
+  block:
+    - name: Remove the staged parts
+      lambdafs.cluster.ndb_restore_part:
+        state: absent
+        data_dir: "{{ item.data_dir }}"
+        job: "{{ __backup_run }}-unstage"
+      connection: ssh
+      delegate_to: "{{ item.host }}"
+      become: true
+      loop: "{{ __backup_data_nodes }}"
+      loop_control:
+        label: "{{ item.host }}"
+  rescue:
+    - name: Report that staged parts remain
+      ansible.builtin.debug:
+        msg: The staged parts could not be removed from every data node. The next backup, drill or restore removes them.

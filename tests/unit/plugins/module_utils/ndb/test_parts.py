@@ -15,7 +15,12 @@ from unittest.mock import Mock
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import no_progress
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import _part_http, _part_loading
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import PartError, pack, unpack
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import (
+    SPARE_BYTES,
+    PartError,
+    pack,
+    unpack,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_loading import StagedParts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_saving import SavedPart
 
@@ -130,8 +135,23 @@ def test_staging_resumes_and_verifies(tmp_path, share):
 
 
 def test_a_disk_without_room_for_the_unpacked_parts_is_refused(tmp_path, share):
-    with pytest.raises(PartError, match="MiB free, expected"):
+    with pytest.raises(PartError, match="share of the backup"):
         share[0].prepare(shutil.disk_usage(tmp_path).total)
+
+
+def test_parts_leave_room_for_the_redo_log_and_the_growth_of_checkpoints(tmp_path, share, monkeypatch):
+    mib = 2**20
+    monkeypatch.setattr(shutil, "disk_usage", lambda _path: Mock(free=SPARE_BYTES + 100 * mib))
+    for name, size in (("D8/DBLQH/S0.FragLog", 41 * mib), ("LCP/0/T9F0.Data", 4 * mib)):
+        path = tmp_path / "ndb_3_fs" / name
+        path.parent.mkdir(parents=True)
+        with path.open("wb") as file:
+            file.write(b"x" * min(size, 4 * mib))
+            file.truncate(size)
+    assert SavedPart(tmp_path, tmp_path / "marks", 1).reserve(Mock()) // mib == SPARE_BYTES // mib + 100 - 37
+    share[0].prepare(10 * mib, 56 * mib)
+    with pytest.raises(PartError, match="54 MiB for the growth of its checkpoints"):
+        share[0].prepare(10 * mib, 58 * mib)
 
 
 @pytest.mark.parametrize(

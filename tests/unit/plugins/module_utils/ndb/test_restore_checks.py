@@ -8,6 +8,7 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._restore_checks import (
     Target,
     capacity_problems,
+    largest_checkpoints,
     replacement_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._row_bounds import (
@@ -40,7 +41,7 @@ TARGET = Target(
     {3: Space(40 * MIB, 100 * MIB), 4: Space(40 * MIB, 100 * MIB)},
     {"db": 70 * MIB},
     {"ts_1": Space(60 * MIB, 128 * MIB)},
-    LIMITS | {"MinFreePct": 5, "NoOfReplicas": 2},
+    LIMITS | {"MinFreePct": 5, "NoOfReplicas": 2, "RecoveryWork": 50},
     [Table("db", "t", CREATE)],
     [],
 )
@@ -67,6 +68,11 @@ def test_a_drill_needs_room_beside_the_rows_and_a_restore_in_their_place(change,
     for is_drill, words in ((False, in_place), (True, in_a_drill)):
         found = " ".join(capacity_problems(BACKUP, replace(TARGET, **change), is_drill))
         assert (words in found) if words else (found == "")
+
+
+@pytest.mark.parametrize(("saved", "is_drill", "size"), [(80, True, 120), (20, False, 60), (160, False, 120)])
+def test_checkpoints_hold_both_databases_in_a_drill_and_the_larger_in_a_restore(saved, is_drill, size):
+    assert largest_checkpoints(BACKUP | {"memory": saved * MIB}, TARGET, is_drill) == size * MIB
 
 
 def test_a_restore_that_would_be_unusable_or_drop_unsaved_objects_is_rejected():
