@@ -13,11 +13,9 @@
 ## Value of the tag Project on all AWS resources of the deployment.
 # lambdafs_project: LambdaFS
 
-## AWS region; taken from AWS_REGION or AWS_DEFAULT_REGION if one is set.
-# lambdafs_region: >-
-#   {{ lookup('ansible.builtin.env', 'AWS_REGION')
-#      or lookup('ansible.builtin.env', 'AWS_DEFAULT_REGION')
-#      or 'us-east-1' }}
+## AWS region. Unless it is set, AWS_REGION, AWS_DEFAULT_REGION and the AWS profile take precedence over the
+## default.
+# lambdafs_region: us-east-1
 
 ## Additional tags for all AWS resources of the deployment.
 # lambdafs_tags: {}
@@ -25,8 +23,8 @@
 ## Directory on the control node for the state of the deployment, such as passwords and pinned host keys.
 ## LAMBDAFS_STATE_DIR sets its parent directory.
 # lambdafs_state_dir: >-
-#   {{ lookup('ansible.builtin.env', 'LAMBDAFS_STATE_DIR',
-#             default=lookup('ansible.builtin.env', 'HOME') ~ '/.local/state/lambdafs') }}/{{ lambdafs_cluster_name }}
+#   {{ lookup('ansible.builtin.env', 'LAMBDAFS_STATE_DIR')
+#      or '~/.local/state/lambdafs' | expanduser }}/{{ lambdafs_cluster_name }}
 
 ## Where passwords, keys and certificates of the deployment are stored. folder uses only lambdafs_state_dir.
 ## parameter_store also stores them encrypted in AWS Systems Manager Parameter Store, so that other control nodes
@@ -123,7 +121,8 @@
 ## Whether the private subnets reach the internet through a NAT gateway, which AWS charges by the hour.
 # lambdafs_nat_gateway: true
 
-## Name of the security group of all VMs.
+## Name of the security group of all VMs. If its VPC already has a group of that name, a hyphen and
+## lambdafs_cluster_name are appended.
 # lambdafs_security_group_name: lambda-fs-security-group
 
 ## CIDR blocks that may connect to the VMs over SSH. If empty, the public address of this control node, as
@@ -164,7 +163,7 @@
 
 ## SSH private key for the VMs, readable only by its owner. Leave it empty for a key in ssh-agent, and set
 ## lambdafs_ssh_public_key.
-# lambdafs_ssh_private_key_file: "{{ lookup('ansible.builtin.env', 'HOME') }}/.ssh/id_ed25519"
+# lambdafs_ssh_private_key_file: "{{ '~/.ssh/id_ed25519' | expanduser }}"
 
 ## Public key that belongs to lambdafs_ssh_private_key_file.
 # lambdafs_ssh_public_key_file: "{{ lambdafs_ssh_private_key_file }}.pub"

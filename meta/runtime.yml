@@ -4,6 +4,7 @@ action_groups:
   aws:
     - metadata:
         extend_group: [amazon.aws.aws]
+    - _deployment_identity
     - aws_deployment_info
     - aws_deployment_teardown
     - aws_preflight_info

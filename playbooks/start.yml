@@ -25,6 +25,12 @@
     __aws_compute_state: running
     __aws_eks_restores_sizes: true
   tasks:
+    - name: Check the identity of the deployment
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.state
+        tasks_from: identity.yml
+        rolespec_validate: false
+      tags: [always]
     - name: Start ZooKeeper
       ansible.builtin.import_role: &start
         name: lambdafs.cluster.aws_compute

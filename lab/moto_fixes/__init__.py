@@ -23,6 +23,7 @@ _AREAS = (
     "oidc_providers",
     "quotas",
     "rule_descriptions",
+    "server_certificates",
     "tags",
     "zones",
 )

@@ -12,15 +12,15 @@ description:
   - This filter is internal to the collection's roles and may change in any release.
 author:
   - lambdafs.cluster developers (@lambdafs)
-positional: deployment, timeout
+positional: identity, timeout
 options:
   _input:
     description: The result of M(lambdafs.cluster.aws_deployment_teardown) in check mode.
     type: dict
     required: true
-  deployment:
-    description: The deployment's name and region, as printed.
-    type: str
+  identity:
+    description: The result of the check of the deployment's identity.
+    type: dict
     required: true
   timeout:
     description: The time limit of each stage, in seconds.
@@ -31,7 +31,7 @@ options:
 EXAMPLES = r"""
 - name: Print the result
   ansible.builtin.debug:
-    msg: "{{ found | lambdafs.cluster._teardown_plan(deployment, timeout) }}"
+    msg: "{{ found | lambdafs.cluster._teardown_plan(identity, timeout) }}"
 """
 
 RETURN = r"""

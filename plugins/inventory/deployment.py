@@ -89,7 +89,9 @@ class _Loader:
 
     def load_from_file(self, file_name: str, *arguments: Any, **options: Any) -> Any:
         if file_name == self._path:
-            return {**self._config, "plugin": FINDER}
+            # boto3 reads AWS_PROFILE itself. As an option it conflicts with access keys, which playbooks report
+            has_profile = self._config.keys() & {"profile", "aws_profile", "boto_profile"}
+            return {**({} if has_profile else {"profile": ""}), **self._config, "plugin": FINDER}
         return self._loader.load_from_file(file_name, *arguments, **options)
 
 

@@ -46,7 +46,8 @@ def test_defaults_and_argument_specs_name_the_same_settings(role: Path) -> None:
 
 
 @every_role
-def test_defaults_and_argument_specs_agree_on_every_value(role: Path) -> None:
+def test_defaults_and_argument_specs_agree_on_every_value(role: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("AWS_REGION", "us-east-1")
     documented = {name: spec["default"] for name, spec in options_of(role).items() if "default" in spec}
     defaults = defaults_of(role)
     # A default that falls back on upstream's name comes to what is documented where that name is not given

@@ -14,8 +14,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._resources im
     has_tags,
     subnet_ids,
 )
-
-_DEFAULT_ROUTE = "0.0.0.0/0"
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._route_table_plan import route_table_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._subnet_conflicts import subnet_conflicts
 
 
 def network_plan(
@@ -30,7 +30,7 @@ def network_plan(
         resources: the deployment's resources at the start of the run, from aws_deployment_info.
         vpcs: the VPCs that were found by ID, by the deployment's tags or by name.
         wanted: `cluster_name`, `region`, `tags`, `vpc_id`, `vpc_name`, `vpc_cidr`, `public_cidrs`, `private_cidrs`
-            and `nat_gateway`.
+            and `nat_gateway`; and `vpc_subnets`, all subnets of the VPC, if one of the deployment's is missing.
         created: the results of this run's tasks for the `vpc`, `internet_gateway`, `subnets` and `nat_gateway`.
     """
     vpc = _vpc(vpcs, wanted, created["vpc"])
@@ -56,9 +56,15 @@ def network_plan(
     ]
     internet_id = attached[0] if attached else created["internet_gateway"].get("gateway_id") or PLACEHOLDER_ID
     nat_id = available[0] if available else created["nat_gateway"].get("nat_gateway_id", PLACEHOLDER_ID)
-    tables = resources["route_tables"]
-    public = _route_table(tables, wanted, "public", public_ids, internet_id)
-    private = _route_table(tables, wanted, "private", private_ids, nat_id if wanted["nat_gateway"] else "")
+    public = _route_table(resources, wanted, "public", public_ids, {"gateway_id": internet_id})
+    nat = {"nat_gateway_id": nat_id} if wanted["nat_gateway"] else {}
+    private = _route_table(resources, wanted, "private", private_ids, nat)
+    overlaps = [
+        problem
+        for one in vpcs
+        if one["id"] == vpc["id"]
+        for problem in subnet_conflicts(one, resources["subnets"], wanted["vpc_subnets"], wanted)
+    ]
     nat_is_complete = not wanted["nat_gateway"] or bool(resources["elastic_ips"] and available)
     return {
         "vpc": vpc,
@@ -66,6 +72,7 @@ def network_plan(
         "nat_gateway": {"id": nat_id, "is_current": bool(available)},
         "public": public,
         "private": private,
+        "problems": vpc["problems"] or [*overlaps, *public["problems"], *private["problems"]],
         # Without the private route table, which a later play handles
         "is_current": vpc["is_current"] and bool(attached) and nat_is_complete and public["is_current"],
     }
@@ -125,28 +132,12 @@ def _cidr_problems(vpc: Resource, wanted: Mapping[str, Any]) -> list[str]:
 
 
 def _route_table(
-    tables: Sequence[Resource], wanted: Mapping[str, Any], side: str, subnets: list[str], gateway: str
+    resources: Mapping[str, Sequence[Resource]],
+    wanted: Mapping[str, Any],
+    side: str,
+    subnets: Sequence[str],
+    gateway: Mapping[str, str],
 ) -> dict[str, Any]:
-    """Plan the route table of the public or private subnets. It has a default route to `gateway`, or no route."""
-    name = f"{wanted['cluster_name']}-{side}"
-    found = [table for table in tables if table["name"] == name]
-    target = "gateway_id" if side == "public" else "nat_gateway_id"
-    return {
-        "table_id": found[0]["id"] if found else "",
-        "tags": {**wanted["tags"], "Name": name},
-        "subnet_ids": subnets,
-        "routes": [{"dest": _DEFAULT_ROUTE, target: gateway}] if gateway else [],
-        "is_current": len(found) == 1
-        and has_tags(found[0], wanted["tags"])
-        and sorted(one.get("subnet_id", "") for one in found[0]["associations"]) == sorted(subnets)
-        and _routes(found[0]) == ([(_DEFAULT_ROUTE, "active", gateway)] if gateway else []),
-    }
-
-
-def _routes(table: Resource) -> list[tuple[str, str, str]]:
-    """Return the destination, state and gateway of each route except the VPC's local route."""
-    return [
-        (one.get("destination_cidr_block", ""), one["state"], one.get("nat_gateway_id", one.get("gateway_id", "")))
-        for one in table["routes"]
-        if one.get("gateway_id") != "local"
-    ]
+    tags = {**wanted["tags"], "Name": f"{wanted['cluster_name']}-{side}"}
+    nat_gateways = [one["id"] for one in resources["nat_gateways"]]
+    return route_table_plan(resources["route_tables"], tags, subnets, gateway, nat_gateways)

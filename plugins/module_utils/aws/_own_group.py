@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._resources import select_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import OWNER_SPEC, Owner, Resource
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing import list_resources
 
@@ -20,4 +21,4 @@ def own_group(ec2: Any, params: Mapping[str, Any]) -> Resource | None:
         AnsibleAWSError: EC2 cannot be queried.
     """
     found = list_resources({"ec2": ec2}, ["security_groups"], Owner(params["cluster_name"], params["project"]))
-    return next((group for group in found["security_groups"] if group["group_name"] == params["group_name"]), None)
+    return dict(select_group(found["security_groups"], params["group_name"], params["cluster_name"])) or None

@@ -23,3 +23,14 @@ def subnet_ids(cidrs: Iterable[str], subnets: Iterable[Resource]) -> list[str]:
     """Return the ID of the subnet with each CIDR. If two subnets have the same CIDR, the later one is used."""
     ids = {subnet["cidr_block"]: subnet.get("id", PLACEHOLDER_ID) for subnet in subnets}
     return [ids.get(cidr, PLACEHOLDER_ID) for cidr in cidrs]
+
+
+def group_names(name: str, cluster_name: str) -> tuple[str, str]:
+    """Return the names of a deployment's security group. It gets the second if its VPC already has the first."""
+    return name, f"{name}-{cluster_name}"
+
+
+def select_group(groups: Iterable[Resource], name: str, cluster_name: str) -> Resource:
+    """Return the group of the VMs among the deployment's security groups, or an empty mapping."""
+    by_name = {group["group_name"]: group for group in groups}
+    return next((by_name[one] for one in group_names(name, cluster_name) if one in by_name), {})

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._resources import group_names, has_tags, select_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._ssh_access import (
     DESCRIPTION,
     admitting,
@@ -23,21 +24,25 @@ _SOURCES = {
 
 
 def security_group_plan(groups: Sequence[Mapping[str, Any]], wanted: Mapping[str, Any]) -> dict[str, Any]:
-    """The inbound `rules` for amazon.aws.ec2_security_group, the rules that are `removed`, and whether it `is_current`.
+    """The `name`, `tags` and inbound `rules` for amazon.aws.ec2_security_group, and how the group differs.
+
+    That is the rules that are `removed`, whether it `is_current`, and `problems`.
 
     Args:
         groups: the deployment's security groups.
-        wanted: `name`, `vpc_id` and `tags` of the group; the operator's `cidrs`, or else `address`; and `node_group`,
-            the id of the group of the EKS nodes if there is one.
+        wanted: `name`, `vpc_id` and `tags` of the group; `cluster_name`; the operator's `cidrs`, or else `address`;
+            `node_group`, the id of the group of the EKS nodes if there is one; and, if the deployment has no group,
+            the `others` of the VPC and the deployment's `instances`.
     """
-    group = next(
-        (one for one in groups if (one["group_name"], one["vpc_id"]) == (wanted["name"], wanted["vpc_id"])), {}
-    )
+    own = [one for one in groups if one["vpc_id"] == wanted["vpc_id"]]
+    group = select_group(own, wanted["name"], wanted["cluster_name"])
+    name, problems = (group["group_name"], []) if group else _unused_name(wanted)
+    tags = {**wanted["tags"], "Name": name}
     ssh = dict.fromkeys(wanted["cidrs"], DESCRIPTION) or admitting(
         ssh_rules(group), wanted["address"], today(), dates_all=True
     )
     rules: list[dict[str, Any]] = [
-        {"proto": "all", "group_name": wanted["name"], "rule_desc": "Everything between members"},
+        {"proto": "all", "group_name": name, "rule_desc": "Everything between members"},
         *({"proto": "tcp", "ports": [22], "cidr_ip": cidr, "rule_desc": text} for cidr, text in ssh.items()),
     ]
     if wanted["node_group"]:
@@ -50,10 +55,34 @@ def security_group_plan(groups: Sequence[Mapping[str, Any]], wanted: Mapping[str
         expected[f"inbound {'tcp 22' if 'ports' in rule else 'all'} from {source}"] = rule["rule_desc"]
     live = dict(_live_rules(group))
     return {
+        "name": name,
+        "tags": tags,
         "rules": rules,
+        "problems": problems,
         "removed": [f"{rule} ({text})" if text else rule for rule, text in live.items() if rule not in expected],
-        "is_current": live == expected and all(group["tags"].get(key) == wanted["tags"][key] for key in wanted["tags"]),
+        "is_current": live == expected and has_tags(group, tags),
     }
+
+
+def _unused_name(wanted: Mapping[str, Any]) -> tuple[str, list[str]]:
+    """The name for a new group, and why it cannot be created."""
+    names = group_names(wanted["name"], wanted["cluster_name"])
+    taken = {one["group_name"]: one["group_id"] for one in wanted["others"] if one["group_name"] in names}
+    used = {group["group_id"] for instance in wanted["instances"] for group in instance["security_groups"]}
+    if lost := used.intersection(taken.values()):
+        return names[0], [
+            f"Found the deployment's instances in security group {min(lost)}, expected it to have the tags "
+            f"Cluster={wanted['cluster_name']} and Project={wanted['tags']['Project']}: restore them. If another "
+            "deployment uses the same group, first give that one a group of its own, with its tags, and move its "
+            "instances there."
+        ]
+    unused = [name for name in names if name not in taken]
+    if not unused:
+        return names[0], [
+            f"Found the security groups {' and '.join(names)} in VPC {wanted['vpc_id']} without the deployment's "
+            "tags, expected an unused name: set lambdafs_security_group_name."
+        ]
+    return unused[0], []
 
 
 def _live_rules(group: Mapping[str, Any]) -> Iterator[tuple[str, str]]:

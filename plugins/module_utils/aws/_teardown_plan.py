@@ -10,10 +10,22 @@ from typing import Any
 _SLOW_STAGES = ("groups", "machines")
 
 
-def teardown_plan(found: Mapping[str, Any], deployment: str, timeout: int | str) -> dict[str, Any]:
-    """Return the lines of the `overview`, the stages in `batches` with the slow ones first, and `has_eks`."""
-    resources, stages = found["plan"], found["stages"]
-    overview = [f"No resources have the tags of {deployment}"]
+def teardown_plan(found: Mapping[str, Any], identity: Mapping[str, Any], timeout: int | str) -> dict[str, Any]:
+    """Return the lines of the `overview`, the stages in `batches` with the slow ones first, and `has_eks`.
+
+    Args:
+        found: the result of aws_deployment_teardown in check mode.
+        identity: the result of _deployment_identity.
+        timeout: seconds per stage.
+    """
+    resources, stages, deployment = found["plan"], found["stages"], identity["text"]
+    overview = [
+        f"No resources have the tags of {deployment}",
+        f"It was last seen there, according to {identity['directory']}, so it has been deleted"
+        if identity["was_seen"]
+        else f"{identity['directory']} has no record of where it was last seen. If it still exists, it is in another "
+        "region or account",
+    ]
     if resources:
         overview = [
             f"{len(resources)} resources have the tags of {deployment}",

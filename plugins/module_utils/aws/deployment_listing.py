@@ -20,6 +20,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_ki
     Owner,
     Resource,
     Resources,
+    belongs_to,
     items_of,
     to_resources,
 )
@@ -32,7 +33,7 @@ THREADS = 8
 def connect(module: AnsibleAWSModule, kinds: Iterable[str]) -> Clients:
     """Return one boto3 client for each service that lists the kinds."""
     rows = [KINDS_BY_NAME[name] for name in kinds]
-    services = sorted({*(row.service for row in rows), *("eks" for row in rows if row.mark)})
+    services = sorted({*(row.service for row in rows), *(one for row in rows if row.mark for one in ("ec2", "eks"))})
     return {service: module.client(service) for service in services}
 
 
@@ -76,7 +77,23 @@ def list_kind(clients: Clients, kind: Kind, owner: Owner) -> list[Resource]:
         items = listing(AWSRetry.jittered_backoff()(LISTERS[kind.name]))(clients[kind.service], owner)
     else:
         items = list_items(clients, kind, ansible_dict_to_tag_filter_dict(tags))
-    return to_resources(kind, items, tags)
+    found = to_resources(kind, items, tags)
+    if kind.mark and found:
+        subnets = list_kind(clients, KINDS_BY_NAME["subnets"], owner)
+        return [one for one in found if _is_created_for(one, owner, subnets)]
+    return found
+
+
+def _is_created_for(resource: Resource, owner: Owner, subnets: list[Resource]) -> bool:
+    """Whether Kubernetes created a resource for this deployment, and not for an earlier EKS cluster of the same name.
+
+    Volumes have the deployment's tags, and network resources are in its subnets. A log group has only its name.
+    """
+    if "volume_id" in resource:
+        return belongs_to(resource, owner)
+    if used := resource.get("subnets") or resource.get("subnet_id"):
+        return any(subnet["id"] in used for subnet in subnets)
+    return "vpc_id" not in resource or any(subnet["vpc_id"] == resource["vpc_id"] for subnet in subnets)
 
 
 class AskedOnce:

@@ -112,7 +112,8 @@ def below_path(client: Any, owner: Owner, kind: str) -> list[Item]:
     """Return the owner's IAM resources of one kind."""
     row = KINDS_BY_NAME[kind]
     pages = client.get_paginator(row.operation).paginate(PathPrefix=owner.path)
-    return [with_tags(item, owner) for page in pages for item in items_of(page, row.path)]
+    found = [item for page in pages for item in items_of(page, row.path)]
+    return [with_tags(item, owner) for item in found if item["Path"] == owner.path]
 
 
 def roles(client: Any, owner: Owner) -> list[Item]:

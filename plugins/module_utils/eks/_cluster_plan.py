@@ -12,6 +12,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._resources im
     PLACEHOLDER_ID,
     Resource,
     has_tags,
+    select_group,
     subnet_ids,
 )
 
@@ -29,12 +30,11 @@ def eks_cluster_plan(
             `private_cidrs`, `nat_gateway` and `security_group`.
     """
     public, private = (subnet_ids(wanted[key], subnets) for key in ("public_cidrs", "private_cidrs"))
-    vm_groups = [one["id"] for one in groups if one["group_name"] == wanted["security_group"]]
     return {
         "control_subnets": private + public,
         # Nodes need internet access to pull images and to call AWS APIs
         "node_subnets": private if wanted["nat_gateway"] else public,
-        "vm_group": vm_groups[0] if vm_groups else PLACEHOLDER_ID,
+        "vm_group": select_group(groups, wanted["security_group"], wanted["cluster_name"]).get("id", PLACEHOLDER_ID),
         "problem": _problem(clusters[0], wanted) if clusters else "",
     }
 

@@ -11,9 +11,12 @@ import zlib
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+IDENTITY_FILE = "deployment.json"
+"""Name of the file that records which deployment the directory belongs to."""
 # Files that each control node regenerates from AWS, and its local results
 DERIVED = (
     "benchmarks",
+    IDENTITY_FILE,
     "eks_token",
     "experiments",
     "known_hosts",

@@ -50,6 +50,7 @@
     name: "{{ item.name }}"
     filters:
       tag:Cluster: "{{ lambdafs_cluster_name }}"
+      tag:Project: "{{ lambdafs_project }}"
       tag:Component: "{{ item.tags.Component }}"
       tag:Index: "{{ item.tags.Index }}"
       instance-state-name: [pending, running, stopping, stopped]

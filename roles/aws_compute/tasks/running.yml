@@ -4,6 +4,7 @@
     region: "{{ lambdafs_region }}"
     filters:
       tag:Cluster: "{{ lambdafs_cluster_name }}"
+      tag:Project: "{{ lambdafs_project }}"
       tag:Name: "{{ __aws_compute_names }}"
   register: __aws_compute_instances
   until: >-

@@ -27,3 +27,14 @@
     names: ["{{ __aws_eks_roles.cluster.name }}", "{{ __aws_eks_roles.node.name }}", "{{ __aws_eks_roles.driver.name }}"]
     boundary: "/{{ lambdafs_project }}/{{ __lambdafs_role_boundary }}"
   register: __aws_eks_found_roles
+
+- name: Check that existing IAM roles belong to this deployment
+  ansible.builtin.assert:
+    that: __aws_eks_foreign_roles | length == 0
+    fail_msg: >-
+      Found the IAM roles {{ __aws_eks_foreign_roles | join(', ') }}, expected none of those names outside the path
+      {{ __lambdafs_iam_path }}: choose another lambdafs_cluster_name.
+    quiet: true
+  vars:
+    __aws_eks_foreign_roles: >-
+      {{ __aws_eks_found_roles.roles | rejectattr('path', 'eq', __lambdafs_iam_path) | map(attribute='arn') }}

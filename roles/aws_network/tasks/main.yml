@@ -16,6 +16,13 @@
   when: __aws_network_steady
   tags: [configure]
 
+- name: Bind the state directory before the first resource is created
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.state
+    tasks_from: claim.yml
+    rolespec_validate: false
+  tags: [configure]
+
 - name: Create the VPC and its internet gateway
   ansible.builtin.import_tasks: vpc.yml
   tags: [configure]

@@ -26,8 +26,27 @@
   register: __aws_network_named
   when: lambdafs_vpc_id | length == 0 and __aws_network_known.vpcs | length == 0
 
-- name: Check that the settings select one VPC with room for the subnets
+# The modules that create subnets and security groups would take over one with the same CIDR or name
+- name: List all subnets of the VPC
+  amazon.aws.ec2_vpc_subnet_info:
+    region: "{{ lambdafs_region }}"
+    filters:
+      vpc-id: "{{ __aws_network_vpcs | map(attribute='id') }}"
+  register: __aws_network_vpc_subnets
+  when: __aws_network_vpcs | length > 0 and __aws_network_lacks_subnets
+
+- name: List all security groups of the VPC
+  amazon.aws.ec2_security_group_info:
+    region: "{{ lambdafs_region }}"
+    filters:
+      vpc-id: "{{ __aws_network_plan.vpc.id }}"
+  register: __aws_network_vpc_groups
+  when: __aws_network_vpcs | length > 0 and __aws_network_lacks_group
+
+- name: Check that the settings fit the VPC and what it contains
   ansible.builtin.assert:
-    that: __aws_network_plan.vpc.problems | length == 0
-    fail_msg: "{{ __aws_network_plan.vpc.problems | join('\n') }}"
+    that: __aws_network_problems | length == 0
+    fail_msg: "{{ __aws_network_problems | join('\n') }}"
     quiet: true
+  vars:
+    __aws_network_problems: "{{ __aws_network_plan.problems + __aws_network_group_plan.problems }}"

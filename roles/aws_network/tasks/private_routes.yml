@@ -28,7 +28,9 @@
     lookup: "{{ 'id' if __aws_network_plan.private.table_id else 'tag' }}"
     route_table_id: "{{ __aws_network_plan.private.table_id or omit }}"
     subnets: "{{ __aws_network_plan.private.subnet_ids }}"
+    purge_subnets: false
     routes: "{{ __aws_network_plan.private.routes }}"
+    purge_routes: "{{ __aws_network_plan.private.purge_routes }}"
     tags: "{{ __aws_network_plan.private.tags }}"
     purge_tags: false
   when: not __aws_network_plan.private.is_current

@@ -7,13 +7,13 @@
 - name: Create or update the security group
   amazon.aws.ec2_security_group:
     region: "{{ lambdafs_region }}"
-    name: "{{ lambdafs_security_group_name }}"
+    name: "{{ __aws_network_group_plan.name }}"
     description: "Members of cluster {{ lambdafs_cluster_name }}, and SSH from its operator"
     vpc_id: "{{ __aws_network_plan.vpc.id }}"
     rules: "{{ __aws_network_group_plan.rules }}"
     rules_egress:
       - proto: all
         cidr_ip: 0.0.0.0/0
-    tags: "{{ __aws_network_wanted_group.tags }}"
+    tags: "{{ __aws_network_group_plan.tags }}"
     purge_tags: false
   when: not __aws_network_group_plan.is_current

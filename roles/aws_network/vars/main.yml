@@ -1,9 +1,14 @@
 ---
 __aws_network_resources: "{{ __lambdafs_listed | combine(__aws_network_found.resources) }}"
+__aws_network_vpcs: "{{ __aws_network_named.vpcs | default(__aws_network_known.vpcs) }}"
+__aws_network_lacks_subnets: >-
+  {{ (__lambdafs_public_subnet_cidrs + __lambdafs_private_subnet_cidrs)
+     is not subset(__aws_network_resources.subnets | map(attribute='cidr_block')) }}
+__aws_network_lacks_group: >-
+  {{ __aws_network_resources.security_groups
+     | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name) | length == 0 }}
 __aws_network_plan: >-
-  {{ __aws_network_resources
-     | lambdafs.cluster._network_plan(__aws_network_named.vpcs | default(__aws_network_known.vpcs),
-                                      __aws_network_wanted, __aws_network_created) }}
+  {{ __aws_network_resources | lambdafs.cluster._network_plan(__aws_network_vpcs, __aws_network_wanted, __aws_network_created) }}
 __aws_network_wanted:
   cluster_name: "{{ lambdafs_cluster_name }}"
   region: "{{ lambdafs_region }}"
@@ -14,6 +19,7 @@ __aws_network_wanted:
   public_cidrs: "{{ __lambdafs_public_subnet_cidrs }}"
   private_cidrs: "{{ __lambdafs_private_subnet_cidrs }}"
   nat_gateway: "{{ lambdafs_nat_gateway | bool }}"
+  vpc_subnets: "{{ __aws_network_vpc_subnets.subnets | default([]) }}"
 __aws_network_created:
   vpc: "{{ __aws_network_vpc | default({}) }}"
   internet_gateway: "{{ __aws_network_internet_gateway | default({}) }}"
@@ -31,7 +37,10 @@ __aws_network_group_plan: >-
 __aws_network_wanted_group:
   name: "{{ lambdafs_security_group_name }}"
   vpc_id: "{{ __aws_network_plan.vpc.id }}"
-  tags: "{{ __lambdafs_tags | combine({'Name': lambdafs_security_group_name}) }}"
+  cluster_name: "{{ lambdafs_cluster_name }}"
+  tags: "{{ __lambdafs_tags }}"
+  others: "{{ __aws_network_vpc_groups.security_groups | default([]) }}"
+  instances: "{{ __aws_network_resources.instances | default([]) if __aws_network_lacks_group else [] }}"
   cidrs: "{{ __lambdafs_operator_cidrs }}"
   address: "{{ __aws_network_operator.content | default('') | trim }}"
   # The aws_eks role adds the rule for this group when it creates the cluster

@@ -42,8 +42,9 @@ __aws_scaling_network:
        | map(attribute='id')
        | default([__aws_scaling_placeholder_id], true) }}
   security_group: >-
-    {{ __aws_scaling_places.security_groups | selectattr('group_name', 'eq', lambdafs_security_group_name)
-       | map(attribute='id') | first | default(__aws_scaling_placeholder_id) }}
+    {{ (__aws_scaling_places.security_groups
+        | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name)).id
+       | default(__aws_scaling_placeholder_id) }}
   key_name: "{{ lambdafs_key_name }}"
 __aws_scaling_is_planned: >-
   {{ __aws_scaling_found is defined and __aws_scaling_network.security_group != __aws_scaling_placeholder_id }}

@@ -1,6 +1,6 @@
 ---
 # Where backups are stored, and which one is read
-backup_location: "{{ lookup('ansible.builtin.env', 'HOME') }}/lambdafs-backups"
+backup_location: "{{ '~/lambdafs-backups' | expanduser }}"
 backup_staging_dir: /var/tmp/lambdafs-backups
 backup_cluster: "{{ lambdafs_cluster_name }}"
 backup_name: ""

@@ -11,7 +11,7 @@ argument_specs:
     options:
       backup_location:
         type: str
-        default: "{{ lookup('ansible.builtin.env', 'HOME') }}/lambdafs-backups"
+        default: "{{ '~/lambdafs-backups' | expanduser }}"
         description:
           - Directory on the control node that stores the backups, with one subdirectory per deployment.
           - Can also be an S3 location, C(s3://BUCKET) or C(s3://BUCKET/PREFIX).

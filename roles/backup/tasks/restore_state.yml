@@ -29,6 +29,14 @@
         msg: "{{ __backup_passphrase_problem }} Rows and znodes are restored without it."
       when: __backup_secrets is not mapping
 
+    - name: Bind the state directory before it gets secrets
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.state
+        tasks_from: claim.yml
+        apply:
+          tags: [always]
+      when: __backup_missing_files | length > 0
+
     - name: Create the directories of missing files
       ansible.builtin.file:
         path: "{{ item }}"

@@ -14,6 +14,12 @@
     - name: Check the control node
       ansible.builtin.import_tasks: control_node.yml
 
+    - name: Check the identity of the deployment
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.state
+        tasks_from: identity.yml
+        rolespec_validate: false
+
     - name: Check that the inventory belongs to this deployment
       ansible.builtin.assert:
         that: __preflight_other_deployment | length == 0

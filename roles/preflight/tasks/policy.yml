@@ -1,4 +1,13 @@
 ---
+- name: Check that the state directory belongs to this deployment
+  lambdafs.cluster._deployment_identity:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    directory: "{{ lambdafs_state_dir }}"
+    offline: true
+    profile: "" # no credentials are used, so a profile beside access keys is no conflict
+
 - name: Check that the policy fits into a managed policy
   ansible.builtin.assert:
     that: __preflight_policy_size | int <= 6144

@@ -2,14 +2,11 @@
 # Identity
 lambdafs_cluster_name: "{{ lookup('ansible.builtin.env', 'LAMBDAFS_CLUSTER_NAME', default='lambdafs') }}"
 lambdafs_project: LambdaFS
-lambdafs_region: >-
-  {{ aws_region | default(lookup('ansible.builtin.env', 'AWS_REGION')
-                          or lookup('ansible.builtin.env', 'AWS_DEFAULT_REGION')
-                          or 'us-east-1') }}
+lambdafs_region: "{{ aws_region | default(lookup('lambdafs.cluster._default_region')) }}"
 lambdafs_tags: {}
 lambdafs_state_dir: >-
-  {{ lookup('ansible.builtin.env', 'LAMBDAFS_STATE_DIR',
-            default=lookup('ansible.builtin.env', 'HOME') ~ '/.local/state/lambdafs') }}/{{ lambdafs_cluster_name }}
+  {{ lookup('ansible.builtin.env', 'LAMBDAFS_STATE_DIR')
+     or '~/.local/state/lambdafs' | expanduser }}/{{ lambdafs_cluster_name }}
 lambdafs_state_store: folder
 
 # Selects the defaults for counts, instance types and disks
@@ -62,7 +59,7 @@ lambdafs_host_keys_timeout: 600
 lambdafs_ssh_timeout: 300
 lambdafs_key_name: "{{ ssh_keypair_name | default(lambdafs_cluster_name ~ '-key') }}"
 lambdafs_ssh_user: ubuntu
-lambdafs_ssh_private_key_file: "{{ ssh_key_path | default(lookup('ansible.builtin.env', 'HOME') ~ '/.ssh/id_ed25519') }}"
+lambdafs_ssh_private_key_file: "{{ ssh_key_path | default('~/.ssh/id_ed25519' | expanduser) }}"
 lambdafs_ssh_public_key_file: "{{ lambdafs_ssh_private_key_file }}.pub"
 lambdafs_ssh_public_key: ""
 

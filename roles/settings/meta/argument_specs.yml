@@ -23,12 +23,10 @@ argument_specs:
           - Value of the tag C(Project) on all AWS resources of the deployment.
       lambdafs_region:
         type: str
-        default: >-
-          {{ lookup('ansible.builtin.env', 'AWS_REGION')
-             or lookup('ansible.builtin.env', 'AWS_DEFAULT_REGION')
-             or 'us-east-1' }}
+        default: us-east-1
         description:
-          - AWS region; taken from E(AWS_REGION) or E(AWS_DEFAULT_REGION) if one is set.
+          - AWS region.
+          - Unless it is set, E(AWS_REGION), E(AWS_DEFAULT_REGION) and the AWS profile take precedence over the default.
       lambdafs_tags:
         type: dict
         default: {}
@@ -37,8 +35,8 @@ argument_specs:
       lambdafs_state_dir:
         type: path
         default: >-
-          {{ lookup('ansible.builtin.env', 'LAMBDAFS_STATE_DIR',
-                    default=lookup('ansible.builtin.env', 'HOME') ~ '/.local/state/lambdafs') }}/{{ lambdafs_cluster_name }}
+          {{ lookup('ansible.builtin.env', 'LAMBDAFS_STATE_DIR')
+             or '~/.local/state/lambdafs' | expanduser }}/{{ lambdafs_cluster_name }}
         description:
           - Directory on the control node for the state of the deployment, such as passwords and pinned host keys.
           - E(LAMBDAFS_STATE_DIR) sets its parent directory.
@@ -176,7 +174,8 @@ argument_specs:
         type: str
         default: lambda-fs-security-group
         description:
-          - Name of the security group of all VMs.
+          - Name of the security group of all VMs. If its VPC already has a group of that name, a hyphen and
+            O(lambdafs_cluster_name) are appended.
       lambdafs_operator_cidrs:
         type: list
         elements: str
@@ -235,7 +234,7 @@ argument_specs:
           - SSH user on the VMs.
       lambdafs_ssh_private_key_file:
         type: path
-        default: "{{ lookup('ansible.builtin.env', 'HOME') }}/.ssh/id_ed25519"
+        default: "{{ '~/.ssh/id_ed25519' | expanduser }}"
         description:
           - SSH private key for the VMs, readable only by its owner. Leave it empty for a key in ssh-agent,
             and set O(lambdafs_ssh_public_key).

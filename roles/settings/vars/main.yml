@@ -133,5 +133,8 @@ __lambdafs_listed: >-
 __lambdafs_has_network: >-
   {{ (__lambdafs_private_subnet_cidrs + __lambdafs_public_subnet_cidrs)
      is subset(__lambdafs_listed.subnets | default([]) | map(attribute='cidr_block'))
-     and lambdafs_security_group_name in __lambdafs_listed.security_groups | default([]) | map(attribute='group_name') }}
+     and __lambdafs_security_group | length > 0 }}
+__lambdafs_security_group: >-
+  {{ __lambdafs_listed.security_groups | default([])
+     | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name) }}
 __lambdafs_offers_file: "{{ lambdafs_state_dir }}/offers.json"

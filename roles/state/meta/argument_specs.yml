@@ -12,6 +12,14 @@ argument_specs:
         type: bool
         default: true
         description: Whether this run changes the deployment, and therefore takes the lock.
+  identity:
+    short_description: Check that the state directory belongs to the deployment
+    description:
+      - Prints the account and region, and fails if C(lambdafs_state_dir) belongs to another deployment.
+  claim:
+    short_description: Bind the state directory to a deployment that does not exist yet
+    description:
+      - Records the account, region, project and name in C(lambdafs_state_dir).
   save:
     short_description: Save the state to the shared store
     description:

@@ -2,6 +2,9 @@
 - name: Check that no setting is ignored
   lambdafs.cluster.validate_sources:
 
+- name: Check the identity of the deployment
+  ansible.builtin.import_tasks: identity.yml
+
 - name: Lock and synchronize the deployment's state
   lambdafs.cluster.deployment_state:
     directory: "{{ lambdafs_state_dir }}"

@@ -20,3 +20,4 @@ teardown_state_files:
   - vm_ssh_key
   - vm_ssh_key.earlier
   - vm_ssh_key.pub
+  - deployment.json

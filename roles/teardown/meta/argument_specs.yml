@@ -46,5 +46,6 @@ argument_specs:
           - vm_ssh_key
           - vm_ssh_key.earlier
           - vm_ssh_key.pub
+          - deployment.json
         description:
           - Files and directories in C(lambdafs_state_dir) that are deleted with the deployment.

@@ -1,4 +1,10 @@
 ---
+- name: Check the identity of the deployment
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.state
+    tasks_from: identity.yml
+    rolespec_validate: false
+
 - name: Find the AWS resources with the deployment's tags
   lambdafs.cluster.aws_deployment_teardown:
     region: "{{ lambdafs_region }}"

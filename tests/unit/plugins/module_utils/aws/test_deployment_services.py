@@ -154,11 +154,13 @@ def test_what_kubernetes_made_for_a_foreign_cluster_of_the_name_is_not_looked_at
 
 def test_what_kubernetes_made_is_still_known_when_its_cluster_is_gone() -> None:
     gone: Exchange = ("describe_cluster", {"name": NAME}, "ResourceNotFoundException: no")
-    group = {"GroupId": "sg-1", "GroupName": "k8s-elb-1", "Tags": MARK}
+    group = {"GroupId": "sg-1", "GroupName": "k8s-elb-1", "VpcId": "vpc-1", "Tags": MARK}
+    groups = {"SecurityGroups": [group, group | {"GroupId": "sg-2", "VpcId": "vpc-of-an-earlier-cluster"}]}
+    subnets = {"Subnets": [{"SubnetId": "subnet-1", "VpcId": "vpc-1", "Tags": OWN_TAGS}]}
     sent = {"Filters": [{"Name": f"tag:kubernetes.io/cluster/{NAME}", "Values": ["owned"]}]}
     with (
         recorded("eks", gone) as eks,
-        recorded("ec2", ("describe_security_groups", sent, {"SecurityGroups": [group]})) as ec2,
+        recorded("ec2", ("describe_security_groups", sent, groups), ("describe_subnets", None, subnets)) as ec2,
     ):
         (found,) = list_kind({"eks": eks, "ec2": ec2}, KINDS_BY_NAME["kubernetes_security_groups"], OWNER)
-    assert found["name"] == "k8s-elb-1"
+    assert found["id"] == "sg-1"

@@ -14,6 +14,7 @@ WANTED = {
     "public_cidrs": ["10.0.1.0/24", "10.0.2.0/24"],
     "private_cidrs": ["10.0.3.0/24"],
     "nat_gateway": True,
+    "vpc_subnets": [],
 }
 VPC = {
     "id": "vpc-1",
@@ -28,13 +29,14 @@ DEFAULT = {"destination_cidr_block": "0.0.0.0/0", "gateway_id": "igw-1", "state"
 PUBLIC = {
     "id": "rtb-1",
     "name": "ours-public",
-    "tags": TAGS,
+    "tags": TAGS | {"Name": "ours-public"},
     "associations": [{"subnet_id": "subnet-2"}, {"subnet_id": "subnet-1"}],
     "routes": [LOCAL, DEFAULT],
 }
 PRIVATE = PUBLIC | {
     "id": "rtb-2",
     "name": "ours-private",
+    "tags": TAGS | {"Name": "ours-private"},
     "associations": [{"subnet_id": "subnet-3"}],
     "routes": [LOCAL, {"destination_cidr_block": "0.0.0.0/0", "nat_gateway_id": "nat-1", "state": "active"}],
 }
@@ -83,7 +85,6 @@ def test_a_vpc_that_differs_is_not_current(change):
         {"associations": PUBLIC["associations"][:1]},
         {"routes": [LOCAL]},
         {"routes": [DEFAULT | {"state": "blackhole"}]},
-        {"routes": [LOCAL, DEFAULT, DEFAULT | {"destination_cidr_block": "10.9.0.0/16"}]},
     ],
 )
 def test_a_route_table_that_differs_is_not_current(change):
@@ -105,9 +106,35 @@ def test_a_gateway_that_differs_is_not_current(change):
     assert plan(change)["is_current"] is False
 
 
-def test_without_a_nat_gateway_the_private_subnets_have_no_default_route():
-    found = plan({"nat_gateways": [], "elastic_ips": []}, nat_gateway=False)
-    assert (found["is_current"], found["private"]["routes"], found["private"]["is_current"]) == (True, [], False)
+def peered(cidr):
+    return {"destination_cidr_block": cidr, "vpc_peering_connection_id": "pcx-1", "state": "active"}
+
+
+def test_routes_and_associations_of_others_are_no_drift():
+    associations = [*PUBLIC["associations"], {"subnet_id": "subnet-9"}]
+    table = PUBLIC | {"routes": [LOCAL, DEFAULT, peered("10.9.0.0/16")], "associations": associations}
+    assert plan({"route_tables": [table]})["is_current"] is True
+
+
+def test_without_a_nat_gateway_only_the_default_route_is_removed():
+    table = PRIVATE | {"routes": [*PRIVATE["routes"], peered("10.9.0.0/16")]}
+    found = plan({"route_tables": [table]}, nat_gateway=False)["private"]
+    assert (found["routes"], found["purge_routes"], found["is_current"]) == ([{"dest": "10.9.0.0/16"}], True, False)
+
+
+def test_a_default_route_of_others_is_not_replaced():
+    tables = {"route_tables": [PUBLIC, PRIVATE | {"routes": [LOCAL, peered("0.0.0.0/0")]}]}
+    (problem,) = plan(tables)["problems"]
+    assert ("pcx-1" in problem, "lambdafs_nat_gateway" in problem) == (True, True)
+    without = plan(tables, nat_gateway=False)
+    assert (without["problems"], without["private"]["is_current"]) == ([], True)
+
+
+def test_an_overlapping_subnet_is_rejected_with_a_free_range():
+    theirs = [{"id": "subnet-9", "cidr_block": "10.0.0.0/23"}]
+    (problem,) = plan(EMPTY, [EXTERNAL], vpc_subnets=theirs)["problems"]
+    assert "10.0.1.0/24 overlaps subnet-9" in problem
+    assert '"lambdafs_public_subnet_cidrs": ["10.0.4.0/24", "10.0.2.0/24"]' in problem
 
 
 def test_a_first_run_uses_the_ids_of_what_it_created():

@@ -45,6 +45,9 @@ def test_a_failed_address_lookup_is_a_warning_with_its_cause(monkeypatch, tmp_pa
     assert "did not return this machine's IPv4 address" in warnings[0]
 
 
+ALONE = {"cluster_name": "ours", "others": [], "instances": []}
+
+
 def plan(*extra, cidrs=(OWN,)):
     members = [{"group_id": "sg-1", "description": "Everything between members"}]
     ssh = [{"cidr_ip": OWN, "description": DESCRIPTION}]
@@ -61,7 +64,7 @@ def plan(*extra, cidrs=(OWN,)):
         "ip_permissions_egress": [{"ip_protocol": "-1", "ip_ranges": [{"cidr_ip": "0.0.0.0/0"}]}],
     }
     wanted = {"name": "own", "vpc_id": "vpc-1", "tags": {"Name": "own"}, "cidrs": cidrs, "node_group": ""}
-    found = security_group_plan([group], wanted)
+    found = security_group_plan([group], ALONE | wanted)
     return found["is_current"], found["removed"]
 
 
@@ -79,7 +82,8 @@ def test_a_control_node_keeps_the_operators_of_its_own_group():
 
     def admitted(*groups):
         wanted = {"name": "own", "vpc_id": "vpc-1", "tags": {}, "cidrs": [], "address": "192.0.2.1", "node_group": ""}
-        return sorted(rule["cidr_ip"] for rule in security_group_plan(groups, wanted)["rules"] if "cidr_ip" in rule)
+        rules = security_group_plan(groups, ALONE | wanted)["rules"]
+        return sorted(rule["cidr_ip"] for rule in rules if "cidr_ip" in rule)
 
     assert admitted(group("other", "10.0.0.1/32"), group("own", OTHER)) == [OWN, OTHER]
     assert admitted() == [OWN]

@@ -1,0 +1,105 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _deployment_identity
+short_description: Check that a state directory belongs to a deployment (internal)
+version_added: 0.3.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Compares the account, region, project and name with those recorded in the directory, and fails if they differ.
+  - Records them in a directory without a record if the deployment exists. Fails if it does not exist, but the
+    directory holds the state of a deployment. Writing the record is not reported as a change.
+options:
+  directory:
+    description: The state directory on the control node.
+    type: path
+    required: true
+  claim:
+    description: Whether to write the record although the deployment does not exist yet.
+    type: bool
+    default: false
+  earlier:
+    description: The previous result in this run. If it is for the same deployment and directory, AWS is not queried.
+    type: dict
+    default: {}
+  offline:
+    description: Whether to compare an existing record without the account, which needs no credentials.
+    type: bool
+    default: false
+  region_from_config:
+    description:
+      - Whether only AWS's configuration file selects the region. The module then fails if the deployment exists in
+        C(us-east-1) instead. The action plugin determines this from the variable C(lambdafs_region).
+    type: bool
+    default: false
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.deployment
+  - lambdafs.cluster.attributes
+  - amazon.aws.common.modules
+  - amazon.aws.region.modules
+  - amazon.aws.boto3
+"""
+
+EXAMPLES = r"""
+- name: Check that the state directory belongs to this deployment
+  lambdafs.cluster._deployment_identity:
+    region: us-east-1
+    cluster_name: lambdafs
+    directory: ~/.local/state/lambdafs/lambdafs
+"""
+
+RETURN = r"""
+identity:
+  description: The C(account), C(region), C(project) and C(cluster_name).
+  returned: unless O(offline=true)
+  type: dict
+text:
+  description: The same for a message.
+  returned: unless O(offline=true)
+  type: str
+directory:
+  description: The state directory.
+  returned: unless O(offline=true)
+  type: str
+is_first:
+  description: Whether AWS was queried.
+  returned: unless O(offline=true)
+  type: bool
+was_seen:
+  description: Whether the directory had a record, or the deployment was found.
+  returned: unless O(offline=true)
+  type: bool
+"""
+
+from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import OWNER_SPEC
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity_check import check_identity
+
+ARGUMENT_SPEC = {
+    **OWNER_SPEC,
+    "directory": {"type": "path", "required": True},
+    "claim": {"type": "bool", "default": False},
+    "earlier": {"type": "dict", "default": {}},
+    "offline": {"type": "bool", "default": False},
+    "region_from_config": {"type": "bool", "default": False},
+}
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
+    try:
+        module.exit_json(**check_identity(module))
+    except AnsibleAWSError as error:
+        module.fail_json(msg=str(error))
+
+
+if __name__ == "__main__":
+    main()

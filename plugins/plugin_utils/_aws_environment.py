@@ -1,0 +1,79 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The region and the credentials that the operator's shell selects."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity import FALLBACK_REGION
+
+try:
+    from botocore.configloader import load_config, raw_config_parse
+    from botocore.exceptions import ConfigNotFound, ConfigParseError
+except ImportError:
+    HAS_BOTOCORE = False  # preflight reports it
+else:
+    HAS_BOTOCORE = True
+
+_REGIONS = ("AWS_REGION", "AWS_DEFAULT_REGION")
+_PROFILES = ("AWS_PROFILE", "AWS_DEFAULT_PROFILE")
+_KEYS = ("AWS_ACCESS_KEY_ID", "AWS_ACCESS_KEY", "AWS_SECRET_ACCESS_KEY", "AWS_SECRET_KEY", "AWS_SESSION_TOKEN")
+
+
+def default_region(environment: Mapping[str, str]) -> str:
+    """The region that the AWS CLI would use, or us-east-1 if it has none.
+
+    Raises:
+        ValueError: a configuration file of AWS cannot be parsed.
+    """
+    given = _set(environment, _REGIONS)
+    return environment[given[0]] if given else _profile_region(environment) or FALLBACK_REGION
+
+
+def is_region_from_config(variables: Mapping[str, Any], environment: Mapping[str, str]) -> bool:
+    """Whether neither a setting nor the environment selects the region.
+
+    Args:
+        variables: those of a task, with unrendered templates.
+        environment: the shell's variables.
+    """
+    is_default = "lambdafs.cluster._default_region" in str(variables.get("lambdafs_region"))
+    return is_default and "aws_region" not in variables and not _set(environment, _REGIONS)
+
+
+def credentials_problem(environment: Mapping[str, str]) -> str:
+    """The message for a profile beside access keys, which amazon.aws rejects, or an empty string."""
+    profiles, keys = _set(environment, _PROFILES), _set(environment, _KEYS)
+    if not (profiles and keys):
+        return ""
+    return (
+        f"Found {', '.join(profiles + keys)} in the environment; expected a profile or access keys, because "
+        f"Ansible's AWS modules reject both together. To use the keys, as the AWS CLI does, run: unset "
+        f"{' '.join(profiles)}. To use the profile, run: unset {' '.join(keys)}"
+    )
+
+
+def _set(environment: Mapping[str, str], names: tuple[str, ...]) -> list[str]:
+    return [name for name in names if environment.get(name)]
+
+
+def _profile_region(environment: Mapping[str, str]) -> str:
+    """Read the two files directly: nearly every task evaluates the region, and a botocore session is slow."""
+    if not HAS_BOTOCORE:
+        return ""
+    profile = next((environment[name] for name in _set(environment, _PROFILES)), "default")
+    for variable, default, read in (
+        ("AWS_SHARED_CREDENTIALS_FILE", "~/.aws/credentials", raw_config_parse),
+        ("AWS_CONFIG_FILE", "~/.aws/config", lambda file: load_config(file)["profiles"]),
+    ):
+        file = environment.get(variable) or default
+        try:
+            if region := read(file).get(profile, {}).get("region"):
+                return str(region)
+        except ConfigNotFound:
+            continue
+        except ConfigParseError:
+            raise ValueError(f"{file} cannot be parsed, expected AWS's INI format in UTF-8: correct it") from None
+    return ""

@@ -1,0 +1,9 @@
+---
+- name: Bind the state directory to this deployment
+  lambdafs.cluster._deployment_identity:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    directory: "{{ lambdafs_state_dir }}"
+    earlier: "{{ __lambdafs_identity | default({}) }}"
+    claim: true
