@@ -7,6 +7,7 @@ bugfixes:
     region, playbooks now ask you to set ``lambdafs_region``.
   - Subnets, security groups, key pairs and IAM roles of others are no longer taken over because of a matching CIDR or name, and
     routes that others added to the deployment's route tables stay.
+  - Backup retention no longer removes the backups of a deployment of the same name in another account, region or project.
   - Teardown no longer deletes what Kubernetes created for another, deleted EKS cluster of the same name.
   - A profile beside access keys in the environment gives one message that names the variables.
   - Without ``HOME``, the state, the SSH key and backups are in the account's home directory. Move backups that are in

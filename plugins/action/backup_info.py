@@ -49,7 +49,7 @@ def _inspect(given: Mapping[str, Any], store: Store) -> dict[str, Any]:
     cluster, backups = given["store"]["cluster"], read_catalog(store)
     if given["query"] == "list":
         return {"lines": [f"{len(backups)} backups in {store.url}", *describe(backups, cluster)]}
-    backup = choose(backups, given["name"], cluster, store.url)
+    backup = choose(backups, given["name"], cluster, store.url, store.origin)
     found: dict[str, Any] = {"name": backup.name, "summary": f"{store.url}/{backup.name}: {backup.summary}"}
     warn_of_damage(backups, store)
     if given["query"] == "verify":

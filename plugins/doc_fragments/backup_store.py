@@ -31,4 +31,11 @@ options:
         description: AWS Region that is queried first for the bucket.
         type: str
         required: true
+      origin:
+        description:
+          - Distinguishes deployments of the same name that share the location, for example by account and region.
+          - A new backup records it. Backups of another origin are not removed.
+        type: str
+        default: ""
+        version_added: 0.3.0
 """

@@ -67,6 +67,10 @@ directory:
   description: The state directory.
   returned: unless O(offline=true)
   type: str
+origin:
+  description: Account, region and project, which distinguish deployments of one name.
+  returned: unless O(offline=true)
+  type: str
 is_first:
   description: Whether AWS was queried.
   returned: unless O(offline=true)

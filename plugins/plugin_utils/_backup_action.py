@@ -21,6 +21,7 @@ with suppress(ImportError):  # preflight reports it
     from botocore.exceptions import BotoCoreError, ClientError
 
 _STORE_OPTIONS = {name: {"type": "str", "required": True} for name in ("location", "cluster", "staging_dir", "region")}
+_STORE_OPTIONS["origin"] = {"type": "str", "default": ""}
 STORE_SPEC: dict[str, Any] = {"store": {"type": "dict", "required": True, "options": _STORE_OPTIONS}}
 
 
@@ -40,8 +41,8 @@ def with_store(given: Mapping[str, str], base: str, work: Callable[[Store], dict
             staging = Path(base) / Path(given["staging_dir"]).expanduser()
             # Ansible creates this temporary directory for each run, and removes it afterwards
             copies = Path(constants.DEFAULT_LOCAL_TMP) / "lambdafs-backup"
-            return work(S3Store(location, cluster, staging, copies, given["region"]))
-        return work(DirectoryStore(Path(base) / Path(location).expanduser() / cluster))
+            return work(S3Store(location, cluster, staging, copies, given["region"], given["origin"]))
+        return work(DirectoryStore(Path(base) / Path(location).expanduser() / cluster, given["origin"]))
     except (BackupError, PartError) as error:
         message = str(error)
     except (BotoCoreError, ClientError) as error:

@@ -8,7 +8,12 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import Backup, load, shorten
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention import collapses, in_order, rotated
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention import (
+    collapses,
+    in_order,
+    of_origin,
+    rotated,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import TIMED_NAME, BackupError, Store
 
 
@@ -19,7 +24,9 @@ def read_catalog(store: Store) -> list[Backup]:
 
 def describe(backups: Sequence[Backup], cluster: str) -> list[str]:
     """One line for each backup."""
-    collapsed = collapses(rotated(backups, cluster))
+    collapsed: dict[str, Backup] = {}
+    for origin in sorted({backup.origin for backup in backups}):
+        collapsed |= collapses(rotated(of_origin(backups, origin), cluster))
 
     def line(backup: Backup) -> str:
         if backup.problem:
@@ -42,13 +49,18 @@ def damage_warnings(backups: Sequence[Backup], url: str) -> list[str]:
     return [warning] if names else []
 
 
-def choose(backups: Sequence[Backup], name: str, cluster: str, url: str) -> Backup:
+def choose(backups: Sequence[Backup], name: str, cluster: str, url: str, origin: str = "") -> Backup:
     """The backup with this name; without a name, the newest one with a timestamp name, unless it is suspect.
+
+    A backup of another origin is the default only if this origin has none, as after the loss of a region.
 
     Raises:
         BackupError: it does not exist, is damaged, has lost most rows, or belongs to another deployment.
     """
     listing = "".join(f"\n{line}" for line in describe(backups, cluster))
+    if origin and not name and any(one.origin == origin for one in rotated(backups, cluster)):
+        own = {one.name for one in of_origin(backups, origin)}
+        backups = [one for one in backups if one.name in own or (one.problem and not one.origin)]
     chosen = next((backup for backup in backups if backup.name == name), None) if name else _last(backups, cluster)
     if chosen is None:
         raise BackupError(

@@ -46,6 +46,7 @@ class Backup:
         znodes: number of znodes.
         ndb: what M(lambdafs.cluster.ndb_backup) returned, with `id` and `part_bytes`; empty without NDB.
         files: `size` and `sha256` by path.
+        origin: account, region and project of its deployment; empty before format 3.
     """
 
     name: str
@@ -58,6 +59,7 @@ class Backup:
     znodes: int = 0
     ndb: Mapping[str, Any] = field(default_factory=dict)
     files: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+    origin: str = ""
 
     @property
     def rows(self) -> int:
@@ -70,7 +72,8 @@ class Backup:
         time = datetime.fromtimestamp(self.time, UTC).strftime("%Y-%m-%d %H:%M:%S UTC")
         size = sum(file["size"] for file in self.files.values()) / 2**20
         tables = len(self.ndb.get("tables", ()))
-        return f"{time}, {self.rows} rows in {tables} tables, {self.znodes} znodes, {size:,.1f} MiB"
+        origin = f", from {self.origin}" if self.origin else ""
+        return f"{time}, {self.rows} rows in {tables} tables, {self.znodes} znodes, {size:,.1f} MiB{origin}"
 
     def part(self, node_id: int) -> list[str]:
         """The files that one data node wrote."""
@@ -122,6 +125,7 @@ def parse(name: str, sums_file: bytes, manifest_file: bytes, sizes: Mapping[str,
             name,
             format=manifest["format"],
             cluster=manifest["cluster"],
+            origin=str(manifest.get("origin", "")),
             time=int(datetime.strptime(manifest["time"], TIME_FORMAT).replace(tzinfo=UTC).timestamp()),
             sequence=int(manifest.get("sequence", 0)),
             accepts_collapse=bool(manifest.get("accepts_collapse")),

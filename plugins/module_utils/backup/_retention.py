@@ -21,6 +21,12 @@ def in_order(backups: Iterable[Backup]) -> list[Backup]:
     return sorted(backups, key=lambda backup: (backup.sequence, backup.time, backup.name))
 
 
+def of_origin(backups: Sequence[Backup], origin: str) -> list[Backup]:
+    """The backups of this origin. Those that record none count too, unless another deployment shares the store."""
+    is_shared = any(one.origin not in ("", origin) for one in backups)
+    return [one for one in backups if one.origin == origin or not is_shared]
+
+
 def rotated(backups: Iterable[Backup], cluster: str) -> list[Backup]:
     """The backups subject to retention, in order: complete, from this deployment, and with a timestamp name."""
     return in_order(

@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import base64
-import hashlib
 import re
 import shutil
 from collections.abc import Iterable, Mapping
@@ -20,6 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store imp
     create_private,
     file_sizes,
     is_hidden,
+    short_hash,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import below, remove_tree
 
@@ -56,7 +56,8 @@ def _is_unfinished(files: Mapping[str, int]) -> bool:
 class S3Store:
     """A `Store` below a prefix of a bucket.
 
-    While a backup is written or removed, it has a marker object. Its checksums are written last and deleted first.
+    While a backup is written or removed, it has a marker object that holds its origin. Its checksums are written last
+    and deleted first.
 
     Args:
         location: the S3 URL.
@@ -65,12 +66,13 @@ class S3Store:
             deployment writes there.
         copies: holds the files that are read, and belongs to this run.
         region: where to query the bucket first.
+        origin: see `Store`.
 
     Raises:
         BackupError: the location is not an S3 URL.
     """
 
-    def __init__(self, location: str, cluster: str, staging: Path, copies: Path, region: str) -> None:
+    def __init__(self, location: str, cluster: str, staging: Path, copies: Path, region: str, origin: str = "") -> None:
         found = _LOCATION.fullmatch(location)
         if not found:
             raise BackupError(f"backup_location is '{location}', expected s3://BUCKET or s3://BUCKET/PREFIX")
@@ -79,7 +81,8 @@ class S3Store:
         self._client = _client(self._bucket, region)
         self._copies = copies
         self.url = f"s3://{self._bucket}/{self._prefix.rstrip('/')}"
-        self.work = staging / f"{cluster}-{hashlib.sha256(self.url.encode()).hexdigest()[:16]}"
+        self.origin = origin
+        self.work = staging / f"{cluster}-{short_hash(self.url + origin)}"
 
     def list(self) -> dict[str, dict[str, int]]:
         """See `Store`."""
@@ -131,7 +134,7 @@ class S3Store:
 
     def clean(self) -> bool:
         """See `Store`. A complete backup only loses its marker, so that later damage cannot make it unfinished."""
-        marked = {name: files for name, files in self._objects().items() if UNFINISHED in files}
+        marked = {name: files for name, files in self._objects().items() if UNFINISHED in files and self._owns(name)}
         for name, files in marked.items():
             self._delete_marked(name, files if _is_unfinished(files) else [])
         return remove_tree(self.work) or bool(marked)
@@ -176,7 +179,15 @@ class S3Store:
         return found
 
     def _mark(self, name: str) -> None:
-        self._client.put_object(**self._object(name, UNFINISHED), Body=b"")
+        self._client.put_object(**self._object(name, UNFINISHED), Body=self.origin.encode())
+
+    def _owns(self, marked: str) -> bool:
+        """Releases up to 0.2.0 wrote empty markers."""
+        try:
+            with self.open(marked, UNFINISHED) as marker:
+                return marker.read() in (b"", self.origin.encode())
+        except BackupError:
+            return False
 
     def _delete_marked(self, name: str, files: Iterable[str]) -> None:
         """The marker goes last, in a request of its own, since S3 may refuse any key of a batch."""

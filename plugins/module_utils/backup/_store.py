@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import os
 import re
 import shutil
@@ -28,14 +29,16 @@ class Store(Protocol):
     """The backups of one deployment.
 
     Every directory that is not hidden is a backup, whatever it lacks, unless the store itself has marked it as being
-    written or removed. Only such marked ones are ever cleaned up.
+    written or removed. Only such marked ones are ever cleaned up, and not those of another origin.
 
     Attributes:
         url: the directory or S3 prefix, for messages.
+        origin: account, region and project of the deployment, since others of its name can share the store.
         work: directory of the control node for the files of the backup that is being written.
     """
 
     url: str
+    origin: str
     work: Path
 
     def list(self) -> dict[str, dict[str, int]]:
@@ -72,6 +75,11 @@ def is_hidden(name: str) -> bool:
     return name.startswith(".")
 
 
+def short_hash(text: str) -> str:
+    """A short name for any text."""
+    return hashlib.sha256(text.encode()).hexdigest()[:16]
+
+
 def file_sizes(directory: Path) -> dict[str, int]:
     """The size of each file below a directory, by its relative path."""
     files = (path for path in directory.rglob("*") if path.is_file())
@@ -88,10 +96,12 @@ def create_private(directory: Path) -> None:
 class DirectoryStore:
     """A `Store` in a directory of the control node."""
 
-    def __init__(self, directory: Path) -> None:
+    def __init__(self, directory: Path, origin: str = "") -> None:
         self._directory = directory
         self.url = str(directory)
-        self.work = directory / UNFINISHED
+        self.origin = origin
+        self._suffix = f"-{short_hash(origin)}" if origin else ""
+        self.work = directory / f"{UNFINISHED}{self._suffix}"
 
     def list(self) -> dict[str, dict[str, int]]:
         """See `Store`."""
@@ -124,11 +134,12 @@ class DirectoryStore:
 
     def remove(self, name: str) -> None:
         """See `Store`."""
-        shutil.rmtree((self._directory / name).rename(self._directory / _REMOVED))
+        shutil.rmtree((self._directory / name).rename(self._directory / f"{_REMOVED}{self._suffix}"))
 
     def clean(self) -> bool:
-        """See `Store`."""
-        removed = [remove_tree(self.work), remove_tree(self._directory / _REMOVED)]
+        """See `Store`. Releases up to 0.2.0 used the names without a suffix."""
+        names = {f"{name}{suffix}" for name in (UNFINISHED, _REMOVED) for suffix in ("", self._suffix)}
+        removed = [remove_tree(self._directory / name) for name in names]
         return any(removed)
 
 

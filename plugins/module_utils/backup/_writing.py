@@ -20,7 +20,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest 
     format_sums,
     parse,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention import collapses, expired, rotated
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention import (
+    collapses,
+    expired,
+    of_origin,
+    rotated,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import (
     SUMS,
     TIMED_NAME,
@@ -77,6 +82,7 @@ def seal(store: Store, cluster: str, new: Mapping[str, Any], content: Mapping[st
     manifest = {
         "format": FORMAT,
         "cluster": cluster,
+        "origin": store.origin,
         "time": datetime.fromtimestamp(new["time"], UTC).strftime(TIME_FORMAT),
         "sequence": new["sequence"],
         "accepts_collapse": content["accepts_collapse"],
@@ -104,7 +110,7 @@ def prune(store: Store, cluster: str, name: str, keep: int, keep_days: int, now:
     new = next((backup for backup in backups if backup.name == name and not backup.problem), None)
     if new is None:
         raise BackupError(f"{store.url}/{name} is not a complete backup, expected one before older ones are removed")
-    series = rotated(backups, cluster)
+    series = rotated(of_origin(backups, store.origin), cluster)
     normal = collapses(series).get(name)
     if normal:
         raise BackupError(

@@ -68,6 +68,7 @@ def _check(task: Any) -> dict[str, Any]:
         "identity": asdict(wanted),
         "directory": str(directory),
         "text": str(wanted),
+        "origin": f"{wanted.account}/{wanted.region}/{wanted.project}",
         "is_first": is_first,
         "was_seen": exists or recorded is not None,
     }

@@ -5,6 +5,7 @@ __backup_own_store:
   cluster: "{{ lambdafs_cluster_name }}"
   staging_dir: "{{ backup_staging_dir }}"
   region: "{{ lambdafs_region }}"
+  origin: "{{ __lambdafs_identity.origin | default('') }}"
 __backup_source_store: "{{ __backup_own_store | combine({'cluster': backup_cluster}) }}"
 
 # What tasks/find_host.yml has recorded

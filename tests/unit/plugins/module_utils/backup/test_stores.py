@@ -55,21 +55,30 @@ def s3(monkeypatch):
 
 
 @pytest.fixture(params=["directory", "s3"])
-def place(request, tmp_path):
-    """A store, and a function that puts a piece where a transfer would."""
-    if request.param == "s3":
-        client = request.getfixturevalue("s3")
-        store = S3Store("s3://backups/mine/", "own", tmp_path, tmp_path / "copies", "us-east-1")
-        return store, lambda name, path, data: client.put_object(
-            Bucket="backups", Key=f"mine/own/{name}/{path}", Body=data
-        )
-    directory = DirectoryStore(tmp_path / "own")
+def place_of(request, tmp_path):
+    """Returns the store as one origin uses it, and a function that puts a piece where a transfer would."""
+    client = request.getfixturevalue("s3") if request.param == "s3" else None
 
-    def put(_name, path, data):
-        (directory.work / path).parent.mkdir(parents=True)
-        (directory.work / path).write_bytes(data)
+    def create(origin):
+        if client:
+            store = S3Store("s3://backups/mine/", "own", tmp_path, tmp_path / "copies", "us-east-1", origin)
+            return store, lambda name, path, data: client.put_object(
+                Bucket="backups", Key=f"mine/own/{name}/{path}", Body=data
+            )
+        directory = DirectoryStore(tmp_path / "own", origin)
 
-    return directory, put
+        def put(_name, path, data):
+            (directory.work / path).parent.mkdir(parents=True)
+            (directory.work / path).write_bytes(data)
+
+        return directory, put
+
+    return create
+
+
+@pytest.fixture
+def place(place_of):
+    return place_of("")
 
 
 def write(place, now, rows=1000, stored=((3, b"rows"), (4, b"rows")), reported=(3, 4)):
@@ -296,3 +305,32 @@ JSON = st.recursive(
 def test_a_broken_manifest_is_a_problem_and_no_crash(manifest):
     sums = format_sums({"manifest.json": sha256(manifest)}).encode()
     assert parse("b", sums, manifest, {"manifest.json": 1}).problem
+
+
+def test_retention_and_the_default_restore_ignore_a_deployment_of_the_same_name(place_of):
+    ours, theirs = place_of("1/us-east-1/P"), place_of("1/eu-west-1/P")
+    write(place_of(""), NOW)
+    first = write(ours, NOW + 1)
+    assert choose(read_catalog(theirs[0]), "", "own", "", theirs[0].origin) == first
+    write(theirs, NOW + 2, rows=1)
+    second = write(ours, NOW + 3)
+    newest = write(theirs, NOW + 4, rows=1)
+    assert prune(ours[0], "own", second.name, 1, 0, NOW) == [first.name]
+    backups = read_catalog(ours[0])
+    assert [choose(backups, "", "own", "", place[0].origin) for place in (ours, theirs)] == [second, newest]
+    assert [line for line in describe(backups, "own") if "COLLAPSE" in line] == []
+
+
+def test_backups_without_an_origin_expire_where_no_other_deployment_writes(place_of):
+    old, ours = write(place_of(""), NOW), place_of("1/us-east-1/P")
+    assert prune(ours[0], "own", write(ours, NOW + 1).name, 1, 0, NOW) == [old.name]
+
+
+def test_cleaning_leaves_the_running_backup_of_a_deployment_of_the_same_name(place_of):
+    (ours, _put), (theirs, put) = place_of("1/us-east-1/P"), place_of("1/eu-west-1/P")
+    theirs.begin("running")
+    put("running", f"ndb/3/{PIECE}", b"rows")
+    assert not ours.clean()
+    assert f"ndb/3/{PIECE}" in theirs.written("running")
+    place_of("")[0].begin("killed")
+    assert ours.clean()
