@@ -475,7 +475,7 @@ def key_pair_problem(name: str, public_key: str, key_pairs: Iterable[Answer]) ->
     if there and public_key and there != public_key.split()[:2]:
         return (
             f"key pair {name} exists with a different public key ({found.get('KeyPairId', 'no id')}); expected the "
-            "one in lambdafs_ssh_public_key_file; set that file or lambdafs_key_name, or delete the key pair"
+            "one in lambdafs_ssh_public_key_file; set that file, or choose another lambdafs_key_name"
         )
     return None
 

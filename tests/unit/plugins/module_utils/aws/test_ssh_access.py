@@ -87,3 +87,21 @@ def test_a_control_node_keeps_the_operators_of_its_own_group():
 
     assert admitted(group("other", "10.0.0.1/32"), group("own", OTHER)) == [OWN, OTHER]
     assert admitted() == [OWN]
+
+
+def new_group(*taken, instances=()):
+    wanted = {"name": "own", "vpc_id": "vpc-1", "tags": {"Project": "P"}, "cidrs": [OWN], "node_group": ""}
+    others = [{"group_name": name, "group_id": f"sg-{name}"} for name in taken]
+    found = security_group_plan([], ALONE | wanted | {"others": others, "instances": instances})
+    return found["name"], " ".join(found["problems"])
+
+
+def test_a_new_group_avoids_the_names_of_others():
+    assert [new_group(), new_group("own")] == [("own", ""), ("own-ours", "")]
+    assert "lambdafs_security_group_name" in new_group("own", "own-ours")[1]
+
+
+def test_a_group_that_lost_its_tags_is_neither_adopted_nor_replaced():
+    _name, problem = new_group("own", instances=[{"security_groups": [{"group_id": "sg-own"}]}])
+    assert "sg-own" in problem
+    assert "Cluster=ours" in problem

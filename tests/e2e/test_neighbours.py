@@ -1,0 +1,144 @@
+"""After each playbook of one deployment, everything else in the account and on the control node is unchanged.
+
+Its neighbours are the owner of the VPC, whose resources have our default names and ranges, a second complete deployment
+in that VPC, and a deployment of the same name in another region. The playbooks run as an administrator, because the
+operator's policy would hide a takeover behind a denial. The tests run in the order in which they stand.
+"""
+
+from __future__ import annotations
+
+import json
+from dataclasses import replace
+
+import pytest
+
+from tests.e2e.backups import BACKUP, CONFIRMED, RESTORE
+from tests.e2e.experiments import EXPERIMENT, FEW_FILES, ONE_SHORT_RUN, save_experiment
+from tests.e2e.site import CLUSTER, COMPLETE, ONLY_ZOOKEEPER, running_site
+from tests.e2e.snapshot import differences, snapshot
+
+pytestmark = pytest.mark.e2e
+
+REGIONS = ("us-east-1", "eu-west-1")
+STEPS = {
+    "site": ("site.yml",),
+    "status": ("playbooks/status.yml",),
+    "verify": ("playbooks/verify.yml",),
+    "iam_policy": ("playbooks/iam_policy.yml",),
+    "scale": ("playbooks/scale.yml", "-e", "lambdafs_client_count=1"),
+    "benchmark": ("playbooks/benchmark.yml", "-e", "benchmark_name=write benchmark_operations=4 benchmark_trials=1"),
+    "experiment": (EXPERIMENT, "-e", "experiment_file=short.yml"),
+    "monitoring": ("playbooks/monitoring.yml",),
+    "export_software": ("playbooks/export_software.yml", "-e", "software_export_dir={{ lambdafs_state_dir }}-software"),
+    "backup": (BACKUP, "-e", "backup_keep=1"),
+    "restore": (RESTORE, *CONFIRMED, "-e", "backup_before_restore=false"),
+    "rolling_restart": ("playbooks/rolling_restart.yml", "--tags", "zookeeper,openwhisk"),
+    "renew": ("playbooks/renew.yml", "-e", "renew_now=certificate"),
+    "upgrade": ("playbooks/upgrade.yml",),
+    "stop": ("playbooks/stop.yml",),
+    "start": ("playbooks/start.yml",),
+    "teardown": ("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}"),
+}
+
+
+def play(site, *arguments):
+    return site.play(*arguments, environment={"AWS_ACCESS_KEY_ID": site.environment["AWS_ACCESS_KEY_ID"]})
+
+
+@pytest.fixture(scope="module")
+def lab(tmp_path_factory):
+    root = tmp_path_factory.mktemp("neighbours")
+    with running_site("neighbours", root, f"backup_location={root}/backups") as site:
+        yield site
+
+
+@pytest.fixture(scope="module")
+def vpc(lab):
+    """Somebody's VPC, with a subnet in our default range and resources of our default names."""
+    ec2 = lab.client("ec2")
+    vpc = ec2.create_vpc(CidrBlock=lab.subnet)["Vpc"]["VpcId"]
+    gateway = ec2.create_internet_gateway()["InternetGateway"]["InternetGatewayId"]
+    ec2.attach_internet_gateway(InternetGatewayId=gateway, VpcId=vpc)
+    subnet = ec2.create_subnet(VpcId=vpc, CidrBlock=lab.address("0.0/20"))["Subnet"]["SubnetId"]
+    table = ec2.create_route_table(VpcId=vpc)["RouteTable"]["RouteTableId"]
+    ec2.create_route(RouteTableId=table, DestinationCidrBlock="0.0.0.0/0", GatewayId=gateway)
+    ec2.associate_route_table(RouteTableId=table, SubnetId=subnet)
+    group = ec2.create_security_group(VpcId=vpc, GroupName="lambda-fs-security-group", Description="theirs")["GroupId"]
+    ec2.authorize_security_group_ingress(
+        GroupId=group, IpProtocol="tcp", FromPort=443, ToPort=443, CidrIp="203.0.113.0/24"
+    )
+    for resource, name in ((vpc, "LambdaFS_VPC"), (table, f"{CLUSTER}-public")):
+        ec2.create_tags(Resources=[resource], Tags=[{"Key": "Name", "Value": name}])
+    ec2.import_key_pair(KeyName=f"{CLUSTER}-key", PublicKeyMaterial=lab.key.with_suffix(".pub").read_bytes())
+    return vpc
+
+
+def guest(lab, vpc, name, first):
+    """A complete deployment in that VPC, with four subnets from this third octet on."""
+    cidrs = [lab.address(f"{first + 16 * number}.0/20") for number in range(4)]
+    settings = {
+        "lambdafs_cluster_name": name,
+        "lambdafs_vpc_id": vpc,
+        "lambdafs_public_subnet_cidrs": cidrs[:2],
+        "lambdafs_private_subnet_cidrs": cidrs[2:],
+        "lambdafs_zookeeper_private_ips": [],
+        "lambdafs_ndb_mgmd_private_ips": [],
+        "lambdafs_state_store": "parameter_store",
+    }
+    return replace(lab, cluster=name, settings=(*lab.settings, *COMPLETE, json.dumps(settings)))
+
+
+@pytest.fixture(scope="module")
+def site(lab, vpc):
+    save_experiment(lab, "short", f"systems: [lambdafs]\nclients: 0\noperations: [write]\n{ONE_SHORT_RUN}{FEW_FILES}")
+    return guest(lab, vpc, CLUSTER, 64)
+
+
+@pytest.fixture(scope="module")
+def second(lab, vpc):
+    """Its name begins with that of the deployment under test."""
+    site = guest(lab, vpc, f"{CLUSTER}-2", 128)
+    site.settings += ("lambdafs_zookeeper_count=1",)
+    return site
+
+
+@pytest.fixture(scope="module")
+def namesake(lab):
+    """It shares the directory of backups with the deployment under test."""
+    own = (f"lambdafs_region={REGIONS[1]}", f"lambdafs_state_dir={lab.state_root}/namesake")
+    small = (*ONLY_ZOOKEEPER, "lambdafs_zookeeper_count=1", "lambdafs_driver_lambdafs_count=0")
+    return replace(lab, settings=(*lab.settings, *own, *small))
+
+
+@pytest.fixture(scope="module")
+def others(lab, second, namesake):
+    """Deploys the neighbours. Returns their snapshot, and the function that takes the next one."""
+
+    def take():
+        return snapshot(lab, REGIONS, (second.state, lab.state_root / "namesake", lab.state_root / "backups"))
+
+    foreign = take()
+    play(namesake, "site.yml").succeeded()
+    play(namesake, BACKUP).succeeded()
+    play(second, "site.yml").succeeded()
+    taken = take()
+    assert differences(foreign, taken) == {}
+    return taken, take
+
+
+@pytest.mark.parametrize("arguments", STEPS.values(), ids=STEPS)
+def test_a_playbook_changes_nothing_of_others(site, others, arguments):
+    before, take = others
+    play(site, *arguments).succeeded()
+    assert differences(before, take()) == {}
+
+
+def test_only_backups_remain_of_the_deployment(others):
+    before, take = others
+    assert {key for key in take().keys() - before.keys() if key[0] != "file" or "/backups/" not in key[1]} == set()
+
+
+@pytest.mark.usefixtures("others")
+def test_the_neighbours_still_work_and_have_not_drifted(second, namesake):
+    assert "[SUCCESS]" in play(second, "site.yml").unchanged().output
+    play(namesake, "site.yml").unchanged()
