@@ -22,8 +22,7 @@ bugfixes:
     backup.yml - a full database can be backed up on the default volumes. The space check counts only the rows that each data
     node writes, and compression frees their space as it proceeds.
   - >-
-    preflight - the volume of a new data node must also hold its share of a backup. With ``lambdafs_ndb_replicas=1``, the
-    default size needs a larger ``lambdafs_ndb_datanode_data_volume_gib``.
+    preflight - warns if the volume of a new data node cannot also hold its share of the backup of a full database.
   - >-
     backup.yml, restore.yml - parts on a data node's volume now leave room for the growth of its checkpoints and redo log. A
     restore that fails before the drop removes its parts, and the next backup removes those of a killed drill or restore

@@ -1,11 +1,11 @@
 ---
-breaking_changes:
-  - >-
-    eks_openwhisk role - a first install no longer wipes and initializes an external CouchDB (``db.external``), and preflight
-    rejects ``db.wipeAndInit`` in ``eks_openwhisk_values``.
-  - >-
-    playbooks - ``K8S_AUTH_*`` variables that would override the deployment's kubeconfig, such as ``K8S_AUTH_HOST``, are rejected.
 bugfixes:
+  - >-
+    eks_openwhisk role - ``db.wipeAndInit`` in ``eks_openwhisk_values`` applies only to a first install, where it used to empty the
+    database at each upgrade. An external CouchDB (``db.external``) is wiped and initialized only with that value.
+  - >-
+    playbooks - with EKS, variables that would send Kubernetes requests to another cluster or as another user, such as
+    ``K8S_AUTH_HOST``, are rejected.
   - >-
     eks_openwhisk role, helm_release, openwhisk_images_info - variables such as ``HELM_DRIVER``, ``HELM_KUBECONTEXT`` and
     ``GIT_DIR`` are ignored. With ``HELM_DRIVER=configmap``, a run installed OpenWhisk again and wiped its database.

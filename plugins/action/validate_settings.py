@@ -72,7 +72,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         prefixes = [SETTINGS_PREFIX, *(f"{role}_" for role in specs if role not in FOREIGN_PREFIXES)]
         names = {*_names_of_all_hosts(variables)}
         problems = unknown_name_problems(names - NAMES, known, prefixes)
-        ignored, warnings = check_sources(self._loader, variables)
+        ignored, warnings = check_sources(self._loader, variables, self._templar)
         problems += ignored
 
         profile = plain(self._templar.template(variables.get("aws_profile")))

@@ -20,7 +20,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Return ``problems`` and ``warnings``; fail with one line for each problem."""
         result: dict[str, Any] = super().run(tmp, task_vars)
-        problems, warnings = check_sources(self._loader, task_vars or {})
+        problems, warnings = check_sources(self._loader, task_vars or {}, self._templar)
         result.update(changed=False, problems=problems, warnings=warnings)
         if problems:
             result.update(failed=True, msg="\n".join(problems))

@@ -21,7 +21,7 @@ _KEPT = re.compile(
 )
 _FIXED = {"GIT_TERMINAL_PROMPT": "0"}
 # The tasks pass a kubeconfig, which takes precedence over K8S_AUTH_KUBECONFIG
-_KUBERNETES_OVERRIDE = re.compile(r"K8S_AUTH_(?!KUBECONFIG$|PERSIST_CONFIG$|NO_PROXY$|PROXY)")
+_KUBERNETES_OVERRIDE = re.compile(r"K8S_AUTH_(?!KUBECONFIG$|PERSIST_CONFIG$|NO_PROXY$|PROXY|VERIFY_SSL$|VALIDATE_)")
 
 
 def defined_environment(inherited: Mapping[str, str]) -> dict[str, str]:

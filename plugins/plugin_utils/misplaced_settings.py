@@ -12,6 +12,7 @@ from typing import Any
 
 from ansible import context
 from ansible.errors import AnsibleError
+from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import kubernetes_problems
 
 COLLECTION = Path(__file__).resolve().parents[2]
@@ -33,11 +34,13 @@ CONNECTION_SETTINGS = (
 """The settings that define how to connect to a VM."""
 
 
-def check_sources(loader: Any, variables: Mapping[str, Any]) -> tuple[list[str], list[str]]:
+def check_sources(loader: Any, variables: Mapping[str, Any], templar: Any = None) -> tuple[list[str], list[str]]:
     """The problems and warnings about where this run's settings are defined, from the variables of a task."""
     inventories, playbooks = variables.get("ansible_inventory_sources", []), context.CLIARGS.get("args", [])
     problems = [*stray_arguments(variables), *misplaced_settings(loader, inventories, playbooks)]
-    problems += kubernetes_problems(os.environ)
+    overrides = kubernetes_problems(os.environ)
+    if overrides and (templar is None or boolean(templar.template(variables.get("lambdafs_eks", True)), strict=False)):
+        problems += overrides
     if re.search(r"\{\{[^}]*\bplaybook_dir\b", str(variables.get("lambdafs_state_dir"))):
         problems.append(
             "lambdafs_state_dir depends on playbook_dir, which differs between plays, expected one directory: "

@@ -128,7 +128,15 @@ def test_variables_that_override_the_kubeconfig_are_rejected(tmp_path: Path) -> 
     code, output = play("playbooks/status.yml", write_inventory(tmp_path, {}), K8S_AUTH_HOST=CLOSED)
     assert code != 0
     assert "run unset K8S_AUTH_HOST" in output
-    assert kubernetes_problems(["K8S_AUTH_KUBECONFIG", "K8S_AUTH_PROXY", "K8S_AUTH_NO_PROXY", "KUBECONFIG"]) == []
+    inventory = write_inventory(tmp_path, {})
+    _code, output = play("playbooks/status.yml", inventory, "-e", "lambdafs_eks=false", K8S_AUTH_HOST=CLOSED)
+    assert "K8S_AUTH_HOST" not in output
+    assert (
+        kubernetes_problems(
+            ["K8S_AUTH_KUBECONFIG", "K8S_AUTH_VERIFY_SSL", "K8S_AUTH_PROXY", "K8S_AUTH_NO_PROXY", "KUBECONFIG"]
+        )
+        == []
+    )
 
 
 def test_the_health_check_of_zookeeper_bypasses_a_proxy(tmp_path: Path) -> None:

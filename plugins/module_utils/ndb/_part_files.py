@@ -11,6 +11,7 @@ import shutil
 import tarfile
 import zlib
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from pathlib import Path, PurePosixPath
 from typing import Any, BinaryIO, cast
 
@@ -77,8 +78,8 @@ class _Consumer:
         offset = self._file.tell()
         data = self._file.read(size)
         if len(data) == BLOCK_BYTES:
-            # Punches a hole; the standard library has no fallocate(2)
-            with mmap.mmap(self._file.fileno(), BLOCK_BYTES, offset=offset) as block:
+            # Punches a hole; the standard library has no fallocate(2). A file system without holes needs more space
+            with suppress(OSError), mmap.mmap(self._file.fileno(), BLOCK_BYTES, offset=offset) as block:
                 block.madvise(mmap.MADV_REMOVE)
         return data
 

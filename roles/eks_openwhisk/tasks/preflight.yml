@@ -25,10 +25,6 @@
         message: >-
           eks_openwhisk_values contains whisk.auth or db.auth, expected keys in eks_openwhisk_auth_system,
           eks_openwhisk_auth_guest and eks_openwhisk_database_password; move them there
-      - ok: "{{ not __eks_openwhisk_values.db.wipeAndInit }}"
-        message: >-
-          eks_openwhisk_values sets db.wipeAndInit, with which an upgrade can empty OpenWhisk's database, expected it
-          to be unset; remove it, because a first install initializes the chart's database without it
       - ok: "{{ (eks_openwhisk_tls_certificate_file | length > 0) == (eks_openwhisk_tls_key_file | length > 0) }}"
         message: >-
           one of eks_openwhisk_tls_certificate_file and eks_openwhisk_tls_key_file is empty, expected both or neither

@@ -98,7 +98,8 @@ __eks_openwhisk_settings:
   image_registry: "{{ eks_openwhisk_image_registry }}"
   image_digests: "{{ eks_openwhisk_image_digests }}"
 __eks_openwhisk_values: >-
-  {{ __eks_openwhisk_settings | lambdafs.cluster.openwhisk_values(eks_openwhisk_values) }}
+  {{ __eks_openwhisk_settings | lambdafs.cluster.openwhisk_values(eks_openwhisk_values)
+     | combine({'db': {'wipeAndInit': false}}, recursive=true) }}
 __eks_openwhisk_sources: >-
   {{ (__eks_openwhisk_callers | default({})).resources | default({})
      | lambdafs.cluster._source_ranges(eks_openwhisk_source_cidrs | lambdafs.cluster.as_list) }}
@@ -112,10 +113,12 @@ __eks_openwhisk_secret_values:
   db:
     auth:
       password: "{{ __eks_openwhisk_keys.database }}"
-# The chart's Job that initializes the database also wipes it, so it runs only with the first revision, and never
-# on an external database, which may hold data
+# The chart's Job that initializes the database also wipes it, so it runs only with the first revision. An external
+# database may hold data, and is initialized only on request
 __eks_openwhisk_first_values: >-
-  {{ {} if __eks_openwhisk_values.db.external | default(false) else {'db': {'wipeAndInit': true} } }}
+  {{ {'db': {'wipeAndInit': true}}
+     if eks_openwhisk_values.db.wipeAndInit | default(false) or not __eks_openwhisk_values.db.external | default(false)
+     else {} }}
 __eks_openwhisk_json_files:
   - name: runtimes-lambdafs.json
     base: runtimes.json

@@ -9,7 +9,6 @@ from typing import Any
 import jsonschema
 import pytest
 import yaml
-from ansible.parsing.dataloader import DataLoader
 
 from tests.repository import ROOT
 from tests.unit.roles.role_templates import Roles
@@ -59,13 +58,11 @@ def test_only_the_charts_own_database_is_initialized() -> None:
     assert role(eks_openwhisk_values={"db": {"external": True}}).value("__eks_openwhisk_first_values") == {}
 
 
-@pytest.mark.parametrize("wipe", [True, False])
-def test_values_that_wipe_the_database_in_every_revision_are_rejected(wipe: bool) -> None:
-    tasks = DataLoader().load_from_file(str(ROOT / "roles/eks_openwhisk/tasks/preflight.yml"), trusted_as_template=True)
-    checks = next(task["vars"] for task in tasks if "vars" in task)
-    helm = {"stdout": "v4.2.0"}
-    found = role(eks_openwhisk_values={"db": {"wipeAndInit": wipe}}, __eks_openwhisk_helm=helm, **checks)
-    assert ["db.wipeAndInit" in problem for problem in found.value("__eks_openwhisk_wrong")] == [True] * wipe
+@pytest.mark.parametrize("external", [True, False])
+def test_a_requested_wipe_applies_only_to_the_first_revision(external: bool) -> None:
+    found = role(eks_openwhisk_values={"db": {"wipeAndInit": True, "external": external}})
+    assert found.value("__eks_openwhisk_first_values") == {"db": {"wipeAndInit": True}}
+    assert found.value("__eks_openwhisk_values")["db"]["wipeAndInit"] is False
 
 
 def test_invokers_are_renewed_before_their_tokens_end() -> None:
