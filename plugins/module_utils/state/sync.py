@@ -24,6 +24,7 @@ DERIVED = (
     "lock",
     "monitoring",
     "offers.json",
+    "openwhisk/chart",
     "prices.json",
     "status.json",
 )
@@ -49,8 +50,7 @@ class Plan:
 
 def is_shared(name: str) -> bool:
     """Whether a file of the state directory belongs to the deployment, not to one control node."""
-    first = name.split("/", 1)[0]
-    return first != SYNCED and not any(first == derived or first.startswith(f"{derived}.") for derived in DERIVED)
+    return not any(f"{name}/".startswith((f"{local}/", f"{local}.")) for local in (SYNCED, *DERIVED))
 
 
 def digest(content: bytes) -> str:

@@ -77,3 +77,7 @@ def test_a_password_is_readable_in_the_store() -> None:
 def test_a_file_that_no_parameter_can_hold_is_named() -> None:
     with pytest.raises(TooLong, match=r"core has 20000 bytes.*expected at most 8192"):
         encode("core", bytes(random.Random(1).choices(range(256), k=20000)))  # noqa: S311
+
+
+def test_the_checkout_of_the_chart_is_not_shared_but_the_keys_beside_it_are():
+    assert [is_shared(f"openwhisk/{name}") for name in ("chart/.git/HEAD", "keys.json")] == [False, True]
