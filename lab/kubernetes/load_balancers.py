@@ -123,7 +123,8 @@ class LoadBalancers:
         elb = elb_backends[cluster.account][cluster.region]
         balancer = elb.load_balancers.get(name)
         if balancer is None:
-            subnets = self._subnets(balancer_plan.is_internal(service))
+            named = balancer_plan.annotation(service, "subnets")
+            subnets = named.split(",") if named else self._subnets(balancer_plan.is_internal(service))
             group_id = self._group(service, name)
             balancer = elb.create_load_balancer(
                 name=name,

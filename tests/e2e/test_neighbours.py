@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import json
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
@@ -111,34 +112,34 @@ def namesake(lab):
 
 
 @pytest.fixture(scope="module")
-def others(lab, second, namesake):
-    """Deploys the neighbours. Returns their snapshot, and the function that takes the next one."""
+def take(lab, second):
+    """Takes a snapshot of the account, and of the neighbours' files."""
+    return partial(snapshot, lab, REGIONS, (second.state, lab.state_root / "namesake", lab.state_root / "backups"))
 
-    def take():
-        return snapshot(lab, REGIONS, (second.state, lab.state_root / "namesake", lab.state_root / "backups"))
 
-    foreign = take()
+def test_the_neighbours_change_nothing_of_the_owner_of_the_vpc(second, namesake, take):
+    before = take()
     play(namesake, "site.yml").succeeded()
     play(namesake, BACKUP).succeeded()
     play(second, "site.yml").succeeded()
-    taken = take()
-    assert differences(foreign, taken) == {}
-    return taken, take
-
-
-@pytest.mark.parametrize("arguments", STEPS.values(), ids=STEPS)
-def test_a_playbook_changes_nothing_of_others(site, others, arguments):
-    before, take = others
-    play(site, *arguments).succeeded()
     assert differences(before, take()) == {}
 
 
-def test_only_backups_remain_of_the_deployment(others):
-    before, take = others
-    assert {key for key in take().keys() - before.keys() if key[0] != "file" or "/backups/" not in key[1]} == set()
+@pytest.fixture(scope="module")
+def others(take):
+    return take()
 
 
-@pytest.mark.usefixtures("others")
+@pytest.mark.parametrize("arguments", STEPS.values(), ids=STEPS)
+def test_a_playbook_changes_nothing_of_others(site, others, take, arguments):
+    play(site, *arguments).succeeded()
+    assert differences(others, take()) == {}
+
+
+def test_only_backups_remain_of_the_deployment(others, take):
+    assert {key for key in take().keys() - others.keys() if key[0] != "file" or "/backups/" not in key[1]} == set()
+
+
 def test_the_neighbours_still_work_and_have_not_drifted(second, namesake):
     assert "[SUCCESS]" in play(second, "site.yml").unchanged().output
     play(namesake, "site.yml").unchanged()

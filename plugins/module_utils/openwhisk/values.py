@@ -4,9 +4,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.subnet_plan import ROLE_TAGS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import invoker_options
 
@@ -76,10 +77,18 @@ def _annotations(settings: Settings) -> dict[str, str | None]:
     if settings["certificate_arn"] and not settings["internal"]:
         # The chart's own pods need the Service's port 80, so it is kept, but accepts no plaintext from the internet
         found[f"{CLASSIC_LOAD_BALANCER}-ssl-ports"] = "http,https"
+    if subnets := _balancer_subnets(settings.get("subnets", ()), settings["internal"]):
+        found[f"{CLASSIC_LOAD_BALANCER}-subnets"] = ",".join(subnets)
     if settings["tags"]:
         tags = ",".join(f"{key}={value}" for key, value in sorted(settings["tags"].items()))
         found[f"{CLASSIC_LOAD_BALANCER}-additional-resource-tags"] = tags
     return found
+
+
+def _balancer_subnets(subnets: Iterable[Mapping[str, Any]], is_internal: bool) -> list[str]:
+    """One of the deployment's subnets in each zone. Kubernetes would choose among all subnets of the VPC."""
+    role = ROLE_TAGS["private" if is_internal else "public"]
+    return sorted({one["availability_zone"]: one["id"] for one in subnets if role in one["tags"]}.values())
 
 
 def _limits(settings: Settings) -> Values:

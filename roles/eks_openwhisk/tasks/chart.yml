@@ -9,14 +9,14 @@
   register: __eks_openwhisk_git
   when: eks_openwhisk_chart_git | length > 0
 
-- name: List the addresses that a public load balancer must admit
+- name: List the load balancer's subnets, and the addresses that a public one must admit
   lambdafs.cluster.aws_deployment_info:
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
-    kinds: [instances, elastic_ips, security_groups]
+    kinds: "{{ ['subnets'] + ([] if eks_openwhisk_internal | bool else ['instances', 'elastic_ips', 'security_groups']) }}"
   register: __eks_openwhisk_callers
-  when: not eks_openwhisk_internal | bool
+  when: eks_openwhisk_ingress_type == 'LoadBalancer'
 
 - name: Read the Service of the OpenWhisk API
   kubernetes.core.k8s_info:

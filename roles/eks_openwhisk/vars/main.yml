@@ -65,6 +65,7 @@ __eks_openwhisk_settings:
   ingress_type: "{{ eks_openwhisk_ingress_type }}"
   internal: "{{ eks_openwhisk_internal | bool }}"
   source_cidrs: "{{ [] if eks_openwhisk_internal | bool else __eks_openwhisk_sources }}"
+  subnets: "{{ __eks_openwhisk_callers.resources.subnets | default([]) }}"
   certificate_arn: "{{ __eks_openwhisk_iam.certificate.arn | default('') }}"
   tags: "{{ __lambdafs_tags }}"
   memory_limits_mb: "{{ eks_openwhisk_memory_limits_mb }}"

@@ -134,3 +134,14 @@ def test_own_values_win_and_the_rest_stays() -> None:
     assert values["invoker"]["imageName"] == "scusemua/invoker"
     assert values["whisk"]["loadbalancer"] == {"x": 1}
     assert values["whisk"]["runtimes"] == RUNTIMES_FILE
+
+
+@pytest.mark.parametrize(("internal", "expected"), [(True, "subnet-3,subnet-4"), (False, "subnet-2")])
+def test_the_load_balancer_gets_one_of_the_deployments_subnets_in_each_zone(internal, expected):
+    sides = [("elb", "a"), ("elb", "a"), ("internal-elb", "a"), ("internal-elb", "b")]
+    subnets = [
+        {"id": f"subnet-{number}", "availability_zone": zone, "tags": {f"kubernetes.io/role/{role}": "1"}}
+        for number, (role, zone) in enumerate(sides, 1)
+    ]
+    found = openwhisk_values(settings(internal=internal, subnets=subnets))["whisk"]["ingress"]["annotations"]
+    assert found["service.beta.kubernetes.io/aws-load-balancer-subnets"] == expected
