@@ -75,6 +75,10 @@ is_first:
   description: Whether AWS was queried.
   returned: unless O(offline=true)
   type: bool
+is_rejected:
+  description: Distinguishes a mismatch from a failure to query AWS.
+  returned: if the directory or the environment is rejected
+  type: bool
 was_seen:
   description: Whether the directory had a record, or the deployment was found.
   returned: unless O(offline=true)

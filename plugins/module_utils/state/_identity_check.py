@@ -32,11 +32,13 @@ def check_identity(task: Any) -> dict[str, Any]:
     """The result of the module _deployment_identity.
 
     Raises:
-        AnsibleAWSError: AWS cannot be queried, or the state directory belongs to another deployment.
+        AnsibleAWSError: AWS cannot be queried.
     """
     try:
         return _check(task)
-    except (IdentityError, Refusal) as error:
+    except IdentityError as error:
+        return {"failed": True, "msg": str(error), "is_rejected": True}
+    except Refusal as error:
         raise AnsibleAWSError(str(error)) from None
 
 

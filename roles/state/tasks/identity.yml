@@ -7,14 +7,16 @@
     directory: "{{ lambdafs_state_dir }}"
     earlier: "{{ __lambdafs_identity | default({}) }}"
   register: __state_identity
+  # A run that changes nothing can still report what it reaches without AWS
+  failed_when: __state_identity.is_rejected is defined or (__state_identity.msg is defined and state_lock | bool)
 
 # Unlike a registered result, a fact survives a later import that is skipped
 - name: Store the identity of the deployment
   ansible.builtin.set_fact:
     __lambdafs_identity: "{{ __state_identity }}"
-  when: __state_identity.is_first
+  when: __state_identity.is_first | default(false)
 
 - name: Print the account and region
   ansible.builtin.debug:
-    msg: "Using {{ __lambdafs_identity.text }}"
-  when: __state_identity.is_first
+    msg: "{{ __state_identity.msg | default('Using ' ~ __state_identity.text | default('')) }}"
+  when: __state_identity.is_first | default(true)
