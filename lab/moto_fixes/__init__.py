@@ -25,6 +25,7 @@ _AREAS = (
     "rule_descriptions",
     "server_certificates",
     "tags",
+    "volumes",
     "zones",
 )
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import UTC, datetime, timedelta
 from ipaddress import IPv4Address, IPv4Network
 
 import pytest
@@ -12,6 +13,7 @@ from lab.moto_fixes.auto_scaling import least_used, shown_lifecycle
 from lab.moto_fixes.images import CANONICAL, images_of
 from lab.moto_fixes.launches import delete_with_instance, from_template
 from lab.moto_fixes.nat_gateways import next_state
+from lab.moto_fixes.volumes import refusal
 from lab.upstream_amis import NAMES as UPSTREAM
 
 AUTHORIZATION = "AWS4-HMAC-SHA256 Credential=AKID/20260101/eu-west-1/ec2/aws4_request, SignedHeaders=host, Signature=0"
@@ -123,3 +125,18 @@ def test_interfaces_of_a_launch_go_with_the_instance() -> None:
         {"DeleteOnTermination": True, "DeviceIndex": 0},
         {"DeviceIndex": 1, "NetworkInterfaceId": "eni-1"},
     ]
+
+
+@pytest.mark.parametrize(
+    ("hours_ago", "code"),
+    [
+        ([], None),
+        ([0], "IncorrectModificationState"),
+        ([23, 3, 2, 1], "VolumeModificationRateExceeded"),
+        ([25, 3, 2, 1], None),
+    ],
+)
+def test_a_volume_is_modified_once_at_a_time_and_four_times_a_day(hours_ago: list[int], code: str | None) -> None:
+    now = datetime(2026, 1, 1, tzinfo=UTC)
+    found = refusal("vol-1", [now - timedelta(hours=hours) for hours in hours_ago], now)
+    assert (found[0] if found else None) == code
