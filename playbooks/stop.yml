@@ -32,8 +32,14 @@
     - name: Select the data nodes that have to be inspected over SSH
       ansible.builtin.set_fact:
         __stop_unsure: >-
-          {{ __stop_listed.resources.instances | selectattr('tags.Component', 'eq', 'NDB_DataNodeVM')
+          {{ __stop_listed.resources.instances | lambdafs.cluster._instances_of(['NDB_DataNodeVM'])
              | selectattr('state', 'in', ['pending', 'running']) | selectattr('has_instance_store') }}
+    - name: Add those with an edited Component tag to the group of data nodes
+      ansible.builtin.add_host:
+        name: "{{ item }}"
+        groups: [ndb_datanode]
+      loop: "{{ __stop_unsure | map(attribute='name') | intersect(groups['all']) | difference(__lambdafs_ndb_datanode_hosts) }}"
+      changed_when: false
     - name: Prepare SSH access to them
       ansible.builtin.import_role:
         name: lambdafs.cluster.preflight
@@ -83,6 +89,10 @@
       tags: [always]
   vars:
     __aws_compute_state: stopped
+    __stop_vm_tags: [zookeeper, ndb, driver]
+    __stop_tags: >-
+      {{ __stop_vm_tags | intersect(__stop_vm_tags if 'all' in ansible_run_tags else ansible_run_tags)
+         | difference(ansible_skip_tags) }}
   tasks:
     - name: Stop the clients and HopsFS NameNodes
       tags: [driver]
@@ -113,7 +123,9 @@
             name: lambdafs.cluster.aws_compute
             tasks_from: power.yml
           vars:
-            __aws_compute_components: [PrimaryLambdaFSClientVM, PrimaryHopsFSClientVM]
+            # The last three only if they were detached from their Auto Scaling group
+            __aws_compute_components:
+              [PrimaryLambdaFSClientVM, PrimaryHopsFSClientVM, LambdaFSClientVM, HopsFSClientVM, HopsFSNameNodeVM]
       rescue: *record
     - name: Stop NDB
       tags: [ndb]
@@ -128,11 +140,12 @@
           ansible.builtin.import_role: *stop
           vars:
             __aws_compute_components: [NDB_SQL_VM]
-        # The management servers keep running until the data is on disk
+        # The management servers keep running until the data is on disk. An instance of no known tier may be a node of NDB
         - name: Stop data nodes and management servers
           ansible.builtin.import_role: *stop
           vars:
-            __aws_compute_components: [NDB_DataNodeVM, NDB_MGM_VM]
+            __aws_compute_components: >-
+              {{ ['NDB_DataNodeVM', 'NDB_MGM_VM'] + (['unknown'] if __stop_tags is superset(__stop_vm_tags) else []) }}
       rescue: *record
     - name: Stop ZooKeeper
       tags: [zookeeper]
@@ -156,11 +169,29 @@
           {{ __stop_found.resources | lambdafs.cluster.aws_costs(lambdafs_region) | lambdafs.cluster.cost_lines
              + ['start.yml starts the deployment again; teardown.yml removes it.'] }}
       tags: [always]
+    - name: List the instances in the deployment's security groups
+      amazon.aws.ec2_instance_info:
+        region: "{{ lambdafs_region }}"
+        filters:
+          instance.group-id: "{{ __stop_found.resources.security_groups | map(attribute='id') }}"
+      register: __stop_members
+      when: __stop_found.resources.security_groups | length > 0
+      tags: [always]
     - name: Check that everything was stopped
       ansible.builtin.assert:
-        that: __stop_failures is not defined
-        fail_msg: >-
-          Everything else was stopped, but these steps failed, so their instances may still run and be billed:
-          {{ __stop_failures | default([]) | join('; ') }}. Fix the cause and run stop.yml again.
+        that: __stop_failures is not defined and __stop_running | length == 0
+        fail_msg: |-
+          Expected everything to be stopped. Still running and billed: {{ __stop_running | join('; ') or 'unknown' }}.
+          Failed steps: {{ __stop_failures | default(['none']) | join('; ') }}.
+          Fix the cause, and run:
+            {{ 'stop' | lambdafs.cluster._playbook_command({}) }} {{ __stop_selection | select | join(' ') }}
         quiet: true
+      vars:
+        __stop_selection:
+          - "{{ '' if 'all' in ansible_run_tags else '--tags ' ~ ansible_run_tags | join(',') }}"
+          - "{{ '--skip-tags ' ~ ansible_skip_tags | join(',') if ansible_skip_tags else '' }}"
+        __stop_running: >-
+          {{ __stop_found.resources.instances
+             | lambdafs.cluster._still_running(__stop_members.instances | default([]), [] if ansible_check_mode else __stop_tags,
+                                               {'Cluster': lambdafs_cluster_name, 'Project': lambdafs_project}) }}
       tags: [always]

@@ -127,6 +127,20 @@ def test_a_tier_is_stopped_and_started_alone(site: Site) -> None:
     assert nodes(site) == [1, 1]
 
 
+def test_vms_with_edited_tags_are_stopped_or_named(site: Site) -> None:
+    ec2 = site.client("ec2")
+    data_node, server = site.instance("ndb-datanode-type2-1")[0], site.instance(ZOOKEEPER)[0]
+    ec2.delete_tags(Resources=[data_node], Tags=[{"Key": "Component"}])
+    ec2.create_tags(Resources=[server], Tags=[{"Key": "Cluster", "Value": "edited"}])
+    site.play(STOP, "--tags", "ndb,zookeeper").failed(server, f"Cluster={site.cluster}")
+    found = ec2.describe_instances(InstanceIds=[data_node, server])["Reservations"]
+    states = {one["InstanceId"]: one["State"]["Name"] for group in found for one in group["Instances"]}
+    assert states == {data_node: "stopped", server: "running"}
+    ec2.create_tags(Resources=[data_node], Tags=[{"Key": "Component", "Value": "NDB_DataNodeVM"}])
+    ec2.create_tags(Resources=[server], Tags=[{"Key": "Cluster", "Value": site.cluster}])
+    site.play(START, "--tags", "ndb").succeeded()
+
+
 def test_a_vm_that_somebody_stopped_by_hand_is_started(site: Site) -> None:
     site.client("ec2").stop_instances(InstanceIds=[site.instance("ndb-datanode-type2-1")[0]])
     wait_for(lambda: stopped(site) == {"NDB_DataNodeVM"}, "a data node's VM that is stopped")
