@@ -7,7 +7,7 @@ from __future__ import annotations
 from time import monotonic
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._start_progress import StartProgress
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._start_progress import StartProgress, last_error
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._job_action import JobAction, JobFailed
 
 _SPEC = {
@@ -15,8 +15,11 @@ _SPEC = {
     "node_ids": {"type": "list", "elements": "int", "default": []},
     "timeout": {"type": "int", "default": 600},
     "data_mib": {"type": "int", "default": 0},
+    "unit": {"type": "str"},
 }
 _REPORT_SECONDS = 15
+_MAX_EXITS = 3
+_JOURNAL_LINES = 2000
 _ADVICE = "Check journalctl -u ndb-datanode on its VM; if it is only slow, raise ndb_datanode_start_timeout."
 
 
@@ -28,6 +31,8 @@ class ActionModule(JobAction):
         arguments = {name: given[name] for name in ("connectstring", "node_ids")}
         arguments |= {"wait_for": "started", "generations": True, "timeout": min(given["timeout"], _REPORT_SECONDS)}
         progress = StartProgress(given["timeout"], given["data_mib"], monotonic())
+        unit = "" if self._task.check_mode else given["unit"]
+        earlier_exits = self._exits(unit) if unit else 0
         while True:
             try:
                 return self.call("ndb_cluster_info", arguments)
@@ -37,6 +42,27 @@ class ActionModule(JobAction):
                 result = failed.result
             for phrase in progress.update(result["nodes"], monotonic()):
                 self.report(phrase)
+            if unit and (exits := self._exits(unit) - earlier_exits) >= _MAX_EXITS:
+                found = f"The data node on {self._target} has exited {exits} times, expected it to start."
+                return result | {"msg": f"{found} {self._last_error(unit)}"}
             if progress.is_stalled(monotonic()):
-                found = result["msg"].partition(" s: ")[2]
-                return result | {"msg": f"No data node has advanced for {progress.limit:.0f} s: {found}. {_ADVICE}"}
+                found = f"No data node has advanced for {progress.limit:.0f} s: {result['msg'].partition(' s: ')[2]}."
+                has_exited = unit and self._exits(unit) > earlier_exits
+                return result | {"msg": f"{found} {self._last_error(unit) if has_exited else _ADVICE}"}
+
+    def _exits(self, unit: str) -> int:
+        return int(self._output("systemctl", "show", "--property=NRestarts", "--value", unit))
+
+    def _last_error(self, unit: str) -> str:
+        journal = self._output("journalctl", f"--unit={unit}", f"--lines={_JOURNAL_LINES}", "--output=cat")
+        return f"journalctl -u {unit} reports: {last_error(journal)}."
+
+    def _output(self, *argv: str) -> str:
+        result = self.reconnecting(
+            lambda: self._execute_module("ansible.legacy.command", {"argv": list(argv)}, task_vars=self._variables)
+        )
+        if result.get("failed"):
+            raise JobFailed(
+                {"failed": True, "msg": f"{' '.join(argv)} failed: {result.get('stderr') or result['msg']}"}
+            )
+        return str(result["stdout"])

@@ -16,6 +16,9 @@ description:
   - Data nodes that are added to an existing cluster are written with C(NodeGroup=65536), so that they start without a
     node group. The line is removed once they have one.
   - Fails before any change if the configuration cannot be applied to a running cluster. See O(confirm_restart).
+  - Rejects a smaller C(DataMemory) that would leave less than C(MinFreePct) plus 5 % free on a data node. If no data
+    node is started, it needs O(confirm_restart=system).
+  - Saves the file that the data nodes run with as C(config.ini.previous) before it replaces it.
   - The file is installed only after C(ndb_mgmd --print-full-config) has validated it.
   - After the first start, automatically sized parameters keep their values if changing them would need an initial
     restart. A warning lists those that no longer fit the VMs.
@@ -65,6 +68,13 @@ options:
     description: Memory of the smallest data node VM in MiB. V(0) means unknown, and disables automatic sizing.
     type: int
     default: 0
+  resize_to_mib:
+    description:
+      - Nominal memory in MiB of an instance type that the data nodes are about to get. Use it in check mode.
+      - The running and the desired configuration must fit that type. If O(memory_mb) is V(0), it is derived from this.
+    type: int
+    default: 0
+    version_added: 0.3.0
   cpus:
     description: Number of CPUs of the smallest data node VM.
     type: int
@@ -247,6 +257,7 @@ def main() -> None:
             "replicas": {"type": "int", "default": 2},
             "parameters": {"type": "dict", "default": {}},
             "memory_mb": {"type": "int", "default": 0},
+            "resize_to_mib": {"type": "int", "default": 0},
             "cpus": {"type": "int", "default": 0},
             "deployments": {"type": "int", "default": 20},
             "port": {"type": "int", "default": 1186},

@@ -33,6 +33,12 @@ options:
       MiB.
     type: int
     default: 0
+  unit:
+    description:
+      - The systemd unit of a data node on the target host. The task fails when its process has exited three times.
+      - The message of a failure then includes the node's last error.
+    type: str
+    version_added: 0.3.0
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import ask_configurations
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management, ManagementError
-from ansible_collections.lambdafs.cluster.plugins.modules import ndb_cluster_info, ndb_config
+from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_config_rollback, ndb_cluster_info, ndb_config
 
 from tests.ndb.cluster import MANAGER, NdbCluster, host_of
 from tests.ndb.modules import run_module
@@ -101,6 +101,11 @@ def test_a_changed_parameter_is_taken_over_and_names_the_nodes_to_restart(
         ),
         ({"parameters": {"NoSuchParameter": 1}}, "rejected the configuration .*NoSuchParameter"),
         ({"parameters": {"DataMemory": "8GB"}}, "DataMemory is '8GB', expected 1M to 16384G"),
+        (
+            {"parameters": {"DataMemory": "1M", "MinFreePct": 90}},
+            r"DataMemory would be 1M and data node \d uses \d+ MiB",
+        ),
+        ({"resize_to_mib": 512}, "available on the new instance type of 512 MiB"),
     ],
 )
 def test_what_the_cluster_cannot_take_is_refused_before_any_change(
@@ -112,6 +117,21 @@ def test_what_the_cluster_cannot_take_is_refused_before_any_change(
     assert found["failed"]
     assert re.search(said, found["msg"]), found["msg"]
     assert ndb.config.read_text(encoding="utf-8") == before
+
+
+@pytest.mark.usefixtures("taken_over")
+def test_a_rollback_restores_what_the_data_nodes_run_with_and_keeps_added_nodes(ndb: NdbCluster) -> None:
+    sql_node = {"name": "added", "id": 146, "kind": "sql", "host": "127.0.9.98"}
+    nodes = [*ndb.nodes(), sql_node]
+    # Written and never loaded, loaded and never rolled out, and changed once more
+    for size, reload in (("72M", False), ("64M", True), ("56M", True)):
+        assert configure(ndb, nodes=nodes, parameters={**ndb.parameters, "DataMemory": size}, reload=reload)["changed"]
+    given = ndb.config_arguments()
+    arguments = {name: given[name] for name in ("path", "host", "port")} | {"owner": "root", "group": "root"}
+    found = run_module(_ndb_config_rollback, **arguments)
+    assert found.get("undone") == ["datanode 3, 4: DataMemory: 80M -> 56M"], found
+    assert not run_module(_ndb_config_rollback, **arguments)["changed"]
+    assert configure(ndb, nodes=nodes, reload=True)["changes"] == []
 
 
 @pytest.mark.usefixtures("taken_over")

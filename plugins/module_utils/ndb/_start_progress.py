@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Follows the start phases of data nodes, so that a wait lasts as long as they advance."""
+"""Follows the start phases of data nodes, so that a wait lasts as long as they advance, and finds why one exits."""
 
 from __future__ import annotations
 
@@ -12,6 +12,8 @@ _FIRST_READING_PHASE = 2
 _STARTED = 1000
 # Less than half of what a gp3 volume delivers by default
 _MIB_PER_SECOND = 50
+_EXITED = "Main process exited, "
+_MESSAGES = 4
 
 
 class StartProgress:
@@ -47,3 +49,12 @@ class StartProgress:
     def is_stalled(self, now: float) -> bool:
         """Whether no node has advanced for longer than `limit`."""
         return now - self._advanced >= self.limit
+
+
+def last_error(journal: str) -> str:
+    """A data node's last messages before its last exit, and its exit status, from the journal of its unit."""
+    before, exited, after = journal.rpartition(_EXITED)
+    lines = (before.rpartition(_EXITED)[2] if exited else after).splitlines()
+    messages = [line.partition(" -- ")[2].strip() for line in lines if "Error handler" not in line]
+    status = after.splitlines()[:1] if exited else []
+    return "; ".join([*list(filter(None, messages))[-_MESSAGES:], *status]) or "nothing"

@@ -15,6 +15,15 @@ from typing import TYPE_CHECKING, Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_earlier, config_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_plan as plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._config_history import previous_file
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import (
+    numbers_of,
+    type_refusals,
+    usable_mib,
+    usage_refusals,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_report import read_data_memory
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import ask_configurations
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_earlier import (
     Live,
     Refused,
@@ -28,11 +37,14 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management im
     Address,
     Management,
     ManagementError,
+    View,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import SQL, of_kind, problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import MGMD, SQL, of_kind, problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import (
     MIB,
     NAMES,
+    NODE,
+    NONE,
     InvalidParameter,
     data_node_parameters,
     strongest,
@@ -143,7 +155,8 @@ def parameters_of(
     Raises:
         Refused: a parameter is out of range, or does not fit the VM.
     """
-    given, vm = values["parameters"], (values["memory_mb"], values["cpus"], values["deployments"])
+    memory_mb = values["memory_mb"] or usable_mib(values.get("resize_to_mib", 0))
+    given, vm = values["parameters"], (memory_mb, values["cpus"], values["deployments"])
     kept = standing(given, known, values["confirm_restart"])
     try:
         parameters, needed = data_node_parameters({**given, **kept}, *vm)
@@ -169,6 +182,8 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
     refuse(upgrade_refusals(live.versions({node["id"] for node in of_kind(nodes, SQL)}), program_version(module)))
     earlier = earlier_text(values, live)
     known = live.configuration or config_file.parse(earlier)
+    if new_type := values.get("resize_to_mib"):
+        refuse(type_refusals(numbers_of(known), new_type))
     parameters, needed, unfit = parameters_of(values, known)
     layout = config_file.Layout(
         replicas=values["replicas"],
@@ -184,7 +199,11 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
     found = read_both(module, live, earlier, text)
     changes = config_file.changes(found.before, found.after, NAMES) if found.before else []
     refuse(plan.restart_refusals(changes, values["confirm_restart"]))
+    _check_memory(values, live, numbers_of(known), numbers_of(config_file.parse(text)))
+    restart = strongest([change.restart for change in changes])
     present = read_text(Path(values["path"])) or ""
+    if (present != text or changes) and not module.check_mode:
+        _keep_previous(module, live, present, restart)
     written = put_in_place(module, text, present != text)
     runs_otherwise = bool(live.own and live.configuration and changes)
     reload = values["reload"] and runs_otherwise
@@ -193,7 +212,7 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
     return {
         "changed": written or reload,
         "in_place": not written and not runs_otherwise,
-        "restart": strongest([change.restart for change in changes]),
+        "restart": restart,
         "changes": [change.as_result() for change in changes],
         "newcomers": sorted(new),
         "parameters": parameters,
@@ -204,6 +223,75 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
         "reloaded": reload,
         "diff": difference(values["path"], present, text, [change.text for change in changes] if reload else []),
     }
+
+
+def _answering(values: Mapping[str, Any], live: Live) -> Address:
+    """The management server that `live` comes from."""
+    others = (node["host"] for node in of_kind(values["nodes"], MGMD) if node["host"] != values["host"])
+    return Address(values["host"] if live.own else next(others), values["port"])
+
+
+def _check_memory(values: Mapping[str, Any], live: Live, before: Mapping[str, int], after: Mapping[str, int]) -> None:
+    """Fail unless the data fits the desired parameters, and those fit a new instance type."""
+    if new_type := values.get("resize_to_mib"):
+        refuse(type_refusals(after, new_type))
+    if not before or before["DataMemory"] == after["DataMemory"]:
+        return
+    if any(node.started for node in live.nodes):
+        check_usage(_answering(values, live), live, after, values["answer_timeout"])
+    elif after["DataMemory"] < before["DataMemory"] and values["confirm_restart"] == NODE:
+        raise Refused(
+            f"DataMemory would shrink from {before['DataMemory'] // MIB} to {after['DataMemory'] // MIB} MiB and no "
+            "data node is started, expected one to report its usage: run again when the cluster has started. If it "
+            "cannot start with its present memory, skip this check with ndb_mgmd_confirm_restart=system"
+        )
+
+
+def check_usage(address: Address, live: Live, numbers: Mapping[str, int], timeout: float) -> None:
+    """Check that the data of the started data nodes fits these parameters.
+
+    Raises:
+        Refused: it does not, or its size is unknown.
+    """
+    try:
+        memory = read_data_memory(address, [node.id for node in live.nodes if node.started], timeout)
+    except (OSError, ManagementError) as error:
+        raise Refused(f"could not get the memory usage of the data nodes from {address}: {error}") from error
+    refuse(usage_refusals(numbers, memory))
+
+
+def _keep_previous(module: AnsibleModule, live: Live, present: str, restart: str) -> None:
+    """Before a change, save the file that the data nodes run with, or remove a copy that is not that file."""
+    values = module.params
+    path = previous_file(Path(values["path"]))
+    # A node that cannot start after a stronger restart needs its files erased, and not the old parameters
+    if restart not in (NONE, NODE):
+        path.unlink(missing_ok=True)
+        return
+    if live.configuration and _is_rolling_out(_answering(values, live), live, values["answer_timeout"]):
+        return
+    text = next((one for one in (present, read_text(path)) if one and _is_running(module, live, one)), None)
+    if text is None:
+        path.unlink(missing_ok=True)
+    else:
+        put(module, path, text.encode())
+        set_attributes(module, path, values["owner"], values["group"], _MODE, True)
+
+
+def _is_rolling_out(address: Address, live: Live, timeout: float) -> bool:
+    try:
+        return bool(ask_configurations(View(address, nodes=live.nodes), timeout).outdated)
+    except (OSError, ValueError, ManagementError) as error:
+        raise Refused(f"could not get the data nodes' configuration from {address}: {error}") from error
+
+
+def _is_running(module: AnsibleModule, live: Live, text: str) -> bool:
+    """Whether the management server has loaded this file, or would have if it were running."""
+    try:
+        found = read_both(module, live, text, text)
+    except Refused:  # the file was damaged
+        return False
+    return not config_file.changes(found.before, found.after, NAMES)
 
 
 def take_over(address: Address, timeout: float) -> None:

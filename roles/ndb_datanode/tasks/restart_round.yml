@@ -6,6 +6,11 @@
     state: restarted
   when: __ndb_datanode_id in __ndb_datanode_round
 
+- name: Watch the restarted data nodes
+  ansible.builtin.include_tasks: watch.yml
+  vars:
+    __ndb_datanode_watched_ids: "{{ __ndb_datanode_round }}"
+
 - name: Wait until every data node is started
   ansible.builtin.include_tasks: wait.yml
   vars:

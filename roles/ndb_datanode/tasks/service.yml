@@ -1,4 +1,16 @@
 ---
+# They get the new configuration before the rolling restart, as after a run that was interrupted
+- name: Watch the data nodes that are down while the configuration changes
+  ansible.builtin.include_tasks:
+    file: watch.yml
+    apply:
+      tags: [ndb, service]
+  vars:
+    __ndb_datanode_watched_ids: >-
+      {{ __ndb_datanode_plan.established_play_ids
+         | difference(__ndb_datanode_cluster.nodes | selectattr('state', 'eq', 'started') | map(attribute='id')) }}
+  when: __ndb_datanode_cluster.outdated_ids | length > 0
+
 # Includes nodes that were already running: if one has failed since, its node group would not survive a restart
 - name: Wait for the data nodes to start
   ansible.builtin.include_tasks:

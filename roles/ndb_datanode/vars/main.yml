@@ -53,6 +53,9 @@ __ndb_datanode_plan: >-
 # True if all nodes run with the files on disk and every management server knows them, so that this run has nothing to do
 __ndb_datanode_steady: "{{ __ndb_datanode_plan.steady }}"
 __ndb_datanode_is_newcomer: "{{ __ndb_datanode_id in __ndb_datanode_plan.new_ids }}"
+# The variables of the hosts whose node has not started in tasks/watch.yml
+__ndb_datanode_unstarted: >-
+  {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__ndb_datanode_start.msg', 'defined') }}
 
 # The record of the nodes that have ever been started
 __ndb_datanode_known_entry:

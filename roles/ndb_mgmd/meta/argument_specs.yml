@@ -204,3 +204,8 @@ argument_specs:
     short_description: Check that the data volumes of new data nodes are large enough
     description: Runs on the control node, and connects to no host.
     options: *options
+  roll_back:
+    version_added: 0.3.0
+    short_description: Restore the data node parameters from before the last change
+    description: Runs on any hosts of the cluster, and sets the fact C(ndb_mgmd_undone_changes) on them.
+    options: *options

@@ -6,6 +6,7 @@
     replicas: "{{ ndb_common_replicas }}"
     parameters: "{{ __ndb_mgmd_given | combine(ndb_mgmd_extra_parameters) }}"
     memory_mb: "{{ __ndb_mgmd_memory_mb }}"
+    resize_to_mib: "{{ __ndb_mgmd_resize_to_mib | default(0) }}"
     cpus: "{{ __ndb_mgmd_cpus }}"
     deployments: "{{ ndb_mgmd_deployments }}"
     port: "{{ ndb_common_mgmd_port }}"

@@ -7,10 +7,10 @@
         state: directory
         mode: "0700"
       - path: "{{ __ndb_mgmd_kept_file }}"
-        content: "{{ __ndb_mgmd_configuration.content }}"
+        content: "{{ __ndb_mgmd_content }}"
         mode: "0600"
   connection: local
   delegate_to: localhost
   become: false
   run_once: true
-  when: __ndb_mgmd_configuration is defined and __ndb_mgmd_kept != __ndb_mgmd_configuration.content
+  when: __ndb_mgmd_content not in ['', __ndb_mgmd_kept]

@@ -60,6 +60,7 @@ __ndb_mgmd_cpus: "{{ ndb_mgmd_datanode_cpus | int or (__ndb_mgmd_vms | map(attri
 
 # The control node's copy of the configuration, written by tasks/keep.yml
 __ndb_mgmd_kept_file: "{{ lambdafs_state_dir }}/ndb_config.ini"
+__ndb_mgmd_content: "{{ __ndb_mgmd_configuration.content | default('') }}"
 __ndb_mgmd_kept: >-
   {{ lookup('ansible.builtin.file', __ndb_mgmd_kept_file, rstrip=false) if __ndb_mgmd_kept_file is file else '' }}
 # Data nodes that have data on disk. They are checked only if the management server is not running

@@ -1,6 +1,6 @@
 """A wait for data nodes lasts as long as their start phases advance."""
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._start_progress import StartProgress
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._start_progress import StartProgress, last_error
 
 
 def nodes(phase, state="starting"):
@@ -27,3 +27,16 @@ def test_only_a_node_that_reads_its_data_gets_time_for_that():
         progress = StartProgress(600, 128 * 1024, now=0)
         progress.update(found, 0)
         assert progress.is_stalled(reading) == is_stalled
+
+
+def test_the_last_error_is_that_of_the_last_exit():
+    journal = """\
+[ndbd] INFO     -- An earlier cause
+ndb-datanode.service: Main process exited, code=killed, status=9/KILL
+[ndbd] INFO     -- Failed to recreate object 8 during restart, error 708.
+[ndbd] INFO     -- Error handler shutting down system
+ndb-datanode.service: Main process exited, code=exited, status=255/EXCEPTION
+[ndbd] INFO     -- The next start
+"""
+    cause = "Failed to recreate object 8 during restart, error 708."
+    assert (last_error(journal), last_error("")) == (f"{cause}; code=exited, status=255/EXCEPTION", "nothing")

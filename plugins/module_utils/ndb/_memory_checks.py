@@ -1,0 +1,77 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Decides whether the data fits a configuration, and whether a configuration fits an instance type."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_file
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_report import DataMemory
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file import ConfiguredNode
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import (
+    MIB,
+    fixed_memory,
+    free_memory,
+    number_of,
+    size_text,
+    written,
+)
+
+_DEFAULTS = {"DataMemory": 98 * MIB, "MinFreePct": 5}
+# NDB keeps MinFreePct for restarts. Without more than that, the cluster would accept no further row
+_WRITABLE_PERCENT = 5
+
+
+def numbers_of(configuration: Mapping[int, ConfiguredNode]) -> dict[str, int]:
+    """The numeric parameters of the data nodes; empty if there are none."""
+    for node in config_file.of(configuration, DATANODE):
+        found = {written(name): number_of(value) for name, value in node.values.items()}
+        found["MinFreePct"] = found.get("minfreepct")
+        return {**_DEFAULTS, **{name: number for name, number in found.items() if number is not None}}
+    return {}
+
+
+def usage_refusals(numbers: Mapping[str, int], memory: Mapping[int, DataMemory]) -> list[str]:
+    """Why these parameters leave too little DataMemory. A node may keep or raise what it has, however full it is."""
+    wanted = numbers["DataMemory"]
+    reserve = min(numbers["MinFreePct"] + _WRITABLE_PERCENT, 99)
+    shrinking = [(one.used, node_id) for node_id, one in memory.items() if wanted // MIB < one.total // MIB]
+    used, node_id = max(shrinking, default=(0, 0))
+    needed = -(-used * 100 // (100 - reserve) // MIB)
+    if wanted >= needed * MIB:
+        return []
+    return [
+        f"DataMemory would be {size_text(wanted)} and data node {node_id} uses {-(-used // MIB)} MiB, expected at "
+        f"least {needed}M, which leaves {reserve} % free: raise ndb_mgmd_data_memory, or, if that is not set, the "
+        "memory that it is computed from (ndb_mgmd_datanode_memory_mb, or else the instance type)"
+    ]
+
+
+def usable_mib(nominal_mib: int) -> int:
+    """A low estimate of the memory that Linux reports on an instance type with this much."""
+    return nominal_mib * 15 // 16
+
+
+def type_refusals(numbers: Mapping[str, int], nominal_mib: int) -> list[str]:
+    """Why a data node with these parameters cannot start on an instance type with this much memory."""
+    usable = usable_mib(nominal_mib)
+    needed = fixed_memory(numbers) + numbers["DataMemory"] if numbers else 0
+    if needed <= free_memory(usable):
+        return []
+    return [
+        f"a data node is configured for {needed // MIB} MiB, expected at most the {free_memory(usable) // MIB} MiB "
+        f"available on the new instance type of {nominal_mib} MiB: set lambdafs_ndb_datanode_instance_type to a larger "
+        f"type, or first apply ndb_mgmd_datanode_memory_mb={usable} to the running cluster without changing the type"
+    ]
+
+
+def stopped_resize_refusals(saved: str, nominal_mib: int) -> list[str]:
+    """The same for data nodes that are stopped, from the saved copy of config.ini."""
+    if not saved:
+        return [
+            "lambdafs_state_dir has no ndb_config.ini, expected it to show how much memory the stopped data nodes "
+            "need: start them without confirm_resize first"
+        ]
+    return type_refusals(numbers_of(config_file.parse(saved)), nominal_mib)

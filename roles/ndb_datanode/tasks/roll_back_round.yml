@@ -1,0 +1,11 @@
+---
+- name: Restart the data node with the previous configuration
+  ansible.builtin.systemd_service:
+    name: ndb-datanode.service
+    state: restarted
+  when: __ndb_datanode_id in __ndb_datanode_undone_ids
+
+- name: Wait until every data node is started
+  ansible.builtin.include_tasks: wait.yml
+  vars:
+    __ndb_datanode_awaited_ids: "{{ __ndb_datanode_plan.known_ids }}"

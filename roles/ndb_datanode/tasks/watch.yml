@@ -1,0 +1,16 @@
+---
+# For the nodes in __ndb_datanode_watched_ids, which join a running cluster
+- name: Wait until the data node has started or keeps failing
+  lambdafs.cluster.ndb_start_wait:
+    connectstring: "{{ __ndb_common_connectstring }}"
+    node_ids: ["{{ __ndb_datanode_id }}"]
+    timeout: "{{ ndb_datanode_start_timeout }}"
+    data_mib: "{{ __ndb_common_server.memory_mb | default(0) }}"
+    unit: ndb-datanode.service
+  register: __ndb_datanode_start
+  failed_when: false # failed_start.yml reports it
+  when: __ndb_datanode_id in __ndb_datanode_watched_ids and not ansible_check_mode
+
+- name: Handle data nodes that cannot start
+  ansible.builtin.include_tasks: failed_start.yml
+  when: __ndb_datanode_unstarted | length > 0
