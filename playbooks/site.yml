@@ -65,3 +65,14 @@
   ansible.builtin.import_playbook: verify.yml
   vars:
     __scope_nested: true
+
+- name: Check that the volumes were modified
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [provision, compute]
+  tasks:
+    - name: Fail if a volume has to wait
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.aws_compute
+        tasks_from: check_modified.yml

@@ -35,12 +35,55 @@
   hosts: resizing:&ndb_datanode
   <<: *on_vms
   tasks:
-    - name: Check disk and memory
+    - name: Check the disk
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_datanode
         tasks_from: check_resize.yml
+
+- name: Check that the data nodes have enough memory on their new instance type
+  hosts: ndb_mgmd
+  <<: *on_vms
+  tasks:
+    - name: Skip all hosts but one, and that one too if no data node changes its type
+      ansible.builtin.meta: end_host
+      when: >-
+        hostvars['localhost'].__aws_compute_resized_data_nodes | length == 0
+        or inventory_hostname not in __lambdafs_ndb_mgmd_hosts[:1]
+    - name: Check the running and the desired configuration
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_mgmd
+        tasks_from: check_resize.yml
       vars:
-        __ndb_datanode_new_type: "{{ hostvars['localhost'].__aws_compute_changes.resizing[inventory_hostname] }}"
+        __ndb_mgmd_vm: "{{ hostvars['localhost'].__preflight_account.instance_types[lambdafs_ndb_datanode_instance_type] }}"
+
+- name: Record the instance types that have passed their checks
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [provision, compute]
+  tasks:
+    - name: End the play if no running VM changes its type
+      ansible.builtin.meta: end_play
+      when: __aws_compute_changes.resizing | length == 0
+    - name: Require that every data node was checked
+      lambdafs.cluster.guard:
+        name: data node can be resized
+        state: required
+        hosts: "{{ __aws_compute_resized_data_nodes }}"
+        action: change instance types
+    - name: Require that the configuration of NDB was checked
+      lambdafs.cluster.guard:
+        name: configuration fits the new instance type
+        state: required
+        hosts: "{{ __lambdafs_ndb_mgmd_hosts[:1] or ['a management server'] }}"
+        action: change instance types
+      when: __aws_compute_resized_data_nodes | length > 0
+    - name: Record the sizing of the VMs
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.aws_compute
+        tasks_from: sizing.yml
+      vars:
+        __aws_compute_all_checked: true
 
 - name: Change the instance type of the ZooKeeper servers
   hosts: resizing:&zookeeper

@@ -12,7 +12,7 @@ description:
   - This filter is internal to the collection's roles and may change in any release.
 author:
   - lambdafs.cluster developers (@lambdafs)
-positional: instances, volumes, tags
+positional: instances, volumes, tags, deferred
 options:
   _input:
     description: The tiers, as for P(lambdafs.cluster.instance_plan#filter).
@@ -33,6 +33,11 @@ options:
     description: The tags of the deployment's security group.
     type: dict
     required: true
+  deferred:
+    description: IDs of the volumes that EC2 cannot modify yet.
+    type: list
+    elements: str
+    default: []
 """
 
 EXAMPLES = r"""

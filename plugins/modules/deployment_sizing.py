@@ -31,6 +31,13 @@ options:
     description: The tags as this run has read them. If they are up to date, AWS is not queried.
     type: dict
     default: {}
+  pending:
+    description:
+      - Settings whose new values are not accepted yet, with the values that the resources have.
+      - They keep their recorded value. If there is none, the value given here is recorded.
+    type: dict
+    default: {}
+    version_added: 0.3.0
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
@@ -64,6 +71,7 @@ ARGUMENT_SPEC = {
     "stage": {"type": "str", "choices": list(STAGES), "required": True},
     "settings": {"type": "dict", "required": True},
     "known_tags": {"type": "dict", "default": {}},
+    "pending": {"type": "dict", "default": {}},
 }
 
 

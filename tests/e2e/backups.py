@@ -43,9 +43,9 @@ def stored(site: Site, pattern: str = "2*") -> list[Path]:
     return sorted((site.state_root / "backups" / CLUSTER).glob(pattern))
 
 
-def advised_command(result: Result) -> str:
-    """The last command that a run has printed for bringing back the data from before it."""
-    found = re.findall(r"^ +(\S.*ansible-playbook .*backup_name=before-restore-.*)", result.output, re.MULTILINE)
+def advised_command(result: Result, containing: str = "backup_name=before-restore-") -> str:
+    """The last command with this text that a run has printed; by default, the one that brings back the earlier data."""
+    found = re.findall(rf"^ +(\S.*ansible-playbook .*{re.escape(containing)}.*)", result.output, re.MULTILINE)
     assert found, result.output[-4000:]
     return str(found[-1])
 

@@ -6,9 +6,10 @@ import re
 
 import pytest
 
-from tests.e2e.backups import DATA_NODES, SMALL
-from tests.e2e.database import MANAGER
-from tests.e2e.result import Task
+from tests.e2e.backups import DATA_NODES, SMALL, advised_command
+from tests.e2e.database import MANAGER, sql
+from tests.e2e.lab_under_test import wait_for
+from tests.e2e.result import Result, Task
 from tests.e2e.scaling import identities, running
 from tests.e2e.shell import extra_vars
 from tests.e2e.site import CLUSTER
@@ -20,6 +21,30 @@ pytestmark = pytest.mark.e2e
 @pytest.fixture(scope="module")
 def site(deployed):
     return deployed(*SMALL)
+
+
+def remembered(site, part):
+    filters = [{"Name": "key", "Values": [f"Sizing:{part}"]}]
+    (tag,) = site.client("ec2").describe_tags(Filters=filters)["Tags"]
+    return tag["Value"]
+
+
+def test_a_type_that_is_too_small_for_the_running_configuration_is_rejected_and_not_remembered(site):
+    before = remembered(site, "ndb_datanode")
+    given = extra_vars("lambdafs_ndb_datanode_instance_type=t3.nano", "ndb_mgmd_datanode_memory_mb=480")
+    result = site.play("site.yml", "--tags", "compute", *given, "-e", f"confirm_resize={CLUSTER}")
+    result.rejected("lambdafs_ndb_datanode_instance_type", "ndb_mgmd_datanode_memory_mb")
+    assert remembered(site, "ndb_datanode") == before
+
+
+def test_parameters_with_which_a_data_node_cannot_start_are_rolled_back(site, tmp_path):
+    saved = (site.state / "ndb_config.ini").read_text(encoding="utf-8")
+    with Writers(site, tmp_path).writing():
+        result = site.play("site.yml", "--tags", "ndb", "-e", "ndb_mgmd_max_attributes=32")
+    result.failed(DATA_NODES[0], "MaxNoOfAttributes", "error 708")
+    assert sql(site, "SELECT status FROM ndbinfo.nodes") == [["STARTED"]] * len(DATA_NODES)
+    assert site.ssh(site.instance(MANAGER), "sudo cat /etc/lambdafs-ndb/config.ini") == saved
+    assert (site.state / "ndb_config.ini").read_text(encoding="utf-8") == saved
 
 
 def test_an_interrupted_change_of_instance_types_is_finished_by_the_next_run(site, tmp_path):
@@ -39,11 +64,40 @@ def test_an_interrupted_change_of_instance_types_is_finished_by_the_next_run(sit
     assert identities(running(site)) == before
 
 
+def data_volume(site, vm):
+    filters = [
+        {"Name": "attachment.instance-id", "Values": [site.instance(vm)[0]]},
+        {"Name": "attachment.device", "Values": ["/dev/sdf"]},
+    ]
+    (volume,) = site.client("ec2").describe_volumes(Filters=filters)["Volumes"]
+    return volume
+
+
 def test_the_data_volumes_grow(site):
     site.shell("ansible-playbook site.yml -e lambdafs_ndb_datanode_data_volume_gib=512").succeeded()
-    for vm in DATA_NODES:
-        filters = [{"Name": "attachment.instance-id", "Values": [site.instance(vm)[0]]}]
-        assert 512 in [volume["Size"] for volume in site.client("ec2").describe_volumes(Filters=filters)["Volumes"]]
+    assert [data_volume(site, vm)["Size"] for vm in DATA_NODES] == [512, 512]
+    assert "data_volume_gib=512" in remembered(site, "ndb_datanode")
+
+
+def test_a_volume_that_cannot_be_modified_yet_is_reported_at_the_end_and_not_remembered(site):
+    """The next test runs site.yml without the setting."""
+    ec2, volume = site.client("ec2"), data_volume(site, DATA_NODES[0])["VolumeId"]
+
+    def is_complete():
+        found = ec2.describe_volumes_modifications(VolumeIds=[volume])["VolumesModifications"]
+        return found[-1]["ModificationState"] == "completed"
+
+    for iops in (3001, 3002, 3003):
+        ec2.modify_volume(VolumeId=volume, Iops=iops)
+        wait_for(is_complete, "the end of the modification")
+    setting = "lambdafs_ndb_datanode_data_volume_gib=600"
+    result = site.play("site.yml", "--tags", "compute", "-e", setting).failed(volume)
+    assert re.search(r"\d{4}-\d\d-\d\d.\d\d:\d\d", result.errors)
+    check = Task("Check that EC2 has modified every volume")
+    assert result.ran_in_order(Task("Grow the file systems"), check)
+    assert "site.yml" in advised_command(Result(result.code, result.of_task(check)), setting)
+    assert [data_volume(site, vm)["Size"] for vm in DATA_NODES] == [512, 600]
+    assert "data_volume_gib=512" in remembered(site, "ndb_datanode")
 
 
 def test_a_rerun_repairs_or_reports_what_was_damaged_on_the_vms(site):

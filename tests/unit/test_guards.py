@@ -99,7 +99,7 @@ def test_a_surplus_vm_that_the_inventory_lacks_stays(tmp_path: Path) -> None:
     ("changed", "unreachable", "limit", "shown"),
     [
         ("resizing", ["data0"], "all,localhost", "UNREACHABLE"),
-        ("resizing", [], "localhost,driver", "the check 'resizing' did not pass on data0"),
+        ("resizing", [], "localhost,driver", "the check 'data node can be resized' did not pass on data0"),
         ("growing", [], "localhost,driver", "the check 'growing' did not pass on data0"),
     ],
 )
@@ -113,6 +113,7 @@ def test_a_resize_fails_when_it_cannot_check_a_data_node(tmp_path, changed, unre
             "resize": [{"id": "i-0", "name": "data0", "instance_type": "r5.large"}] * (changed == "resizing"),
             "start": [],
         },
+        "__aws_compute_listed": [{"id": "i-0", "name": "data0", "tags": {"Component": "NDB_DataNodeVM"}}],
         "__aws_compute_volume_plan": {"grow": {"data0": [{"id": "vol-0"}]} if changed == "growing" else {}},
     }
     code, output = play(

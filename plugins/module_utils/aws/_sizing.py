@@ -76,10 +76,23 @@ def _encode(part: str, sizing: Sizing) -> str:
     return " ".join(f"{field}={str(value).strip().lower()}" for field, value in values if value is not None)
 
 
-def changed_tags(stage: str, settings: Mapping[str, Any], tags: Mapping[str, str]) -> dict[str, str]:
-    """The tags to write once a stage has accepted the settings: its own parts, and those that have no tag yet."""
+def changed_tags(
+    stage: str, settings: Mapping[str, Any], tags: Mapping[str, str], pending: Mapping[str, Any] | None = None
+) -> dict[str, str]:
+    """The tags to write once a stage has accepted the settings: its own parts, and those that have no tag yet.
+
+    Args:
+        stage: a key of STAGES.
+        settings: the values of this run.
+        tags: the tags of the security group.
+        pending: the settings that are not accepted yet, with the values that the resources have. They keep their
+            stored value, or get that one.
+    """
     stored = decode(tags)
     sizing = dict(settings)
+    if pending:
+        # The size too: only a size that differs from the stored one replaces the stored values
+        sizing |= {name: stored.get(name, value) for name, value in {SIZE: settings.get(SIZE), **pending}.items()}
     # A run that skips an existing EKS cluster does not remove it
     sizing[_EKS] = boolean(settings[_EKS]) or stored.get(_EKS, False)
     for group in _NODE_GROUPS:

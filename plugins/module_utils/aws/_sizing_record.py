@@ -21,14 +21,14 @@ def record_sizing(task: Any) -> dict[str, Any]:
         AnsibleAWSError: EC2 refuses a request, or a tag cannot be read.
     """
     params = task.params
-    if not changed_tags(params["stage"], params["settings"], params["known_tags"]):
+    if not changed_tags(params["stage"], params["settings"], params["known_tags"], params["pending"]):
         return {"changed": False}
     ec2 = task.client("ec2")
     group = own_group(ec2, params)
     if group is None:
         return {"changed": False}
     try:
-        tags = changed_tags(params["stage"], params["settings"], group["tags"])
+        tags = changed_tags(params["stage"], params["settings"], group["tags"], params["pending"])
     except ValueError as error:
         raise AnsibleAWSError(str(error)) from None
     if len(group["tags"] | tags) > _MAX_TAGS:  # the inventory then derives the sizing from the resources

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._sizing import decode
@@ -31,7 +31,11 @@ def attached_volumes(instance: Instance, volumes: Sequence[Volume]) -> dict[str,
 
 
 def volume_plan(
-    tiers: Sequence[Tier], instances: Sequence[Instance], volumes: Sequence[Volume], tags: Mapping[str, str]
+    tiers: Sequence[Tier],
+    instances: Sequence[Instance],
+    volumes: Sequence[Volume],
+    tags: Mapping[str, str],
+    deferred: Collection[str] = (),
 ) -> dict[str, Any]:
     """Plan the changes that give the volumes their configured size and performance.
 
@@ -43,11 +47,12 @@ def volume_plan(
         instances: the deployment's instances.
         volumes: the deployment's volumes.
         tags: the tags of the security group, which record the previous settings.
+        deferred: the IDs of the volumes that EC2 cannot modify yet. Their file systems do not grow.
 
     Returns:
-        `modify` (`id`, `availability_zone`, `volume_type`, `name`, and those of `size`, `iops` and `throughput` that
-        change), `grow` (`id`, `device` and `size_gib` of the volumes whose file system has to grow, by the name of
-        their instance), `notes` and `problems`.
+        `modify` (`id`, `name`, the `changes` of `size`, `iops` and `throughput`, and the `present` values by the name
+        of their setting), `grow` (`id`, `device` and `size_gib` of the volumes whose file system has to grow, by the
+        name of their instance), `notes` and `problems`.
     """
     plan: dict[str, Any] = {"modify": [], "grow": {}, "notes": [], "problems": []}
     earlier = decode(tags)
@@ -56,7 +61,7 @@ def volume_plan(
         for instance in (one for index, one in sorted(found.items()) if index < tier["count"]):
             attached = attached_volumes(instance, volumes)
             for kind, volume in attached.items():
-                _compare(tier, kind, {**volume, "owner": instance["name"]}, earlier, plan)
+                _compare(tier, kind, {**volume, "owner": instance["name"]}, earlier, deferred, plan)
             if tier["data_volume_gib"] and "root" in attached and "data" not in attached:
                 plan["notes"].append(
                     f"{instance['name']} has no data volume; lambdafs_{tier['name']}_data_volume_gib applies to new "
@@ -65,7 +70,9 @@ def volume_plan(
     return plan
 
 
-def _compare(tier: Tier, kind: str, volume: Volume, earlier: Mapping[str, Any], plan: dict[str, Any]) -> None:
+def _compare(
+    tier: Tier, kind: str, volume: Volume, earlier: Mapping[str, Any], deferred: Collection[str], plan: dict[str, Any]
+) -> None:
     setting, size = f"lambdafs_{tier['name']}_{kind}_volume_gib", tier[f"{kind}_volume_gib"]
     name = f"{kind} volume of {volume['owner']}"
     if size < min(volume["size"], earlier.get(setting, 0)):
@@ -81,9 +88,9 @@ def _compare(tier: Tier, kind: str, volume: Volume, earlier: Mapping[str, Any], 
     if size > volume["size"]:
         changes["size"] = size
     if changes:
-        identity = {key: volume[key] for key in ("id", "availability_zone", "volume_type")}
-        plan["modify"].append({**identity, "name": name, **changes})
+        present = {setting if key == "size" else f"lambdafs_{kind}_volume_{key}": volume.get(key) for key in changes}
+        plan["modify"].append({"id": volume["id"], "name": name, "changes": changes, "present": present})
     # The tag survives a run that is interrupted after resizing the volume and before growing its file system
-    if "size" in changes or volume["tags"].get("FileSystemGrowth") == "pending":
+    if volume["id"] not in deferred and ("size" in changes or volume["tags"].get("FileSystemGrowth") == "pending"):
         grown = {"id": volume["id"], "device": volume["device"], "size_gib": max(size, volume["size"])}
         plan["grow"].setdefault(volume["owner"], []).append(grown)

@@ -60,6 +60,7 @@ MAX_MANAGEMENT_NODES = 2
 # SQL node IDs start at 145 and all IDs end at 255; the remaining ones are for the file systems
 MAX_SQL_NODES = 64
 MIN_ROOT_VOLUME_GIB = 8
+_MAX_VOLUME_GIB = 65536
 RESERVED_TAGS = ("Cluster", "Component", "Index", "Name", "Project")
 ZONE_COUNT = 2
 # What the filter in the subnets' default returns if the VPC's CIDR has no such subnet
@@ -288,6 +289,8 @@ def volume_problems(settings: Settings) -> list[str]:
             size = settings.get(name)
             if size is not None and size < minimum:
                 problems.append(f"{name} is {size}; expected {minimum} GiB or more; correct it")
+            elif size is not None and size > _MAX_VOLUME_GIB:
+                problems.append(f"{name} is {size}; expected at most the {_MAX_VOLUME_GIB} GiB of gp3; correct it")
     return problems
 
 

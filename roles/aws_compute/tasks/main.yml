@@ -8,11 +8,7 @@
   tags: [preflight]
 
 - name: Record the sizing before any VM is created
-  ansible.builtin.import_role:
-    name: lambdafs.cluster.state
-    tasks_from: sizing.yml
-  vars:
-    __state_sizing_stage: compute
+  ansible.builtin.import_tasks: sizing.yml
   tags: [configure]
 
 - name: Import the SSH public key as an EC2 key pair

@@ -27,3 +27,15 @@
   vars:
     __aws_compute_problems: >-
       {{ __aws_compute_drift.problems | default([]) + __aws_compute_plan.problems + __aws_compute_volume_plan.problems }}
+
+- name: Check that stopped data nodes can start on their new instance type
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.ndb_mgmd
+    tasks_from: check_stopped_resize.yml
+    apply:
+      tags: [compute, preflight]
+  vars:
+    __ndb_mgmd_vm: "{{ __preflight_account.instance_types[lambdafs_ndb_datanode_instance_type] }}"
+  when:
+    - confirm_resize | default('') == lambdafs_cluster_name
+    - __aws_compute_data_nodes | selectattr('id', 'in', __aws_compute_plan.start) | length > 0

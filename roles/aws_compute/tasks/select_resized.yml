@@ -5,6 +5,8 @@
       resizing: >-
         {{ __aws_compute_resized | rejectattr('id', 'in', __aws_compute_plan.start) | items2dict('name', 'instance_type') }}
       growing: "{{ __aws_compute_volume_plan.grow }}"
+    __aws_compute_resized_data_nodes: >-
+      {{ __aws_compute_data_nodes | rejectattr('id', 'in', __aws_compute_plan.start) | map(attribute='name') }}
 
 - name: Add the selected VMs to the resizing and growing groups
   ansible.builtin.add_host:

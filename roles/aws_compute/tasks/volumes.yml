@@ -10,20 +10,22 @@
     resource: "{{ item.id }}"
     tags:
       FileSystemGrowth: pending
-  loop: "{{ __aws_compute_volume_plan.modify | selectattr('size', 'defined') }}"
+  loop: "{{ __aws_compute_volume_plan.modify | selectattr('changes.size', 'defined') }}"
   loop_control:
     label: "{{ item.name }}"
 
 - name: Modify the volumes
-  amazon.aws.ec2_vol:
+  lambdafs.cluster._ec2_volumes:
     region: "{{ lambdafs_region }}"
-    id: "{{ item.id }}"
-    zone: "{{ item.availability_zone }}"
-    modify_volume: true
-    volume_type: "{{ item.volume_type }}"
-    volume_size: "{{ item.size | default(omit) }}"
-    iops: "{{ item.iops | default(omit) }}"
-    throughput: "{{ item.throughput | default(omit) }}"
-  loop: "{{ __aws_compute_volume_plan.modify }}"
-  loop_control:
-    label: "{{ item.name }}"
+    volumes: "{{ __aws_compute_volume_plan.modify }}"
+  register: __aws_compute_modified
+  when: __aws_compute_volume_plan.modify | length > 0
+
+- name: Report the volumes that EC2 cannot modify yet
+  ansible.builtin.debug:
+    msg: "{{ __aws_compute_deferred.values() | list }}"
+  when: __aws_compute_deferred | length > 0
+
+- name: Record the volume settings that EC2 has accepted
+  ansible.builtin.import_tasks: sizing.yml
+  when: __aws_compute_volume_plan.modify | length > 0

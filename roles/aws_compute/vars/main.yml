@@ -7,19 +7,32 @@ __aws_compute_subnets: >-
 __aws_compute_security_group_id: "{{ __lambdafs_security_group.id | default(__aws_compute_placeholder_id) }}"
 # In check mode, the ID of a resource that does not exist yet
 __aws_compute_placeholder_id: unmade
+__aws_compute_listed: "{{ __aws_compute_drift.instances | default(__lambdafs_listed.instances) }}"
 __aws_compute_plan: >-
   {{ __lambdafs_vm_tiers
-     | lambdafs.cluster.instance_plan(__aws_compute_drift.instances | default(__lambdafs_listed.instances),
-                                      __aws_compute_subnets, confirm_shrink | default('') == lambdafs_cluster_name) }}
+     | lambdafs.cluster.instance_plan(__aws_compute_listed, __aws_compute_subnets,
+                                      confirm_shrink | default('') == lambdafs_cluster_name) }}
 # StartInstances fails with this message until a new instance type has propagated. The retries last two minutes
 __aws_compute_type_pending: LaunchPlan instance type does not match
 __aws_compute_start_retries: 24
 __aws_compute_repairs: "{{ __aws_compute_drift.repairs | default([]) }}"
 __aws_compute_resized: "{{ __aws_compute_plan.resize if confirm_resize | default('') == lambdafs_cluster_name else [] }}"
+__aws_compute_data_nodes: >-
+  {{ __aws_compute_listed | lambdafs.cluster._instances_of(['NDB_DataNodeVM'])
+     | selectattr('id', 'in', __aws_compute_resized | map(attribute='id')) }}
 __aws_compute_volume_plan: >-
   {{ __lambdafs_vm_tiers
      | lambdafs.cluster._volume_plan(__lambdafs_listed.instances, __lambdafs_listed.volumes,
-                                     __lambdafs_listed.security_groups | map(attribute='tags') | combine) }}
+                                     __lambdafs_listed.security_groups | map(attribute='tags') | combine,
+                                     __aws_compute_deferred) }}
+__aws_compute_deferred: "{{ __aws_compute_modified.deferred | default({}) }}"
+__aws_compute_unmodified: >-
+  {{ __aws_compute_volume_plan.modify | selectattr('id', 'in', __aws_compute_deferred)
+     if __aws_compute_modified is defined else __aws_compute_volume_plan.modify }}
+# Stopped VMs are checked by preflight.yml, running ones by playbooks/fragments/resize.yml
+__aws_compute_checked: >-
+  {{ __aws_compute_resized | map(attribute='id') if __aws_compute_all_checked | default(false)
+     else __aws_compute_resized | map(attribute='id') | intersect(__aws_compute_plan.start) }}
 __aws_compute_names: >-
   {{ __aws_compute_plan.keep + (__aws_compute_plan.create | map(attribute='name') | list) }}
 # Whether all VMs are running and match the settings

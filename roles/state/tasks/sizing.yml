@@ -8,6 +8,7 @@
     stage: "{{ __state_sizing_stage }}"
     settings: "{{ dict(__state_sizing_names | zip(query('ansible.builtin.vars', *__state_sizing_names))) }}"
     known_tags: "{{ __lambdafs_sizing_tags | default({}) }}"
+    pending: "{{ __state_sizing_pending | default({}) }}"
   vars:
     __state_sizing_names: >-
       {{ query('ansible.builtin.varnames',

@@ -3,6 +3,7 @@
 import pytest
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._live_sizing import live_sizing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._pending_sizing import pending_sizing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._sizing import (
     STAGES,
     changed_tags,
@@ -67,6 +68,26 @@ def test_every_count_type_and_volume_of_the_settings_is_remembered():
 )
 def test_a_value_is_recorded_only_by_a_stage_that_has_accepted_it(setting, value, stages):
     assert [stage for stage in STAGES if changed_tags(stage, SETTINGS | {setting: value}, TAGS)] == stages
+
+
+@pytest.mark.parametrize(("checked", "kept"), [([], True), (["i-0"], True), (["i-0", "i-1"], False)])
+def test_a_type_is_pending_until_every_vm_of_another_type_was_checked(checked, kept):
+    tier = {"name": "zookeeper", "component": "ZooKeeperVM", "count": 2, "instance_type": "t3.nano"}
+    common = {"state": "running", "instance_type": "t3.small"}
+    servers = [common | {"id": f"i-{n}", "tags": {"Component": "ZooKeeperVM", "Index": str(n)}} for n in range(3)]
+    found = pending_sizing([tier], servers, checked, [{"present": {"lambdafs_data_volume_iops": 3000}}])
+    assert found == {"lambdafs_data_volume_iops": 3000} | (
+        {"lambdafs_zookeeper_instance_type": "t3.small"} if kept else {}
+    )
+
+
+def test_a_pending_value_is_not_recorded_and_neither_is_the_size_that_it_may_come_from():
+    name = "lambdafs_zookeeper_instance_type"
+    settings = SETTINGS | {name: "r5.4xlarge", "lambdafs_size": "paper", "lambdafs_zookeeper_count": 7}
+    found = decode(TAGS | changed_tags("compute", settings, TAGS, {name: "m5.large"}))
+    assert found == decode(TAGS) | {"lambdafs_zookeeper_count": 7}
+    assert name not in still_valid(remembered(found, default), ["lambdafs_size"], "paper")
+    assert decode(changed_tags("compute", settings, {}, {name: "m5.large"}))[name] == "m5.large"
 
 
 def test_a_given_setting_wins_and_another_size_replaces_only_its_own_defaults():

@@ -1,0 +1,60 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _ec2_volumes
+short_description: Modify EBS volumes (internal)
+version_added: 0.3.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - A volume that EC2 cannot modify yet, because of its earlier modifications, is returned and is no failure.
+options:
+  volumes:
+    description: The planned modifications, each with C(id), C(name), C(changes) and C(present).
+    type: list
+    elements: dict
+    required: true
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes
+  - amazon.aws.common.modules
+  - amazon.aws.region.modules
+  - amazon.aws.boto3
+"""
+
+EXAMPLES = r"""
+- name: Modify the volumes
+  lambdafs.cluster._ec2_volumes:
+    region: us-east-1
+    volumes: "{{ plan.modify }}"
+"""
+
+RETURN = r"""
+deferred:
+  description: A message with the time to retry, by the ID of each volume that was not modified.
+  returned: success
+  type: dict
+"""
+
+from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._volume_modification import modify_volumes
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleAWSModule(
+        argument_spec={"volumes": {"type": "list", "elements": "dict", "required": True}}, supports_check_mode=True
+    )
+    try:
+        module.exit_json(**modify_volumes(module))
+    except AnsibleAWSError as error:
+        module.fail_json(msg=str(error))
+
+
+if __name__ == "__main__":
+    main()
