@@ -5,6 +5,7 @@ action_groups:
     - metadata:
         extend_group: [amazon.aws.aws]
     - _deployment_identity
+    - _deployment_operation
     - _ec2_volumes
     - aws_deployment_info
     - aws_deployment_teardown

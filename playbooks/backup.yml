@@ -33,6 +33,12 @@
     __preflight_required_tiers: []
   when: *backs_up
 
+- name: Check for unfinished operations
+  ansible.builtin.import_playbook: fragments/unfinished.yml
+  when:
+    - *backs_up
+    - __scope_nested is not defined
+
 - name: Find the servers that are running
   hosts: zookeeper:ndb_mgmd:ndb_datanode:ndb_sql:!left_out
   become: true

@@ -15,6 +15,9 @@
 - name: VMs
   ansible.builtin.import_playbook: fragments/vms.yml
 
+- name: Check for unfinished operations
+  ansible.builtin.import_playbook: fragments/unfinished.yml
+
 - name: Check for a driver
   hosts: localhost:all
   gather_facts: false

@@ -20,6 +20,9 @@
 - name: VMs
   ansible.builtin.import_playbook: fragments/vms.yml
 
+- name: Check for unfinished operations
+  ansible.builtin.import_playbook: fragments/unfinished.yml
+
 - name: Plan the experiment
   hosts: localhost
   connection: local

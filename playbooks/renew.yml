@@ -17,6 +17,9 @@
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: fragments/vms.yml
 
+- name: Check for unfinished operations
+  ansible.builtin.import_playbook: fragments/unfinished.yml
+
 - name: Inspect the database account
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
   become: true
@@ -111,7 +114,7 @@
         tasks_from: discard_old_key.yml
       when: "'ssh_key' in hostvars['localhost'].renew_due"
 
-- name: Discard the old certificate
+- name: Discard the old certificate and record the rotation
   hosts: localhost
   connection: local
   gather_facts: false
@@ -123,6 +126,14 @@
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: discard_old_certificate.yml
       when: "'certificate' in renew_due"
+    - name: Record that the password rotation has finished
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.state
+        tasks_from: operation.yml
+        rolespec_validate: false
+      vars:
+        __state_finished:
+          rotation: [ndb_password]
 
 - name: Make the drivers trust only the new certificate
   hosts: driver_lambdafs

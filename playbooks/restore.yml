@@ -21,6 +21,9 @@
   vars:
     __preflight_required_tiers: [ndb_mgmd, ndb_datanode, ndb_sql]
 
+- name: Check for unfinished operations
+  ansible.builtin.import_playbook: fragments/unfinished.yml
+
 - name: Find the servers that are running
   hosts: zookeeper:ndb_mgmd:ndb_datanode:ndb_sql:!left_out
   tags: [restore, drill, namenodes]
@@ -125,3 +128,5 @@
       when:
         - *restored
         - __lambdafs_ndb_password | length > 0
+        # NDB may not have the new password yet
+        - "'rotation' not in hostvars['localhost'].__lambdafs_unfinished.operations | map(attribute='operation')"

@@ -18,6 +18,9 @@
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: fragments/vms.yml
 
+- name: Check for unfinished operations
+  ansible.builtin.import_playbook: fragments/unfinished.yml
+
 - name: Record the restart request
   hosts: localhost:all
   gather_facts: false

@@ -19,6 +19,11 @@
 - name: Load the deployment state
   ansible.builtin.import_playbook: fragments/state.yml
 
+- name: Check for unfinished operations
+  ansible.builtin.import_playbook: fragments/unfinished.yml
+  vars:
+    __unfinished_checkpoint: first
+
 - name: Resize the Auto Scaling groups
   hosts: localhost
   connection: local
@@ -35,6 +40,14 @@
         __state_sizing_stage: scaling
     - name: Refresh the inventory
       ansible.builtin.meta: refresh_inventory
+
+- name: Load the inventory and host keys
+  ansible.builtin.import_playbook: fragments/vms.yml
+
+- name: Check that no restore is unfinished
+  ansible.builtin.import_playbook: fragments/unfinished.yml
+  vars:
+    __unfinished_checkpoint: second
 
 - name: Set up the file systems
   ansible.builtin.import_playbook: fragments/drivers.yml

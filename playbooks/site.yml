@@ -19,6 +19,11 @@
 - name: Load the deployment state
   ansible.builtin.import_playbook: fragments/state.yml
 
+- name: Check for unfinished operations
+  ansible.builtin.import_playbook: fragments/unfinished.yml
+  vars:
+    __unfinished_checkpoint: first
+
 - name: Provision the AWS resources
   ansible.builtin.import_playbook: fragments/provision.yml
 
@@ -54,6 +59,14 @@
         tasks_from: sizing.yml
       vars:
         __state_sizing_stage: metadata
+    - name: Record the interrupted operations that this run has finished
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.state
+        tasks_from: operation.yml
+        rolespec_validate: false
+      vars:
+        __state_finished: "{{ __lambdafs_unfinished.finished_by_site }}"
+      when: __lambdafs_unfinished.finished_by_site | default({}) | length > 0
 
 - name: Discard the old database password
   ansible.builtin.import_playbook: fragments/old_password.yml

@@ -38,6 +38,9 @@
       run_once: true
       when: __preflight_host_keys.msg is defined
 
+- name: Check for unfinished operations
+  ansible.builtin.import_playbook: fragments/unfinished.yml
+
 # In parallel, so that an unreachable VM delays no other tier
 - name: Query ZooKeeper, NDB and OpenWhisk
   hosts: ndb_mgmd:ndb_sql:localhost:zookeeper

@@ -22,6 +22,9 @@
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: fragments/vms.yml
 
+- name: Check for unfinished operations
+  ansible.builtin.import_playbook: fragments/unfinished.yml
+
 - name: Check that ZooKeeper can be upgraded
   hosts: zookeeper:!left_out
   tags: [zookeeper]
@@ -144,12 +147,34 @@
       run_once: true
       tags: [ndb]
 
+- name: Record that the upgrade has started
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [zookeeper, ndb]
+  tasks:
+    - name: Record the tiers and their archives
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.upgrade
+        tasks_from: start.yml
+
 # Skips the VMs of other tiers
 - name: Upgrade ZooKeeper and NDB
   ansible.builtin.import_playbook: fragments/configure.yml
   when: group_names | intersect(__upgrade_groups) | length > 0
   vars: &tiers
     __upgrade_groups: [zookeeper, ndb_mgmd, ndb_datanode, ndb_sql]
+
+- name: Record that ZooKeeper and NDB are upgraded
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [zookeeper, ndb]
+  tasks:
+    - name: Record the upgraded tiers
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.upgrade
+        tasks_from: finish.yml
 
 - name: Upgrade OpenWhisk
   ansible.builtin.import_playbook: fragments/openwhisk.yml

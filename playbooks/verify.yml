@@ -18,6 +18,10 @@
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: fragments/vms.yml
 
+- name: Check for unfinished operations
+  ansible.builtin.import_playbook: fragments/unfinished.yml
+  when: __scope_nested is not defined
+
 - name: Verify the ZooKeeper ensemble
   hosts: zookeeper:!left_out
   tags: [verify, zookeeper]

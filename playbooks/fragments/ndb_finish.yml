@@ -68,6 +68,12 @@
         name: lambdafs.cluster.ndb_mgmd
         tasks_from: settle.yml
 
+# A restore needs everything up to here, and nothing that follows may touch its tables
+- name: Check that no restore is unfinished
+  ansible.builtin.import_playbook: unfinished.yml
+  vars:
+    __unfinished_checkpoint: second
+
 - name: Create or migrate the metadata schema
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
   <<: *on_vms

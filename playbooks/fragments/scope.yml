@@ -19,6 +19,7 @@
         skippable: "{{ __scope.skippable | default(omit) }}"
         internal: "{{ __scope.internal | default(omit) }}"
         hosts: "{{ __scope.hosts | default(omit) }}"
+      register: __scope_checked
       run_once: true
       when: __scope_nested is not defined
       # "always", or whatever still runs when that is skipped
@@ -26,6 +27,12 @@
         - >-
           {{ 'untagged' if 'tagged' in ansible_skip_tags
              else ansible_run_tags | difference(ansible_skip_tags) if 'always' in ansible_skip_tags else 'always' }}
+    - name: Store the scope of the run
+      ansible.builtin.set_fact:
+        __lambdafs_scope: "{{ __scope_checked }}"
+      run_once: true
+      when: __scope_nested is not defined
+      tags: [always]
     # In a play without roles, every defined setting is the user's
     - name: Apply the remembered sizing from a stored inventory, such as AWX's
       ansible.builtin.set_fact:

@@ -15,6 +15,7 @@ from ansible_collections.lambdafs.cluster.plugins.plugin_utils._scope import (
     Run,
     is_imported,
     scope_problems,
+    selection,
 )
 
 _LISTS = ("parts", "extras", "alone", "skippable", "internal", "hosts")
@@ -49,8 +50,10 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             groups=variables["groups"],
             hosts=frozenset(variables["ansible_play_hosts_all"]) if variables.get("ansible_limit") else None,
         )
-        problems = scope_problems(Declaration(**given), run)
-        result.update(changed=False, problems=problems)
+        declared = Declaration(**given)
+        problems = scope_problems(declared, run)
+        tags, is_complete = selection(declared, run)
+        result.update(changed=False, problems=problems, playbook=declared.playbook, tags=tags, is_complete=is_complete)
         if problems:
             result.update(failed=True, msg="\n".join(problems))
         return result

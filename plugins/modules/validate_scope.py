@@ -83,4 +83,20 @@ problems:
   returned: always
   type: list
   elements: str
+playbook:
+  description: The value of O(playbook).
+  returned: always
+  type: str
+  version_added: 0.3.0
+tags:
+  description: The playbook's tags that the run selects, or V(all). Empty if the run skips the playbook.
+  returned: always
+  type: list
+  elements: str
+  version_added: 0.3.0
+is_complete:
+  description: Whether the run has no limit, and skips no tag except V(verify).
+  returned: always
+  type: bool
+  version_added: 0.3.0
 """

@@ -91,6 +91,13 @@ def scope_problems(declared: Declaration, run: Run) -> list[str]:
     return [*problems, *_limit_problems(declared, run)]
 
 
+def selection(declared: Declaration, run: Run) -> tuple[list[str], bool]:
+    """The playbook's tags that the run selects, and whether it runs every changing task on every host."""
+    tags, skipped = _relevant_tags(declared, run)
+    selected = frozenset() if declared.whole in skipped or "all" in skipped else tags - skipped
+    return sorted(selected), "all" in selected and skipped <= {"verify", "never"} and run.hosts is None
+
+
 def _relevant_tags(declared: Declaration, run: Run) -> tuple[frozenset[str], frozenset[str]]:
     """--tags and --skip-tags, without those that belong to the user's playbook."""
     if not run.imported:

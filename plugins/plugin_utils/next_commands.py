@@ -62,6 +62,11 @@ def _is_public(name: str, value: Any) -> bool:
     return name in _public_names() and not _SECRET_NAME.search(name) and not _URL_WITH_CREDENTIALS.search(str(value))
 
 
+def public_settings(settings: Options, placeholder: str) -> dict[str, Any]:
+    """The settings, with the placeholder for each value that may be secret."""
+    return {name: value if _is_public(name, value) else placeholder for name, value in settings.items()}
+
+
 def _is_confirmation(name: str) -> bool:
     """Repeating one could format a file system, or lose data, a second time."""
     return "confirm" in name.split("_")
@@ -133,10 +138,13 @@ def _common(
 def playbook_command(
     options: Options, environment: Mapping[str, str], default_inventory: Sequence[str], name: str, given: Options
 ) -> str:
-    """The command that runs a playbook of the collection on this run's deployment, with further variables."""
+    """The command that runs a playbook of the collection on this run's deployment, with further variables.
+
+    A variable with the value None is removed from those of this run.
+    """
     program, shared = _common(options, environment, default_inventory)
     kept = [word for word in shared if not word.startswith(tuple(f"-e {key}=" for key in given))]
-    added = [f"-e {_assignment(key, value)}" for key, value in given.items()]
+    added = [f"-e {_assignment(key, value)}" for key, value in given.items() if value is not None]
     return " ".join([*program, _playbook(options["args"], name), *kept, *added])
 
 

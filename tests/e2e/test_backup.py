@@ -124,7 +124,7 @@ def test_after_a_data_loss_the_good_backup_stays_and_restores_without_the_passph
     hidden = passphrase.rename(site.state_root / "passphrase")
     more = ("-e", "lambdafs_namenode_deployments=3")
     site.play("site.yml", "--tags", "namenodes", *more).succeeded()
-    restored = site.play(RESTORE, "-e", f"backup_name={good.name}", *more).succeeded()
+    restored = site.play(RESTORE, "-e", f"backup_name={good.name}", *more, *CONFIRMED).succeeded()
     assert "backup_passphrase" in restored.of_task(Task("Report that the secrets are skipped"))
     assert (rows(site), sql(site, f"SELECT COUNT(*) FROM {DATABASE}.write_acks_deployment2")) == (ROWS, [[0]])  # noqa: S608
     site.settings += (more[1],)
@@ -140,7 +140,7 @@ def test_one_data_node_and_a_quorum_suffice(site: Site) -> None:
     assert [path.name for path in (stored(site)[-1] / "ndb").iterdir()] == ["4"]
     site.play("playbooks/start.yml").succeeded()
     sql(site, f"DROP DATABASE {DATABASE}")
-    site.play(RESTORE, "--skip-tags", "state").succeeded()
+    site.play(RESTORE, "--skip-tags", "state", *CONFIRMED).succeeded()
     assert rows(site) == ROWS
 
 
@@ -174,7 +174,7 @@ def test_by_s3_the_data_nodes_transfer_the_rows_into_a_new_deployment_with_more_
     site.settings += ("lambdafs_ndb_datanode_count=4", "lambdafs_zookeeper_count=1")
     site.play("site.yml").succeeded()
     site.lab("calls", "--reset")
-    outputs.append(in_s3(site, "of/mine", RESTORE, "-vvv").succeeded().output)
+    outputs.append(in_s3(site, "of/mine", RESTORE, "-vvv", *CONFIRMED).succeeded().output)
     assert (rows(site), peers_of_rows(site)) == (ROWS, {site.instance(vm)[1] for vm in DATA_NODES})
     assert not any("X-Amz-Signature" in output for output in outputs)
 

@@ -214,6 +214,8 @@ def test_a_restore_has_all_earlier_writes_and_its_way_back_all_later_ones(site, 
 
     def no_namenode_starts(_pid):
         assert "refused" in on_driver(site, "timeout 20 hdfs dfs -mkdir /during || echo refused")
+        # Check mode takes no lock, so it sees what a killed restore would leave
+        site.play("playbooks/scale.yml", "--check").rejected("restore.yml", "backup_name=before-restore-")
         return nullcontext()
 
     loaded = Task("Add the keys and compare every table with the backup")

@@ -5,6 +5,7 @@ The tests of this module share one lab and run in the order in which they stand.
 
 from __future__ import annotations
 
+import re
 from contextlib import AbstractContextManager
 
 import pytest
@@ -128,6 +129,24 @@ def test_after_the_drop_every_fault_gives_the_same_command_which_brings_the_data
     (command,) = commands
     follow_advice(site, command, "-e", "lambdafs_ssh_timeout=300").succeeded()
     assert_untouched(site)
+
+
+def test_after_a_killed_restore_other_playbooks_stop_with_its_command_also_after_a_stop(site: Site) -> None:
+    command = advised_command(broken(site, Task("Load the rows"), KILLED))
+    backup_name = re.findall(r"backup_name=\S+", command)[-1]
+    for arguments in (["site.yml"], ["site.yml", "--tags", "driver"], ["playbooks/scale.yml"]):
+        assert backup_name in advised_command(site.play(*arguments).rejected("restore.yml"))
+    site.play(RESTORE).rejected("confirm_restore")
+    (unfinished,) = site.report()["unfinished"]
+    assert backup_name in unfinished["command"]
+
+    site.play("playbooks/stop.yml").succeeded()
+    (unfinished,) = site.report()["unfinished"]
+    started = follow_advice(site, unfinished["command"]).failed(backup_name)
+    assert not started.of_task(Task("Create or upgrade the schema"))
+    follow_advice(site, advised_command(started)).succeeded()
+    assert_untouched(site)
+    site.play("playbooks/verify.yml").succeeded()
 
 
 def test_check_mode_beside_a_running_restore_leaves_its_files_alone(site: Site) -> None:

@@ -24,6 +24,7 @@ MAY_BE_OVERWRITTEN = {
     "__file_system_kept": "skipped only if the API does not respond, and then nothing is registered with it",
     "__file_system_namespace": "read only by the tasks that follow the same import",
     "__file_system_written": "read only by the tasks that follow the same import",
+    "__scope_checked": "read only by the next task, which is skipped with it",
     "__state_identity": "read only by the tasks that follow the same import",
 }
 

@@ -11,6 +11,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._resources im
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import OWNER_SPEC, Owner, Resource
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing import list_resources
 
+MAX_TAGS = 50
+"""EC2's limit for one resource."""
 GROUP_SPEC: dict[str, dict[str, Any]] = {**OWNER_SPEC, "group_name": {"type": "str", "required": True}}
 
 

@@ -7,11 +7,9 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._own_group import own_group
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._own_group import MAX_TAGS, own_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._sizing import changed_tags, decode
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call
-
-_MAX_TAGS = 50
 
 
 def record_sizing(task: Any) -> dict[str, Any]:
@@ -31,7 +29,7 @@ def record_sizing(task: Any) -> dict[str, Any]:
         tags = changed_tags(params["stage"], params["settings"], group["tags"], params["pending"])
     except ValueError as error:
         raise AnsibleAWSError(str(error)) from None
-    if len(group["tags"] | tags) > _MAX_TAGS:  # the inventory then derives the sizing from the resources
+    if len(group["tags"] | tags) > MAX_TAGS:  # the inventory then derives the sizing from the resources
         return {"changed": False}
     if tags and not task.check_mode:
         call(ec2, "create_tags", Resources=[group["id"]], Tags=[{"Key": key, "Value": tags[key]} for key in tags])

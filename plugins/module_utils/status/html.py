@@ -16,7 +16,14 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.status.verdict im
 
 Report = Mapping[str, Any]
 # Parts that need action come first, and reference information last
-PLACES: Mapping[str, int] = {"Expires soon": -1, "Auto Scaling groups": 1, "VMs": 2, "Tags": 3, "Network": 4}
+PLACES: Mapping[str, int] = {
+    "Unfinished operations": -2,
+    "Expires soon": -1,
+    "Auto Scaling groups": 1,
+    "VMs": 2,
+    "Tags": 3,
+    "Network": 4,
+}
 TEMPLATE = Path(__file__).resolve().parents[3] / "roles" / "status" / "templates" / "status.html.j2"
 
 

@@ -72,6 +72,16 @@ def share_cell(text: str, amount: float, whole: float) -> Cell:
     return cell
 
 
+def unfinished_part(report: Report) -> list[Part]:
+    """Return each unfinished operation with its command."""
+    notes = [
+        line
+        for one in report.get("unfinished", [])
+        for line in (f"{one['operation']}: {one['state']}. {one['advice']}", INDENT + one["command"])
+    ]
+    return [Part("Unfinished operations", notes=notes)] if notes else []
+
+
 def network_part(report: Report) -> list[Part]:
     """Return the network."""
     network = report["network"]
@@ -383,6 +393,7 @@ def table(rows: Sequence[Sequence[str]]) -> list[str]:
 
 
 PARTS: tuple[Callable[[Report], list[Part]], ...] = (
+    unfinished_part,
     network_part,
     vm_part,
     tag_part,
@@ -396,6 +407,7 @@ PARTS: tuple[Callable[[Report], list[Part]], ...] = (
 )
 SECTIONS = tuple(section_of(part) for part in PARTS)
 (
+    _unfinished_section,
     network_section,
     vm_section,
     _tag_section,

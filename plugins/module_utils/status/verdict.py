@@ -41,7 +41,9 @@ def verdict(report: Report) -> Verdict:
     cluster = report["cluster"]
     if not report["deployed"]:
         return Verdict("off", f"{cluster} is not deployed", [])
+    unfinished = report.get("unfinished", [])
     problems = [
+        *(f"unfinished {one['operation']}: {one['state']}" for one in unfinished),
         *report.get("problems", []),
         *ensemble_problems(report["zookeeper"]),
         *database_problems(report["ndb"]),
@@ -52,6 +54,7 @@ def verdict(report: Report) -> Verdict:
     if vms and not any(vm["state"] in ("pending", "running") for vm in vms):
         return Verdict("off", f"{cluster} is unavailable: its VMs are stopped", problems)
     faults = [
+        *("a restore is unfinished" for one in unfinished if one["operation"] == "restore"),
         *ensemble_faults(report["zookeeper"]),
         *database_faults(report["ndb"]),
         *platform_faults(report["openwhisk"]),

@@ -5,6 +5,15 @@
     msg: "{{ __backup_advice.blocked }}"
   when: __backup_phase == 'live'
 
+- name: Record that the restore has started
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.state
+    tasks_from: operation.yml
+    rolespec_validate: false
+  vars:
+    __state_started:
+      restore: [namenodes]
+
 - name: Record that the NameNodes are being blocked
   ansible.builtin.set_fact:
     __backup_is_blocked: true

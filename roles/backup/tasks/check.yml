@@ -26,6 +26,17 @@
   ansible.builtin.include_tasks: check_znodes.yml
   when: __backup_restores_znodes
 
+- name: Check that the restore is confirmed
+  ansible.builtin.assert:
+    that: backup_confirm_restore == lambdafs_cluster_name
+    fail_msg: >-
+      Nothing was changed: the confirmation is '{{ backup_confirm_restore }}', expected the name of the deployment.
+      {{ __backup_source.name }} would replace the rows in {{ __backup_target.filled | length }} tables
+      ({{ __backup_target.filled | join(', ') | truncate(120) }}) and {{ __backup_tree.overwritten | default([]) | length }}
+      znodes of {{ lambdafs_cluster_name }}. To restore it, add -e confirm_restore={{ lambdafs_cluster_name }}
+    quiet: true
+  when: not __backup_is_drill
+
 - name: Record that the backup can be restored
   lambdafs.cluster.guard:
     name: restore check

@@ -34,16 +34,6 @@
         label: "{{ item.host }}"
       register: __backup_targets
 
-- name: Check that the rows may be replaced
-  ansible.builtin.assert:
-    that: __backup_target.filled | length == 0 or __backup_target.restoring or __backup_is_confirmed
-    fail_msg: >-
-      Nothing was changed: found rows in {{ __backup_target.filled | length }} tables of {{ lambdafs_cluster_name }}
-      ({{ __backup_target.filled | join(', ') | truncate(120) }}), expected none. To replace them with those of
-      {{ __backup_source.name }}, add -e confirm_restore={{ lambdafs_cluster_name }}
-    quiet: true
-  when: not __backup_is_drill
-
 - name: Check that the NameNodes of λFS can be blocked
   ansible.builtin.assert:
     that: lambdafs_kubeconfig is file

@@ -20,12 +20,3 @@
   always:
     - name: Remove the file of znodes
       ansible.builtin.import_tasks: unstage_znodes.yml
-
-- name: Check that the znodes may be replaced
-  ansible.builtin.assert:
-    that: __backup_tree.overwritten | length == 0 or __backup_is_confirmed
-    fail_msg: >-
-      Nothing was changed: found {{ __backup_tree.overwritten | length }} znodes of {{ lambdafs_cluster_name }} with other
-      data or permissions than in the backup ({{ __backup_tree.overwritten[:3] | join(', ') }}), expected none. To replace
-      them with those of {{ __backup_source.name }}, add -e confirm_restore={{ lambdafs_cluster_name }}
-    quiet: true

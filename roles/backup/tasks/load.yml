@@ -10,7 +10,7 @@
         prefix: "{{ __backup_prefix }}"
         databases: "{{ __backup_source.ndb.databases }}"
         tables: "{{ __backup_source.ndb.tables }}"
-        note: "{{ __backup_way_back | to_json }}"
+        note: "{{ __backup_note | to_json }}"
         login_socket: "{{ backup_ndb_sql_socket }}"
         job: "{{ __backup_run }}-tables"
       delegate_to: "{{ __backup_sql.host }}"

@@ -40,6 +40,15 @@
     __backup_namenodes_run: true
   when: groups['namenode_hopsfs'] | default([]) | length > 0
 
+- name: Record that the restore has ended
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.state
+    tasks_from: operation.yml
+    rolespec_validate: false
+  vars:
+    __state_finished:
+      restore: [namenodes]
+
 - name: Record that the NameNodes are unblocked
   ansible.builtin.set_fact:
     __backup_is_blocked: false

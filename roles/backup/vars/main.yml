@@ -60,7 +60,6 @@ __backup_missing_files: >-
 # Restore and drill
 __backup_is_drill: "{{ 'drill' in ansible_run_tags }}"
 __backup_drill_prefix: drill_
-__backup_is_confirmed: "{{ backup_confirm_restore == lambdafs_cluster_name }}"
 __backup_restores_znodes: "{{ 'znodes.gz' in __backup_source.files and not __backup_is_drill }}"
 __backup_target: "{{ __backup_targets.results[0] | default({'filled': [], 'restoring': false, 'note': ''}) }}"
 __backup_needs_safety: >-
@@ -74,11 +73,15 @@ __backup_phase: >-
 # The variables that select the safety backup, of this run or of the interrupted one
 __backup_way_back: >-
   {{ {'backup_name': __backup_started.new.name, 'backup_location': backup_location, 'backup_cluster': lambdafs_cluster_name}
-     if __backup_sealed.summary is defined else __backup_target.note | default('{}', true) | from_json }}
+     if __backup_sealed.summary is defined
+     else __backup_noted if __backup_noted.backup_name | default('') is match('before-restore-') else {} }}
+__backup_noted: "{{ __backup_target.note | default('{}', true) | from_json }}"
+# The variables that finish this restore if it is interrupted, which the marker in NDB holds
+__backup_note: >-
+  {{ __backup_way_back
+     or {'backup_name': __backup_source.name, 'backup_location': backup_location, 'backup_cluster': backup_cluster} }}
 __backup_command: >-
-  {{ 'restore' | lambdafs.cluster._playbook_command(
-       __backup_way_back | default({'backup_name': __backup_source.name}, true)
-       | combine({'confirm_restore': lambdafs_cluster_name})) }}
+  {{ 'restore' | lambdafs.cluster._playbook_command(__backup_note | combine({'confirm_restore': lambdafs_cluster_name})) }}
 # Each command has a line of its own, which Ansible does not wrap
 __backup_advice:
   live: The data was not changed and is in service.

@@ -13,6 +13,15 @@
     path: "{{ __experiment_groups_file }}"
     state: absent
 
+- name: Record that the deployment is restored
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.state
+    tasks_from: operation.yml
+    rolespec_validate: false
+  vars:
+    __state_finished:
+      experiment: [groups, settings]
+
 - name: Count the remaining runs
   lambdafs.cluster.experiment_info:
     file: "{{ __experiment.file }}"

@@ -5,6 +5,18 @@
     dest: "{{ __experiment_groups_file }}"
     mode: "0644"
 
+- name: Record that the experiment has started
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.state
+    tasks_from: operation.yml
+    rolespec_validate: false
+  vars:
+    __state_started:
+      experiment: [groups, settings]
+    __state_note:
+      experiment_file: "{{ experiment_file }}"
+      groups: "{{ __experiment_groups | to_json }}"
+
 # The interrupted experiment may have been another one, whose settings must not be measured
 - name: Undo what an interrupted experiment changed in OpenWhisk
   ansible.builtin.include_tasks: restore_openwhisk.yml

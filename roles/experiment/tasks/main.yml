@@ -55,8 +55,10 @@
   ansible.builtin.set_fact:
     __experiment_groups: >-
       {{ (lookup('ansible.builtin.file', __experiment_groups_file) | from_json) if __experiment_groups_file is file
-         else __experiment_groups_found }}
-    __experiment_cut_off: "{{ __experiment_groups_file is file }}"
+         else __experiment_recorded_groups | from_json if __experiment_recorded_groups else __experiment_groups_found }}
+    __experiment_cut_off: "{{ __experiment_groups_file is file or __experiment_recorded_groups | length > 0 }}"
+    # Only the control node that ran it knows whether it changed OpenWhisk's release
+    __experiment_ran_elsewhere: "{{ __experiment_groups_file is not file and __experiment_recorded_groups | length > 0 }}"
     __experiment_first_drivers: "{{ __experiment_drivers }}"
 
 - name: List the billable resources

@@ -23,6 +23,8 @@ __experiment_platform: "{{ __experiment_platforms[__experiment_system] }}"
 
 # The original sizes of the groups; the file outlives an interrupted experiment
 __experiment_groups_file: "{{ experiment_dir }}/groups.json"
+# The same for other control nodes, as JSON
+__experiment_recorded_groups: "{{ __lambdafs_unfinished.experiment.groups | default('') }}"
 # Exists while OpenWhisk's release may have the settings of an experiment
 __experiment_release_marker: "{{ experiment_dir }}/openwhisk-changed"
 __experiment_groups_found:

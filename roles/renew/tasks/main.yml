@@ -45,6 +45,16 @@
     tasks_from: renew_key.yml
   when: "'ssh_key' in __renew_makes"
 
+- name: Record that the password rotation has started
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.state
+    tasks_from: operation.yml
+    rolespec_validate: false
+  vars:
+    __state_started:
+      rotation: [ndb_password]
+  when: "'ndb_password' in __renew_makes"
+
 # NDB receives it later in the run. Until then, clients keep using the old one
 - name: Generate a new database password
   ansible.builtin.copy:

@@ -1,3 +1,23 @@
 ---
 # Parameter Store is regional, so the path needs no region
 __state_path: "/{{ lambdafs_project }}/{{ lambdafs_cluster_name }}"
+
+# Unfinished operations. The first of two checks directly follows the preflight checks, and reuses their listing
+__state_known: "{{ __lambdafs_listed if __unfinished_checkpoint | default('') == 'first' else {} }}"
+__state_unlisted_kinds: "{{ ['instances', 'security_groups'] | difference(__state_known) }}"
+__state_resources: "{{ __state_known | combine(__state_listed.resources | default({})) }}"
+__state_queries_ndb: "{{ __lambdafs_scope.playbook != 'status' or 'ndb' not in ansible_skip_tags }}"
+__state_evidence:
+  cluster_name: "{{ lambdafs_cluster_name }}"
+  tags: >-
+    {{ (__state_resources.security_groups
+        | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name)).tags | default({}) }}
+  instances: "{{ __state_resources.instances }}"
+  tiers: "{{ __lambdafs_vm_tiers }}"
+  answers: "{{ dict(__state_marks.results | map(attribute='item') | zip(__state_marks.results)) }}"
+  state_dir: "{{ lambdafs_state_dir }}"
+  experiment_dir: "{{ experiment_dir | default(lambdafs_state_dir ~ '/experiments') }}"
+__state_setting_names: >-
+  {{ query('ansible.builtin.varnames', '^lambdafs_(namenode_deployments|.+_(count|instance_type))$',
+           '^(zookeeper|ndb_common)_archive(_checksum)?$', '^confirm_resize$') }}
+__state_settings: "{{ dict(__state_setting_names | zip(query('ansible.builtin.vars', *__state_setting_names))) }}"

@@ -75,7 +75,7 @@ __status_report: >-
         lambdafs_cluster_name, lambdafs_region, __status_answers, __status_ndb_answers,
         __status_openwhisk_answer | default({}), __status_hosts, __status_certificates)
     | combine({'costs': __status_resources | lambdafs.cluster.aws_costs(lambdafs_region, aws_prices_found),
-               'problems': __status_differences})
+               'problems': __status_differences, 'unfinished': __lambdafs_unfinished.operations | default([])})
   }}
 __status_types: >-
   {{ (__status_resources.instances | map(attribute='instance_type'))

@@ -6,3 +6,12 @@ __upgrade_openwhisk:
   comparison: "{{ __eks_openwhisk_release | default({}) }}"
   git: "{{ __eks_openwhisk_git | default({}) }}"
 __upgrade_plan: "{{ groups | lambdafs.cluster._upgrade_plan(hostvars, __upgrade_openwhisk) }}"
+
+# Helm keeps its own record of an unfinished upgrade of OpenWhisk
+__upgrade_tiers: >-
+  {{ ['ndb', 'zookeeper'] if 'all' in __lambdafs_scope.tags else __lambdafs_scope.tags | intersect(['ndb', 'zookeeper']) }}
+__upgrade_archive_names: >-
+  {{ query('ansible.builtin.varnames', '^(' ~ __upgrade_tiers | join('|') ~ ')(_common)?_archive(_checksum)?$') }}
+__upgrade_archives: >-
+  {{ dict(__upgrade_archive_names | zip(query('ansible.builtin.vars', *__upgrade_archive_names)))
+     | lambdafs.cluster._public_settings }}

@@ -10,7 +10,11 @@ from typing import Any
 
 import pytest
 from ansible.parsing.splitter import parse_kv
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.next_commands import next_commands
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.next_commands import (
+    next_commands,
+    playbook_command,
+    public_settings,
+)
 
 from tests.repository import ROOT
 
@@ -94,3 +98,14 @@ def test_a_public_value_reaches_ansible_unchanged() -> None:
         variables = {"lambdafs_vpc_name": value}
         *_start, argument = shlex.split(commands(extra_vars=(json.dumps(variables),))[0])
         assert (json.loads(argument) if argument.startswith("{") else parse_kv(argument)) == variables
+
+
+def test_a_url_with_credentials_is_not_public() -> None:
+    given = {"zookeeper_archive": "https://example.org/a.tgz?signature=1", "ndb_common_archive": "/b.tgz"}
+    assert public_settings(given, "hidden") == given | {"zookeeper_archive": "hidden"}
+
+
+def test_a_variable_of_this_run_can_be_removed() -> None:
+    options = {"args": ("site.yml",), "extra_vars": ["lambdafs_client_count=2 lambdafs_size=trial"]}
+    command = playbook_command(options, {}, [], "renew", {"lambdafs_client_count": None})
+    assert command == "ansible-playbook playbooks/renew.yml -e lambdafs_size=trial"

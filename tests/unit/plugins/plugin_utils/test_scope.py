@@ -11,6 +11,7 @@ from ansible_collections.lambdafs.cluster.plugins.plugin_utils._scope import (
     Run,
     is_imported,
     scope_problems,
+    selection,
 )
 
 SAVE = Declaration("save", whole="save", extras=["list"], alone=["list"], hosts=["localhost", "ndb", "absent"])
@@ -96,3 +97,18 @@ def test_a_limit_must_include_the_declared_hosts() -> None:
 )
 def test_who_started_the_playbook(started: list[str], imported: bool) -> None:
     assert is_imported("site", started, Path("/c/playbooks")) is imported
+
+
+@pytest.mark.parametrize(
+    ("given", "tags", "is_complete"),
+    [
+        (run("all", "verify"), ["all"], True),
+        (run("all", "zk"), ["all"], False),
+        (run("ndb,zk", "zk"), ["ndb"], False),
+        (replace(run(), hosts=frozenset("a")), ["all"], False),
+        (replace(run("mine"), imported=True), [], False),
+        (replace(run("mine"), imported=True, inherited=frozenset({"mine"})), ["all"], True),
+    ],
+)
+def test_the_selection_has_only_the_playbooks_own_tags(given: Run, tags: list[str], is_complete: bool) -> None:
+    assert selection(RESTART, given) == (tags, is_complete)

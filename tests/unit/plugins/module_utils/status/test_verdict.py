@@ -3,6 +3,8 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.status.html import status_html
+from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import status_page
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.verdict import verdict
 
 from tests.unit.plugins.module_utils.status.cases import (
@@ -132,3 +134,12 @@ def test_what_eks_is_not_content_with_is_named() -> None:
     cluster = {"name": "eks", "state": "ACTIVE", "version": "1.35"}
     eks = report({"eks_clusters": [cluster], "eks_nodegroups": [group]}, [])["eks"]
     assert verdict(running(eks=eks)).problems == ["EKS: core-nodes DEGRADED, no room"]
+
+
+@pytest.mark.parametrize(("operation", "level"), [("restore", "bad"), ("upgrade", "fair")])
+def test_an_unfinished_operation_is_shown_with_its_command(operation: str, level: str) -> None:
+    entry = {"operation": operation, "state": "half done", "advice": "Run:", "command": "ansible-playbook a.yml"}
+    found = running() | {"unfinished": [entry]}
+    assert verdict(found).level == level
+    assert "    ansible-playbook a.yml" in status_page(found).splitlines()
+    assert "ansible-playbook a.yml" in status_html(found)

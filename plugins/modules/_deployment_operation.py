@@ -1,0 +1,82 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _deployment_operation
+short_description: Record in AWS that an operation has started or finished (internal)
+version_added: 0.3.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Writes the tags C(Unfinished:OPERATION) of the deployment's security group, which is not reported as a change.
+  - Does nothing if the group does not exist, and only warns if it would get more than the 50 tags that EC2 allows.
+options:
+  group_name:
+    description: Name of the security group.
+    type: str
+    required: true
+  state:
+    description: Whether the parts are about to begin, or are done.
+    type: str
+    choices: [started, finished]
+    required: true
+  operations:
+    description: A list of parts for each operation. An operation is finished when all of its parts are.
+    type: dict
+    required: true
+  note:
+    description: With O(state=started), the values that are needed to finish the operation. They must not be secret.
+    type: dict
+    default: {}
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.deployment
+  - lambdafs.cluster.attributes
+  - amazon.aws.common.modules
+  - amazon.aws.region.modules
+  - amazon.aws.boto3
+"""
+
+EXAMPLES = r"""
+- name: Record that the upgrade of NDB has started
+  lambdafs.cluster._deployment_operation:
+    region: us-east-1
+    cluster_name: lambdafs
+    group_name: lambda-fs-security-group
+    state: started
+    operations:
+      upgrade: [ndb]
+"""
+
+RETURN = r""" # """
+
+from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._operation_record import record_operations
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._own_group import GROUP_SPEC
+
+ARGUMENT_SPEC = {
+    **GROUP_SPEC,
+    "state": {"type": "str", "choices": ["started", "finished"], "required": True},
+    "operations": {"type": "dict", "required": True},
+    "note": {"type": "dict", "default": {}},
+}
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
+    try:
+        result = record_operations(module)
+    except AnsibleAWSError as error:
+        module.fail_json(msg=str(error))
+    for warning in result.pop("warnings", []):
+        module.warn(warning)
+    module.exit_json(**result)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,10 @@
+---
+- name: Record the progress of the operation in AWS
+  lambdafs.cluster._deployment_operation:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    group_name: "{{ lambdafs_security_group_name }}"
+    state: "{{ 'started' if __state_started is defined else 'finished' }}"
+    operations: "{{ __state_started | default(__state_finished) }}"
+    note: "{{ __state_note | default({}) }}"

@@ -1,0 +1,38 @@
+---
+# On the control node. Sets __lambdafs_unfinished
+- name: List the security group and the instances
+  lambdafs.cluster.aws_deployment_info:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    kinds: "{{ __state_unlisted_kinds }}"
+  register: __state_listed
+  when: __state_unlisted_kinds | length > 0
+
+- name: Query the SQL nodes for an unfinished restore
+  lambdafs.cluster._ndb_marks_info:
+    login_socket: "{{ hostvars[item].ndb_sql_socket | default(omit) }}"
+    data_dir: "{{ hostvars[item].ndb_sql_data_dir | default(omit) }}"
+    account: "{{ lambdafs_ndb_user }}"
+  connection: ssh
+  delegate_to: "{{ item }}"
+  become: true
+  loop: "{{ __lambdafs_ndb_managers + __lambdafs_ndb_sql_vms if __state_queries_ndb else [] }}"
+  register: __state_marks
+
+- name: Decide what to do about unfinished operations
+  ansible.builtin.set_fact:
+    __lambdafs_unfinished: >-
+      {{ __lambdafs_scope
+         | lambdafs.cluster._unfinished_plan(__state_evidence, __state_settings, __unfinished_checkpoint | default('only')) }}
+
+- name: Check that no unfinished operation prevents this run
+  ansible.builtin.assert:
+    that: __lambdafs_unfinished.refusal | length == 0
+    fail_msg: "{{ __lambdafs_unfinished.refusal }}"
+    quiet: true
+
+- name: Report the unfinished operations
+  ansible.builtin.debug:
+    msg: "{{ __lambdafs_unfinished.notice }}"
+  when: __lambdafs_unfinished.notice | length > 0 and __lambdafs_scope.playbook != 'status'

@@ -1,0 +1,9 @@
+---
+- name: Record that the upgrade has finished
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.state
+    tasks_from: operation.yml
+    rolespec_validate: false
+  vars:
+    __state_finished:
+      upgrade: "{{ __upgrade_tiers }}"

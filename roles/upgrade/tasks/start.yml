@@ -1,0 +1,10 @@
+---
+- name: Record that the upgrade has started
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.state
+    tasks_from: operation.yml
+    rolespec_validate: false
+  vars:
+    __state_started:
+      upgrade: "{{ __upgrade_tiers }}"
+    __state_note: "{{ __upgrade_archives }}"
