@@ -35,7 +35,7 @@ def route_table_plan(
     is_own = default is not None and _is_replaceable(default, nat_gateways)
     is_obsolete = is_own and not gateway
     wanted = [{"dest": _DEFAULT_ROUTE, **gateway}] if gateway else []
-    is_routed = not gateway or (default is not None and {**gateway, "state": "active"}.items() <= default.items())
+    is_routed = not gateway or (default is not None and {**gateway, "state": "active"}.items() <= dict(default).items())
     return {
         "table_id": table["id"],
         "tags": dict(tags),
