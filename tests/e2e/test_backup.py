@@ -1,4 +1,4 @@
-"""Backups on a bad day, in S3, into other deployments, and from the previous release.
+"""Backups on a bad day, in S3, into other deployments, and from earlier releases.
 
 The tests of this module share one lab and run in the order in which they stand.
 """
@@ -7,11 +7,13 @@ from __future__ import annotations
 
 import json
 import re
+import shutil
 import subprocess
 import threading
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -27,6 +29,7 @@ from tests.e2e.site import CLUSTER, Site
 pytestmark = pytest.mark.e2e
 
 ROWS = 900
+INODES = f"{DATABASE}.hdfs_inodes"
 QUICK = (*CONFIRMED, "-e", "backup_before_restore=false")
 STORING = Task("Store each data node's part")
 LOST_SERVER = "lambdafs-zookeeper-0"
@@ -144,20 +147,37 @@ def test_one_data_node_and_a_quorum_suffice(site: Site) -> None:
     assert rows(site) == ROWS
 
 
-def test_backups_of_the_previous_release_restore(site: Site, tmp_path: Path) -> None:
-    released = releases.checked_out(site, "991f2bb", tmp_path / "released")
+@pytest.mark.parametrize("commit", ["991f2bb", "53cfbba"])
+def test_backups_of_earlier_releases_restore(site: Site, tmp_path: Path, commit: str) -> None:
+    released = releases.checked_out(site, commit, tmp_path / "released")
     directory = ("-e", f"backup_location={tmp_path}/backups")
     released.play(BACKUP, *directory).succeeded()
-    in_s3(released, "old", BACKUP).succeeded()
+    in_s3(released, commit, BACKUP).succeeded()
     insert(site, "second", 7)
     site.shell("ansible-playbook playbooks/restore.yml -e confirm_restore=lambdafs", *QUICK, *directory).succeeded()
     assert rows(site) == ROWS
     insert(site, "third", 7)
-    in_s3(site, "old", RESTORE, *QUICK).succeeded()
+    in_s3(site, commit, RESTORE, *QUICK).succeeded()
     assert rows(site) == ROWS
 
 
-def test_by_s3_the_data_nodes_transfer_the_rows_into_a_new_deployment_with_more_nodes(site: Site) -> None:
+def inodes(site: Site) -> list[list[object]]:
+    return sql(site, f"SELECT id, name, client_name FROM {INODES} ORDER BY id")  # noqa: S608
+
+
+@pytest.fixture(scope="module")
+def files(site: Site) -> list[list[object]]:
+    """Inodes of which some are open, with non-ASCII names and gaps from deleted rows."""
+    columns = "partition_id, parent_id, name, id, client_name, quota_enabled, is_dir, under_construction"
+    numbers = "WITH RECURSIVE n(i) AS (SELECT 101 UNION ALL SELECT i + 1 FROM n WHERE i < 1100)"
+    values = "MOD(i, 37), MOD(i, 37), CONCAT('café-', i), i, IF(MOD(i, 3), NULL, CONCAT('client-', i)), 0, 0, 0"
+    sql(site, f"INSERT INTO {INODES} ({columns}) {numbers} SELECT {values} FROM n")  # noqa: S608
+    sql(site, f"DELETE FROM {INODES} WHERE MOD(id, 11) = 0")  # noqa: S608
+    return inodes(site)
+
+
+@pytest.mark.usefixtures("files")
+def test_with_s3_the_data_nodes_transfer_the_rows(site: Site) -> None:
     site.lab("calls", "--reset")
     outputs = [in_s3(site, "of/mine", BACKUP, "-e", "backup_keep=1", "-vvv").succeeded().output for _ in range(2)]
     s3 = site.client("s3")
@@ -166,17 +186,33 @@ def test_by_s3_the_data_nodes_transfer_the_rows_into_a_new_deployment_with_more_
     addresses = {site.instance(vm)[1] for vm in DATA_NODES}
     assert peers_of_rows(site) == addresses
     assert {s3.head_object(Bucket="backups", Key=key)["ServerSideEncryption"] for key in keys} == {"AES256"}
+    assert not any("X-Amz-Signature" in output for output in outputs)
 
+
+def test_a_backup_restores_after_the_cluster_grew(site: Site, files: list[list[object]]) -> None:
+    quickly = "ndb_mgmd_time_between_global_checkpoints=200"  # moving a table to new nodes waits for several
+    grown = replace(site, settings=(*site.settings, "lambdafs_ndb_datanode_count=4", quickly))
+    grown.play("site.yml").succeeded()
+    sql(site, f"DELETE FROM {INODES} WHERE id < 200")  # noqa: S608
+    in_s3(grown, "of/mine", RESTORE, "--tags", "drill").succeeded()
+    in_s3(grown, "of/mine", RESTORE, *QUICK).succeeded()
+    assert (rows(site), inodes(site)) == (ROWS, files)
+
+
+def test_a_new_control_node_restores_into_a_new_deployment(site: Site, files: list[list[object]]) -> None:
     password = password_file(site).read_bytes()
+    passphrase = (site.state / "backup_passphrase").read_text(encoding="ascii").strip()
     site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
+    shutil.rmtree(site.state)
+    site.environment["LAMBDAFS_BACKUP_PASSPHRASE"] = passphrase
     in_s3(site, "of/mine", RESTORE, "--tags", "state").succeeded()
     assert password_file(site).read_bytes() == password
-    site.settings += ("lambdafs_ndb_datanode_count=4", "lambdafs_zookeeper_count=1")
+    site.settings += ("lambdafs_zookeeper_count=1",)
     site.play("site.yml").succeeded()
     site.lab("calls", "--reset")
-    outputs.append(in_s3(site, "of/mine", RESTORE, "-vvv", *CONFIRMED).succeeded().output)
-    assert (rows(site), peers_of_rows(site)) == (ROWS, {site.instance(vm)[1] for vm in DATA_NODES})
-    assert not any("X-Amz-Signature" in output for output in outputs)
+    assert "X-Amz-Signature" not in in_s3(site, "of/mine", RESTORE, *CONFIRMED, "-vvv").succeeded().output
+    assert (rows(site), inodes(site)) == (ROWS, files)
+    assert peers_of_rows(site) == {site.instance(vm)[1] for vm in DATA_NODES}
 
 
 def peers_of_rows(site: Site) -> set[str]:
