@@ -53,6 +53,11 @@ class _Client:
         """How many were acknowledged."""
         return len(self.acknowledged.read_text(encoding="ascii").split()) if self.acknowledged.exists() else 0
 
+    def keep_first(self, count: int) -> None:
+        """Forget the later ones, which a restore may have removed."""
+        lines = self.acknowledged.read_text(encoding="ascii").splitlines(keepends=True)
+        self.acknowledged.write_text("".join(lines[:count]), encoding="ascii")
+
     def lost(self) -> int:
         """How many of those that were acknowledged are missing."""
         done = subprocess.run(self.command("check"), cwd=CHECKOUT, capture_output=True, text=True, check=False)
@@ -64,29 +69,31 @@ class _Client:
 class Writer(_Client):
     """A client that writes rows through the SQL node."""
 
-    def __init__(self, site: Site, folder: Path) -> None:
+    def __init__(self, site: Site, folder: Path, *options: str) -> None:
         super().__init__(
             "ndb_writer",
             folder,
             *("--host", site.instance(MANAGER)[1]),
             *("--password-file", str(password_file(site))),
             *("--database", DATABASE),
+            *options,
         )
 
 
 class ZooKeeperWriter(_Client):
     """A client that writes znodes through an ensemble, given as host:port of its servers."""
 
-    def __init__(self, servers: Sequence[str], folder: Path) -> None:
-        super().__init__("zk_writer", folder, "--hosts", ",".join(servers))
+    def __init__(self, servers: Sequence[str], folder: Path, *options: str) -> None:
+        super().__init__("zk_writer", folder, "--hosts", ",".join(servers), *options)
 
 
 class Writers:
     """A client of each database. They keep their records of acknowledged writes from test to test."""
 
-    def __init__(self, site: Site, folder: Path, ensemble: Sequence[str] = ENSEMBLE) -> None:
+    def __init__(self, site: Site, folder: Path, ensemble: Sequence[str] = ENSEMBLE, interval: float = 0.01) -> None:
         self.servers = [f"{site.instance(vm)[1]}:2181" for vm in ensemble]
-        self.rows, self.znodes = Writer(site, folder), ZooKeeperWriter(self.servers, folder)
+        options = ("--interval", str(interval))
+        self.rows, self.znodes = Writer(site, folder, *options), ZooKeeperWriter(self.servers, folder, *options)
 
     @contextmanager
     def writing(self) -> Iterator[None]:
