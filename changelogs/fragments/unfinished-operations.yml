@@ -5,11 +5,8 @@ minor_changes:
     and print the command that finishes it. Operations are recorded in the tags ``Unfinished:…`` of the security group.
   - status.yml - shows unfinished operations with the commands that finish them (``unfinished`` in JSON).
   - experiment.yml - restores the deployment after an experiment that was interrupted on another control node.
-breaking_changes:
-  - >-
-    restore.yml - every restore needs ``-e confirm_restore=CLUSTER_NAME``, also into an empty database or after an interrupted
-    restore. A drill, ``--tags state`` and ``--tags namenodes`` need none.
 bugfixes:
+  - restore.yml - needs ``-e confirm_restore=CLUSTER_NAME`` after an interrupted restore too.
   - >-
     site.yml, start.yml, scale.yml - no longer format a file system or start NameNodes on the tables of an interrupted restore, or
     wait for OpenWhisk while a restore blocks its invokers.

@@ -127,7 +127,7 @@ def test_after_a_data_loss_the_good_backup_stays_and_restores_without_the_passph
     hidden = passphrase.rename(site.state_root / "passphrase")
     more = ("-e", "lambdafs_namenode_deployments=3")
     site.play("site.yml", "--tags", "namenodes", *more).succeeded()
-    restored = site.play(RESTORE, "-e", f"backup_name={good.name}", *more, *CONFIRMED).succeeded()
+    restored = site.play(RESTORE, "-e", f"backup_name={good.name}", *more).succeeded()
     assert "backup_passphrase" in restored.of_task(Task("Report that the secrets are skipped"))
     assert (rows(site), sql(site, f"SELECT COUNT(*) FROM {DATABASE}.write_acks_deployment2")) == (ROWS, [[0]])  # noqa: S608
     site.settings += (more[1],)
@@ -143,7 +143,7 @@ def test_one_data_node_and_a_quorum_suffice(site: Site) -> None:
     assert [path.name for path in (stored(site)[-1] / "ndb").iterdir()] == ["4"]
     site.play("playbooks/start.yml").succeeded()
     sql(site, f"DROP DATABASE {DATABASE}")
-    site.play(RESTORE, "--skip-tags", "state", *CONFIRMED).succeeded()
+    site.play(RESTORE, "--skip-tags", "state").succeeded()
     assert rows(site) == ROWS
 
 

@@ -28,7 +28,7 @@
 
 - name: Check that the restore is confirmed
   ansible.builtin.assert:
-    that: backup_confirm_restore == lambdafs_cluster_name
+    that: backup_confirm_restore == lambdafs_cluster_name or not __backup_replaces_data
     fail_msg: >-
       Nothing was changed: the confirmation is '{{ backup_confirm_restore }}', expected the name of the deployment.
       {{ __backup_source.name }} would replace the rows in {{ __backup_target.filled | length }} tables

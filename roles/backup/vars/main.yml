@@ -62,6 +62,9 @@ __backup_is_drill: "{{ 'drill' in ansible_run_tags }}"
 __backup_drill_prefix: drill_
 __backup_restores_znodes: "{{ 'znodes.gz' in __backup_source.files and not __backup_is_drill }}"
 __backup_target: "{{ __backup_targets.results[0] | default({'filled': [], 'restoring': false, 'note': ''}) }}"
+# Also the tables of an interrupted restore, which clients may have written to
+__backup_replaces_data: >-
+  {{ __backup_target.filled | length > 0 or __backup_target.restoring or __backup_tree.overwritten | default([]) | length > 0 }}
 __backup_needs_safety: >-
   {{ backup_before_restore | bool and not __backup_target.restoring
      and (__backup_target.filled + __backup_tree.overwritten | default([])) | length > 0 }}
