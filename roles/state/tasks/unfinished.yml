@@ -7,6 +7,8 @@
     project: "{{ lambdafs_project }}"
     kinds: "{{ __state_unlisted_kinds }}"
   register: __state_listed
+  # status.yml still queries the servers, and reports the failure of its own listing
+  failed_when: __state_listed is failed and __lambdafs_scope.playbook != 'status'
   when: __state_unlisted_kinds | length > 0
 
 - name: Query the SQL nodes for an unfinished restore

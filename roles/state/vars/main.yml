@@ -10,9 +10,9 @@ __state_queries_ndb: "{{ __lambdafs_scope.playbook != 'status' or 'ndb' not in a
 __state_evidence:
   cluster_name: "{{ lambdafs_cluster_name }}"
   tags: >-
-    {{ (__state_resources.security_groups
+    {{ (__state_resources.security_groups | default([])
         | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name)).tags | default({}) }}
-  instances: "{{ __state_resources.instances }}"
+  instances: "{{ __state_resources.instances | default([]) }}"
   tiers: "{{ __lambdafs_vm_tiers }}"
   answers: "{{ dict(__state_marks.results | map(attribute='item') | zip(__state_marks.results)) }}"
   state_dir: "{{ lambdafs_state_dir }}"
