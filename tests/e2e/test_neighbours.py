@@ -136,8 +136,9 @@ def test_a_playbook_changes_nothing_of_others(site, others, take, arguments):
     assert differences(others, take()) == {}
 
 
-def test_only_backups_remain_of_the_deployment(others, take):
-    assert {key for key in take().keys() - others.keys() if key[0] != "file" or "/backups/" not in key[1]} == set()
+def test_only_backups_and_their_passphrase_remain_of_the_deployment(others, take):
+    left = {key[-1] for key in take().keys() - others.keys() if "/backups/" not in key[-1]}
+    assert left == {f"/LambdaFS/{CLUSTER}/state/backup_passphrase"}
 
 
 def test_the_neighbours_still_work_and_have_not_drifted(second, namesake):
