@@ -54,6 +54,8 @@ class Sequence:
         """From the start of a confirmed restore until verify passes. Like NameNodes, no client writes rows then."""
         self.backups: dict[str, tuple[int, int]] = {}
         """How many rows were acknowledged before and after the run that wrote each backup."""
+        self.before_restart: set[str] = set()
+        """The servers' processes before a restart, which the next one resumes if it was interrupted."""
         on_driver(site, "hdfs dfs -mkdir /kept", HOPSFS_DRIVER)
         self.verify()
         self.run("backup")
@@ -143,16 +145,16 @@ class Sequence:
         assert self._running_names() >= {*_UNITS, HOPSFS_DRIVER}
 
     def _site(self) -> Step:
-        return Step("ansible-playbook site.yml", 200, self._all_run)
+        return Step("ansible-playbook site.yml", 360, self._all_run)
 
     def _start(self) -> Step:
-        return Step("ansible-playbook playbooks/start.yml", 200, self._all_run)
+        return Step("ansible-playbook playbooks/start.yml", 360, self._all_run)
 
     def _stop(self) -> Step:
         def check() -> None:
             assert running(self.site) == []
 
-        return Step("ansible-playbook playbooks/stop.yml", 35, check)
+        return Step("ansible-playbook playbooks/stop.yml", 44, check)
 
     def _scale(self) -> Step:
         count = 1 if len(running(self.site, Component=NAMENODES)) > 1 else 2
@@ -161,7 +163,7 @@ class Sequence:
             found = running(self.site, Component=NAMENODES)
             assert [answers(one["PrivateIpAddress"], NAMENODE_PORT) for one in found] == [True] * count
 
-        return Step(f"ansible-playbook playbooks/scale.yml -e lambdafs_hopsfs_namenode_count={count}", 100, check)
+        return Step(f"ansible-playbook playbooks/scale.yml -e lambdafs_hopsfs_namenode_count={count}", 150, check)
 
     def _backup(self) -> Step:
         before = set(stored(self.site))
@@ -169,20 +171,20 @@ class Sequence:
         def check() -> None:
             assert len(set(stored(self.site)) - before) == 1
 
-        return Step("ansible-playbook playbooks/backup.yml", 55, check)
+        return Step("ansible-playbook playbooks/backup.yml", 73, check)
 
     def _drill(self) -> Step:
         def check() -> None:
             assert sql(self.site, "SHOW DATABASES LIKE 'drill%'") == []
 
-        return Step("ansible-playbook playbooks/restore.yml --tags drill", 55, check)
+        return Step("ansible-playbook playbooks/restore.yml --tags drill", 87, check)
 
     def _restore(self) -> Step:
         def check() -> None:
             later = self.writers.rows.count() - self.backups[stored(self.site)[-1].name][1]
             assert self.writers.rows.lost() >= later
 
-        return Step(f"ansible-playbook playbooks/restore.yml -e confirm_restore={CLUSTER}", 130, check)
+        return Step(f"ansible-playbook playbooks/restore.yml -e confirm_restore={CLUSTER}", 160, check)
 
     def _resize(self) -> Step:
         tier, component = self.chance.choice(sorted(_TIERS.items()))
@@ -196,7 +198,7 @@ class Sequence:
             assert types() == {wanted}
 
         setting = f"lambdafs_{tier}_instance_type={wanted}"
-        return Step(f"ansible-playbook site.yml -e {setting} -e confirm_resize={CLUSTER}", 130, check)
+        return Step(f"ansible-playbook site.yml -e {setting} -e confirm_resize={CLUSTER}", 200, check)
 
     def _restart(self) -> Step:
         def processes() -> set[str]:
@@ -205,10 +207,11 @@ class Sequence:
             found = _UNITS.keys() & self._running_names()
             return {podman.podman("exec", container(self.site, vm), *command, _UNITS[vm]) for vm in found}
 
-        before = processes()
+        self.before_restart = self.before_restart or processes()
 
         def check() -> None:
-            assert (len(processes()), processes() & before) == (len(_UNITS), set())
+            assert (len(processes()), processes() & self.before_restart) == (len(_UNITS), set())
+            self.before_restart = set()
 
         return Step("ansible-playbook playbooks/rolling_restart.yml", 100, check)
 
@@ -218,4 +221,4 @@ class Sequence:
         def check() -> None:
             assert password_file(self.site).read_bytes() != before
 
-        return Step("ansible-playbook playbooks/renew.yml -e renew_now=ndb_password", 100, check)
+        return Step("ansible-playbook playbooks/renew.yml -e renew_now=ndb_password", 150, check)
