@@ -1,7 +1,8 @@
 ---
 bugfixes:
   - >-
-    eks_openwhisk role - ``db.wipeAndInit`` in ``eks_openwhisk_values`` applies only to a first install, where it used to empty the
+    eks_openwhisk role - ``db.wipeAndInit`` in ``eks_openwhisk_values`` applies only to a first install, where it used
+    to empty the
     database at each upgrade. An external CouchDB (``db.external``) is wiped and initialized only with that value.
   - >-
     playbooks - with EKS, variables that would send Kubernetes requests to another cluster or as another user, such as
