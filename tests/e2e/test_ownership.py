@@ -115,14 +115,6 @@ def test_a_profile_beside_access_keys_gives_one_message(site, tmp_path):
     assert result.rejected("AWS_PROFILE", "AWS_ACCESS_KEY_ID").warnings == ""
 
 
-def test_an_iam_role_of_others_is_not_taken_over(site):
-    iam, name = site.client("iam"), f"{CLUSTER}-us-east-1-eks"
-    role = iam.create_role(RoleName=name, AssumeRolePolicyDocument="{}")["Role"]
-    eks = ("-e", "lambdafs_eks=true lambdafs_nat_gateway=true")
-    play(site, "site.yml", "--tags", "eks", *eks).rejected(role["Arn"], "lambdafs_cluster_name")
-    assert iam.list_attached_role_policies(RoleName=name)["AttachedPolicies"] == []
-
-
 def test_teardown_leaves_what_others_own_and_frees_the_directory(site, guest):
     iam = site.client("iam")
     path = "/LambdaFS/theirs/us-east-1/"
@@ -132,3 +124,11 @@ def test_teardown_leaves_what_others_own_and_frees_the_directory(site, guest):
     assert holdings(site.client("ec2")) == guest[3]
     assert len(iam.list_server_certificates(PathPrefix=path)["ServerCertificateMetadataList"]) == 1
     play(site, *TEARDOWN, **ELSEWHERE).unchanged()
+
+
+def test_an_iam_role_of_others_is_not_taken_over(site):
+    iam, name = site.client("iam"), f"{CLUSTER}-us-east-1-eks"
+    role = iam.create_role(RoleName=name, AssumeRolePolicyDocument="{}")["Role"]
+    eks = ("-e", "lambdafs_eks=true lambdafs_nat_gateway=true")
+    play(site, "site.yml", *eks).rejected(role["Arn"], "lambdafs_cluster_name")
+    assert iam.list_attached_role_policies(RoleName=name)["AttachedPolicies"] == []
