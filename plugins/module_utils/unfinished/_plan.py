@@ -28,7 +28,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished._table
     starts_namenodes,
 )
 
-Command = Callable[[str, Mapping[str, str | None]], str]
+Command = Callable[[str, "Mapping[str, str | None]"], str]
 """Returns the shell command for a playbook with further variables, and without those that are None."""
 # An experiment sets them itself, and no other operation needs them
 _GROUP_SIZES: dict[str, str | None] = {f"lambdafs_{group}_count": None for group in SCALING_GROUPS}
