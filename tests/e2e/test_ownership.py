@@ -129,6 +129,6 @@ def test_teardown_leaves_what_others_own_and_frees_the_directory(site, guest):
 def test_an_iam_role_of_others_is_not_taken_over(site):
     iam, name = site.client("iam"), f"{CLUSTER}-us-east-1-eks"
     role = iam.create_role(RoleName=name, AssumeRolePolicyDocument="{}")["Role"]
-    eks = ("-e", "lambdafs_eks=true lambdafs_nat_gateway=true")
+    eks = ("-e", "lambdafs_eks=true lambdafs_nat_gateway=true lambdafs_driver_lambdafs_count=1")
     play(site, "site.yml", *eks).rejected(role["Arn"], "lambdafs_cluster_name")
     assert iam.list_attached_role_policies(RoleName=name)["AttachedPolicies"] == []
