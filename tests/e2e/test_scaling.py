@@ -10,6 +10,7 @@ import re
 
 import pytest
 
+from tests.e2e.advice import advice
 from tests.e2e.database import sql
 from tests.e2e.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
 from tests.e2e.result import Task
@@ -79,6 +80,13 @@ def test_clients_go_and_namenodes_of_hopsfs_serve_what_lambdafs_wrote(site):
     assert identities(running(site)) == others | {namenode}
     assert "/kept" in on_driver(site, "hdfs dfs -ls /", HOPSFS_DRIVER)
     site.play("playbooks/verify.yml", "--tags", "driver").succeeded()
+
+
+def test_a_stop_that_is_killed_after_the_namenodes_fails_verify_until_they_are_started(site):
+    assert site.play_until_task("playbooks/stop.yml", 1, 0, task=Task("Collect the SSH host keys of the VMs"))
+    refused = site.play("playbooks/verify.yml").rejected("start.yml")
+    site.shell(advice(refused, "")).succeeded()
+    assert "/kept" in on_driver(site, "hdfs dfs -ls /", HOPSFS_DRIVER)
 
 
 def test_vms_of_an_older_template_are_named_and_replaced_on_request(site):

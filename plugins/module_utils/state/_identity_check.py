@@ -26,6 +26,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity i
 
 # A deployment creates its VPC or subnets first, and deletes them last
 _KINDS = ("vpcs", "subnets", "instances")
+_DENIALS = ("UnauthorizedOperation", "AuthFailure", "OptInRequired")
 
 
 def check_identity(task: Any) -> dict[str, Any]:
@@ -96,8 +97,13 @@ def _check_fallback_region(task: Any, wanted: Identity) -> None:
     former = replace(wanted, region=FALLBACK_REGION)
     try:
         exists = former != wanted and _instances(_account(task, former.region), former) is not None
-    except AnsibleAWSError:
-        return  # these credentials are confined to their region or partition, so they have deployed nothing there
+    except AnsibleAWSError as error:
+        if getattr(error.exception, "response", {}).get("Error", {}).get("Code") in _DENIALS:
+            return  # these credentials are confined to their region or partition, so they have deployed nothing there
+        raise IdentityError(
+            f"Could not check whether there is {former} ({error}); expected an answer, because earlier releases "
+            f"deployed there by default: run this again, or set lambdafs_region={wanted.region}."
+        ) from error
     if exists:
         raise IdentityError(
             f"AWS's configuration file selects region {wanted.region}, which has no such deployment, but there is "

@@ -15,6 +15,7 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._operation_tags import HIDDEN, read_record
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._sizing import decode
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.instance_plan import Instance, tier_instances
+from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import size_before_stop
 
 SAFETY_BACKUP = "before-restore-"
 
@@ -30,6 +31,7 @@ class Stage(Enum):
     SETTINGS_CHANGED = ("experiment", "the deployment may have the experiment's settings and VMs")
     GROUPS_SCALED = ("experiment", "the VMs that it added may still be billed")
     TYPES_DIFFER = ("resize", "VMs still have their old instance type")
+    GROUPS_STOPPED = ("stop", "the clients or HopsFS NameNodes are scaled to zero")
 
     def __init__(self, operation: str, consequence: str) -> None:
         self.operation, self.consequence = operation, consequence
@@ -58,6 +60,7 @@ class Evidence:
         answers: the result of _ndb_marks_info for each running VM that may have an SQL node.
         state_dir: the state directory.
         experiment_dir: the directory of this control node's experiments.
+        scaling_groups: its Auto Scaling groups; empty in a run that starts them anyway.
     """
 
     cluster_name: str
@@ -67,6 +70,7 @@ class Evidence:
     answers: Mapping[str, Mapping[str, Any]]
     state_dir: Path
     experiment_dir: Path
+    scaling_groups: Sequence[Mapping[str, Any]] = ()
 
     @cached_property
     def sizing(self) -> Mapping[str, Any]:
@@ -93,7 +97,7 @@ class Evidence:
 
 def findings(evidence: Evidence) -> list[Finding]:
     """The unfinished operations, in the order of Stage."""
-    found = (find(evidence) for find in (_restore, _upgrade, _rotation, _experiment, _resize))
+    found = (find(evidence) for find in (_restore, _upgrade, _rotation, _experiment, _resize, _stop))
     return sorted(filter(None, found), key=lambda finding: list(Stage).index(finding.stage))
 
 
@@ -180,3 +184,10 @@ def _resize(evidence: Evidence) -> Finding | None:
         if vm and evidence.sizing.get(f"lambdafs_{tier}_instance_type", vm["instance_type"]) != vm["instance_type"]:
             return Finding(Stage.TYPES_DIFFER, "site", {"confirm_resize": evidence.cluster_name})
     return None
+
+
+def _stop(evidence: Evidence) -> Finding | None:
+    """The Auto Scaling groups are stopped first. Once a VM is stopped too, every playbook reports that VM."""
+    if is_down(evidence) or not any(size_before_stop(group) for group in evidence.scaling_groups):
+        return None
+    return Finding(Stage.GROUPS_STOPPED, "start", purpose="start them again")

@@ -45,19 +45,20 @@ class Run:
 # These tags reach neither the tables nor the NameNodes, and restart no server with other binaries
 _INFRASTRUCTURE = frozenset({"provision", "network", "compute", "scaling", "eks", "preflight"})
 _RESTORE = frozenset({Stage.TABLES_INCOMPLETE, Stage.NAMENODES_BLOCKED})
+_DISTORTING = _RESTORE | {Stage.VERSIONS_MIXED, Stage.PASSWORD_PENDING, Stage.GROUPS_STOPPED}
 _NO_STAGE: frozenset[Stage] = frozenset()
 _STOPPED_BY: Mapping[str, frozenset[Stage]] = {
     "site": _RESTORE,
     "scale": _RESTORE | {Stage.PASSWORD_PENDING},
-    "verify": _RESTORE | {Stage.PASSWORD_PENDING},
+    "verify": _RESTORE | {Stage.PASSWORD_PENDING, Stage.GROUPS_STOPPED},
     "backup": frozenset({Stage.TABLES_INCOMPLETE}),
     "restore": _NO_STAGE,
     "unblock": frozenset({Stage.TABLES_INCOMPLETE}),
     "rolling_restart": frozenset({Stage.TABLES_INCOMPLETE, Stage.VERSIONS_MIXED}),
     "upgrade": _RESTORE | {Stage.PASSWORD_PENDING},
     "renew": _RESTORE,
-    "benchmark": _RESTORE | {Stage.VERSIONS_MIXED, Stage.PASSWORD_PENDING, Stage.SETTINGS_CHANGED},
-    "experiment": _RESTORE | {Stage.VERSIONS_MIXED, Stage.PASSWORD_PENDING},
+    "benchmark": _DISTORTING | {Stage.SETTINGS_CHANGED},
+    "experiment": _DISTORTING,
     "other": _NO_STAGE,
 }
 _FINISHES: Mapping[str, frozenset[Stage]] = {
@@ -111,6 +112,8 @@ def decide(run: Run, stage: Stage, needs_start: bool) -> Action:
     if row == "site" and stage is Stage.PASSWORD_PENDING and run.tags.isdisjoint({"all", "configure", "ndb"}):
         # Clients would get a password that NDB may not accept yet
         return Action.STOP if _reaches_tables(run) else Action.PROCEED
+    if stage is Stage.GROUPS_STOPPED and row == "verify" and run.tags.isdisjoint({"all", "verify", "driver"}):
+        return Action.PROCEED
     if stage not in _STOPPED_BY[row] or not _reaches_tables(run):
         return Action.PROCEED
     if row == "site" and (needs_start or "ndb" in run.tags or (run.playbook == "start" and "all" in run.tags)):

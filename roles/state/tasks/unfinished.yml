@@ -1,6 +1,6 @@
 ---
 # On the control node. Sets __lambdafs_unfinished
-- name: List the security group and the instances
+- name: List the resources that record unfinished operations
   lambdafs.cluster.aws_deployment_info:
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"

@@ -4,7 +4,9 @@ __state_path: "/{{ lambdafs_project }}/{{ lambdafs_cluster_name }}"
 
 # Unfinished operations. The first of two checks directly follows the preflight checks, and reuses their listing
 __state_known: "{{ __lambdafs_listed if __unfinished_checkpoint | default('') == 'first' else {} }}"
-__state_unlisted_kinds: "{{ ['instances', 'security_groups'] | difference(__state_known) }}"
+__state_unlisted_kinds: >-
+  {{ (['instances', 'security_groups'] + ([] if __unfinished_checkpoint is defined else ['auto_scaling_groups']))
+     | difference(__state_known) }}
 __state_resources: "{{ __state_known | combine(__state_listed.resources | default({})) }}"
 __state_queries_ndb: "{{ __lambdafs_scope.playbook != 'status' or 'ndb' not in ansible_skip_tags }}"
 __state_evidence:
@@ -13,6 +15,7 @@ __state_evidence:
     {{ (__state_resources.security_groups | default([])
         | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name)).tags | default({}) }}
   instances: "{{ __state_resources.instances | default([]) }}"
+  scaling_groups: "{{ __state_listed.resources.auto_scaling_groups | default([]) }}"
   tiers: "{{ __lambdafs_vm_tiers }}"
   answers: "{{ dict(__state_marks.results | map(attribute='item') | zip(__state_marks.results)) }}"
   state_dir: "{{ lambdafs_state_dir }}"

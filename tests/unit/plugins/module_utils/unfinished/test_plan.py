@@ -73,31 +73,32 @@ def advice(text):
 @pytest.mark.parametrize(
     ("run", "row"),
     {
-        "site": "SSFFPFPP",
-        "start": "RRFFPFPP",
-        "site ndb": "RRPPPPPP",
-        "site driver": "SSSPPPPP",
-        "site openwhisk": "SSSPPPPP",
-        "site namenodes": "SSSPPPPP",
-        "site service": "SSSPPPPP",
-        "start driver": "SSSPPPPP",
-        "site zookeeper": "PPPPPPPP",
-        "site compute,eks": "PPPPPPPP",
-        "scale": "SSSPPPPP",
-        "scale scaling": "PPPPPPPP",
-        "verify": "SSSPPPPP",
-        "backup": "SPPPPPPP",
-        "restore": "FFPPPPPP",
-        "restore namenodes": "SFPPPPPP",
-        "restore drill": "PPPPPPPP",
-        "restore state": "PPPPPPPP",
-        "rolling_restart": "SPPSPPPP",
-        "upgrade": "SSSFPPPP",
-        "upgrade zookeeper": "SSSFPPPP",
-        "renew": "SSFPFPPP",
-        "benchmark": "SSSSPSPP",
-        "experiment": "SSSSPFFP",
-        "status": "PPPPPPPP",
+        "site": "SSFFPFPPP",
+        "start": "RRFFPFPPP",
+        "site ndb": "RRPPPPPPP",
+        "site driver": "SSSPPPPPP",
+        "site openwhisk": "SSSPPPPPP",
+        "site namenodes": "SSSPPPPPP",
+        "site service": "SSSPPPPPP",
+        "start driver": "SSSPPPPPP",
+        "site zookeeper": "PPPPPPPPP",
+        "site compute,eks": "PPPPPPPPP",
+        "scale": "SSSPPPPPP",
+        "scale scaling": "PPPPPPPPP",
+        "verify": "SSSPPPPPS",
+        "verify ndb": "SSSPPPPPP",
+        "backup": "SPPPPPPPP",
+        "restore": "FFPPPPPPP",
+        "restore namenodes": "SFPPPPPPP",
+        "restore drill": "PPPPPPPPP",
+        "restore state": "PPPPPPPPP",
+        "rolling_restart": "SPPSPPPPP",
+        "upgrade": "SSSFPPPPP",
+        "upgrade zookeeper": "SSSFPPPPP",
+        "renew": "SSFPFPPPP",
+        "benchmark": "SSSSPSPPS",
+        "experiment": "SSSSPFFPS",
+        "status": "PPPPPPPPP",
     }.items(),
 )
 def test_the_decision_table(run, row):
@@ -154,6 +155,13 @@ def test_namenodes_do_not_start_without_proof(run, refused):
 def test_the_advice_undoes_the_sizing_of_the_refused_run():
     refusal = planned("site", evidence("resize", answer=RESTORING), "first", lambdafs_ndb_datanode_count=4)["refusal"]
     assert advice(refusal)[1]["lambdafs_ndb_datanode_count"] == "1"
+
+
+def test_a_stop_that_reached_only_the_auto_scaling_groups_fails_verify():
+    stopped = {"max_size": 0, "tags": {"SizeBeforeStop": "0 2"}}
+    assert advice(planned("verify", evidence(scaling_groups=[stopped]))["refusal"]) == ("start", {})
+    assert findings(evidence(scaling_groups=[stopped | {"max_size": 8}])) == []
+    assert findings(evidence(scaling_groups=[stopped], state="stopped")) == []
 
 
 def test_a_confirmed_site_finishes_a_resize():
