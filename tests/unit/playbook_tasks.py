@@ -56,16 +56,21 @@ def _files(task: Task, kind: str) -> list[Path]:
     return [path for path in paths if path.is_file() and path != task.file]
 
 
-def _expand(entries: list[dict[str, Any]], parent: Task) -> Iterator[Task]:
+def _expand(entries: list[dict[str, Any]], parent: Task, includes: bool = True) -> Iterator[Task]:
     for content in entries:
         task = replace(parent, content=content, inherited=parent.inherited | _conditions(content))
         yield task
         for section in ("block", "rescue", "always"):
-            yield from _expand(content.get(section, []), task)
+            yield from _expand(content.get(section, []), task, includes)
         for path in _files(task, "import"):
-            yield from _expand(_load(path), replace(task, file=path))
-        for path in _files(task, "include"):
+            yield from _expand(_load(path), replace(task, file=path), includes)
+        for path in _files(task, "include") if includes else []:
             yield from _expand(_load(path), Task(path, {}, included_if=task.included_if | task.inherited))
+
+
+def static_tasks(file: Path) -> Iterator[Task]:
+    """The tasks of a task file and of the files that it imports."""
+    return _expand(_load(file), Task(file, {}), includes=False)
 
 
 def tasks_of(playbook: Path, inherited: frozenset[str] = frozenset(), place: str = "") -> Iterator[Task]:

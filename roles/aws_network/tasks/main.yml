@@ -17,10 +17,12 @@
   tags: [configure]
 
 - name: Bind the state directory before the first resource is created
-  ansible.builtin.import_role:
+  ansible.builtin.include_role:
     name: lambdafs.cluster.state
     tasks_from: claim.yml
     rolespec_validate: false
+    apply:
+      tags: [provision, network, configure]
   tags: [configure]
 
 - name: Create the VPC and its internet gateway
