@@ -35,4 +35,4 @@
     - name: Start the new data nodes
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_datanode
-        tasks_from: newcomers.yml
+        tasks_from: new_nodes.yml

@@ -30,7 +30,7 @@
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: fragments/vms.yml
   vars:
-    __preflight_required_tiers: []
+    _preflight_required_tiers: []
   when: *backs_up
 
 - name: Check for unfinished operations

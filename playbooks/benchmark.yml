@@ -26,13 +26,13 @@
   tasks:
     - name: Check that the system has a driver
       ansible.builtin.assert:
-        that: groups[__benchmark_drivers] | default([]) | length > 0
+        that: groups[_benchmark_drivers] | default([]) | length > 0
         fail_msg: >-
-          Found no VM in the group {{ __benchmark_drivers }}; expected a driver to run the benchmark on: set
-          lambdafs_{{ __benchmark_drivers }}_count and run site.yml, or choose another benchmark_system.
+          Found no VM in the group {{ _benchmark_drivers }}; expected a driver to run the benchmark on: set
+          lambdafs_{{ _benchmark_drivers }}_count and run site.yml, or choose another benchmark_system.
         quiet: true
       vars:
-        __benchmark_drivers: "driver_{{ benchmark_system | default('lambdafs') }}"
+        _benchmark_drivers: "driver_{{ benchmark_system | default('lambdafs') }}"
       run_once: true
 
 - name: Run a benchmark from the driver
@@ -41,14 +41,14 @@
   any_errors_fatal: true
   tags: [benchmark]
   vars:
-    benchmark_environment: "{{ __driver_vm_environment }}"
+    benchmark_environment: "{{ _driver_vm_environment }}"
   roles:
     - role: lambdafs.cluster.members
   tasks:
     - name: Locate Hadoop and Java
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
-        tasks_from: look.yml
+        tasks_from: inspect.yml
         public: true
       become: true
     - name: Configure the benchmark utility

@@ -34,7 +34,7 @@
         name: lambdafs.cluster.experiment
     - name: Select the systems to measure
       ansible.builtin.set_fact:
-        __experiment_todo: "{{ [] if ansible_check_mode else __experiment_wanted }}"
+        _experiment_todo: "{{ [] if ansible_check_mode else _experiment_wanted }}"
 
 - name: Check the values of the axis
   hosts: driver_lambdafs[0]
@@ -51,18 +51,18 @@
 - name: Measure λFS
   ansible.builtin.import_playbook: fragments/experiment_system.yml
   vars:
-    __experiment_system: lambdafs
+    _experiment_system: lambdafs
 
 - name: Measure HopsFS
   ansible.builtin.import_playbook: fragments/experiment_system.yml
   vars:
-    __experiment_system: hopsfs
+    _experiment_system: hopsfs
     driver_vm_hopsfs_cache: false
 
 - name: Measure HopsFS+Cache
   ansible.builtin.import_playbook: fragments/experiment_system.yml
   vars:
-    __experiment_system: hopsfs_cache
+    _experiment_system: hopsfs_cache
     driver_vm_hopsfs_cache: true
 
 - name: Restore the deployment
@@ -75,13 +75,13 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.experiment
         tasks_from: restore.yml
-      when: __experiment_todo | length > 0 or __experiment_cut_off
+      when: _experiment_todo | length > 0 or _experiment_interrupted
 
 - name: Restore the configuration of drivers, clients and NameNodes
   ansible.builtin.import_playbook: fragments/drivers.yml
   vars:
     __drivers_skipped: >-
-      {{ hostvars['localhost'].__experiment_todo | length == 0 and not hostvars['localhost'].__experiment_cut_off }}
+      {{ hostvars['localhost']._experiment_todo | length == 0 and not hostvars['localhost']._experiment_interrupted }}
 
 - name: Draw the figure
   hosts: localhost

@@ -35,7 +35,7 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.software_export
         tasks_from: download.yml
-      when: inventory_hostname in __software_export_drivers
+      when: inventory_hostname in _software_export_drivers
 
 - name: Write the software bundle
   hosts: localhost

@@ -32,7 +32,7 @@
     - name: Query the state of the account's password
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_sql
-        tasks_from: look_at_password.yml
+        tasks_from: inspect_password.yml
 
 - name: Generate the certificates, keys and passwords that are due
   hosts: localhost
@@ -132,7 +132,7 @@
         tasks_from: operation.yml
         rolespec_validate: false
       vars:
-        __state_finished:
+        _state_finished:
           rotation: [ndb_password]
 
 - name: Make the drivers trust only the new certificate

@@ -19,7 +19,7 @@
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: fragments/vms.yml
   vars:
-    __preflight_required_tiers: [ndb_mgmd, ndb_datanode, ndb_sql]
+    _preflight_required_tiers: [ndb_mgmd, ndb_datanode, ndb_sql]
 
 - name: Check for unfinished operations
   ansible.builtin.import_playbook: fragments/unfinished.yml
@@ -70,7 +70,7 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.backup
         tasks_from: install.yml
-      when: hostvars['localhost'].__backup_source.ndb | default({}) | length > 0
+      when: hostvars['localhost']._backup_source.ndb | default({}) | length > 0
 
 - name: Restore the backup
   <<: *on_control_node
@@ -114,7 +114,7 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.zookeeper
         tasks_from: verify.yml
-      when: &restored hostvars['localhost'].__backup_is_dropped | default(false) and not ansible_check_mode
+      when: &restored hostvars['localhost']._backup_is_dropped | default(false) and not ansible_check_mode
 
 - name: Verify the restored database
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
@@ -129,4 +129,4 @@
         - *restored
         - __lambdafs_ndb_password | length > 0
         # NDB may not have the new password yet
-        - "'rotation' not in hostvars['localhost'].__lambdafs_unfinished.operations | map(attribute='operation')"
+        - "'rotation' not in hostvars['localhost']._state_unfinished.operations | map(attribute='operation')"

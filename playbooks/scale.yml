@@ -22,7 +22,7 @@
 - name: Check for unfinished operations
   ansible.builtin.import_playbook: fragments/unfinished.yml
   vars:
-    __unfinished_checkpoint: first
+    _state_checkpoint: first
 
 - name: Resize the Auto Scaling groups
   hosts: localhost
@@ -37,7 +37,7 @@
         name: lambdafs.cluster.state
         tasks_from: sizing.yml
       vars:
-        __state_sizing_stage: scaling
+        _state_sizing_stage: scaling
     - name: Refresh the inventory
       ansible.builtin.meta: refresh_inventory
 
@@ -47,7 +47,7 @@
 - name: Check that no restore is unfinished
   ansible.builtin.import_playbook: fragments/unfinished.yml
   vars:
-    __unfinished_checkpoint: second
+    _state_checkpoint: second
 
 - name: Set up the file systems
   ansible.builtin.import_playbook: fragments/drivers.yml

@@ -22,7 +22,7 @@
 - name: Check for unfinished operations
   ansible.builtin.import_playbook: fragments/unfinished.yml
   vars:
-    __unfinished_checkpoint: first
+    _state_checkpoint: first
 
 - name: Provision the AWS resources
   ansible.builtin.import_playbook: fragments/provision.yml
@@ -58,15 +58,15 @@
         name: lambdafs.cluster.state
         tasks_from: sizing.yml
       vars:
-        __state_sizing_stage: metadata
+        _state_sizing_stage: metadata
     - name: Record the interrupted operations that this run has finished
       ansible.builtin.import_role:
         name: lambdafs.cluster.state
         tasks_from: operation.yml
         rolespec_validate: false
       vars:
-        __state_finished: "{{ __lambdafs_unfinished.finished_by_site }}"
-      when: __lambdafs_unfinished.finished_by_site | default({}) | length > 0
+        _state_finished: "{{ _state_unfinished.finished_by_site }}"
+      when: _state_unfinished.finished_by_site | default({}) | length > 0
 
 - name: Discard the old database password
   ansible.builtin.import_playbook: fragments/old_password.yml

@@ -22,8 +22,8 @@
     - role: lambdafs.cluster.values
       tags: [always]
   vars:
-    __aws_compute_state: running
-    __aws_eks_restores_sizes: true
+    _aws_compute_state: running
+    _aws_eks_restores_sizes: true
   tasks:
     - name: Check the identity of the deployment
       ansible.builtin.import_role:
@@ -36,17 +36,17 @@
         name: lambdafs.cluster.aws_compute
         tasks_from: power.yml
       vars:
-        __aws_compute_components: [ZooKeeperVM]
+        _aws_compute_components: [ZooKeeperVM]
       tags: [never, zookeeper]
     - name: Start NDB
       ansible.builtin.import_role: *start
       vars:
-        __aws_compute_components: [NDB_MGM_VM, NDB_DataNodeVM, NDB_SQL_VM]
+        _aws_compute_components: [NDB_MGM_VM, NDB_DataNodeVM, NDB_SQL_VM]
       tags: [never, ndb]
     - name: Start the drivers
       ansible.builtin.import_role: *start
       vars:
-        __aws_compute_components: [PrimaryLambdaFSClientVM, PrimaryHopsFSClientVM]
+        _aws_compute_components: [PrimaryLambdaFSClientVM, PrimaryHopsFSClientVM]
       tags: [never, driver]
     - name: Start the EKS nodes
       ansible.builtin.import_role:
@@ -62,4 +62,4 @@
   ansible.builtin.import_playbook: site.yml
   vars:
     __scope_nested: true
-    __aws_eks_restores_sizes: true
+    _aws_eks_restores_sizes: true

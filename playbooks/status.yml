@@ -20,7 +20,7 @@
   gather_facts: false
   tags: [status, always]
   vars:
-    __preflight_needs_all_keys: false
+    _preflight_needs_all_keys: false
   roles:
     - role: lambdafs.cluster.values
   tasks:
@@ -34,9 +34,9 @@
       run_once: true
     - name: Report missing host keys
       ansible.builtin.debug:
-        msg: "{{ __preflight_host_keys.msg }}"
+        msg: "{{ _preflight_host_keys.msg }}"
       run_once: true
-      when: __preflight_host_keys.msg is defined
+      when: _preflight_host_keys.msg is defined
 
 - name: Check for unfinished operations
   ansible.builtin.import_playbook: fragments/unfinished.yml

@@ -45,7 +45,7 @@
         name: lambdafs.cluster.preflight
         tasks_from: host_keys.yml
       vars:
-        __preflight_needs_all_keys: false
+        _preflight_needs_all_keys: false
       when: __stop_unsure | length > 0
 
 # No host fails here: that could end the run before anything is stopped
@@ -74,7 +74,7 @@
           lambdafs.cluster.guard:
             name: data survives a stop
             state: passed
-          when: __ndb_common_server is not unreachable
+          when: _ndb_common_server is not unreachable
       rescue:
         - name: Report that NDB keeps running
           ansible.builtin.debug:
@@ -88,7 +88,7 @@
     - role: lambdafs.cluster.values
       tags: [always]
   vars:
-    __aws_compute_state: stopped
+    _aws_compute_state: stopped
     __stop_vm_tags: [zookeeper, ndb, driver]
     __stop_tags: >-
       {{ __stop_vm_tags | intersect(__stop_vm_tags if 'all' in ansible_run_tags else ansible_run_tags)
@@ -124,7 +124,7 @@
             tasks_from: power.yml
           vars:
             # The last three only if they were detached from their Auto Scaling group
-            __aws_compute_components:
+            _aws_compute_components:
               [PrimaryLambdaFSClientVM, PrimaryHopsFSClientVM, LambdaFSClientVM, HopsFSClientVM, HopsFSNameNodeVM]
       rescue: *record
     - name: Stop NDB
@@ -139,12 +139,12 @@
         - name: Stop the SQL nodes
           ansible.builtin.import_role: *stop
           vars:
-            __aws_compute_components: [NDB_SQL_VM]
+            _aws_compute_components: [NDB_SQL_VM]
         # The management servers keep running until the data is on disk. An instance of no known tier may be a node of NDB
         - name: Stop data nodes and management servers
           ansible.builtin.import_role: *stop
           vars:
-            __aws_compute_components: >-
+            _aws_compute_components: >-
               {{ ['NDB_DataNodeVM', 'NDB_MGM_VM'] + (['unknown'] if __stop_tags is superset(__stop_vm_tags) else []) }}
       rescue: *record
     - name: Stop ZooKeeper
@@ -153,7 +153,7 @@
         - name: Stop the ZooKeeper instances
           ansible.builtin.import_role: *stop
           vars:
-            __aws_compute_components: [ZooKeeperVM]
+            _aws_compute_components: [ZooKeeperVM]
       rescue: *record
     - name: List the resources that are still billed
       lambdafs.cluster.aws_deployment_info:

@@ -45,7 +45,7 @@
         name: lambdafs.cluster.zookeeper
         tasks_from: wait.yml
       vars:
-        __zookeeper_condition: synced
+        _zookeeper_condition: synced
       run_once: true
     - &checked
       name: Record that the VM is ready for the upgrade
@@ -75,7 +75,7 @@
   tags: [ndb]
   <<: *on_vms
   vars:
-    __ndb_common_units: {ndb-mgmd.service: [], ndb-datanode.service: [], ndb-sql.service: []}
+    _ndb_common_units: {ndb-mgmd.service: [], ndb-datanode.service: [], ndb-sql.service: []}
   tasks:
     - name: Check the VMs
       ansible.builtin.import_role:
@@ -138,9 +138,9 @@
         state: required
         hosts: "{{ item.value }}"
         action: upgrade NDB
-      loop: "{{ __upgrade_checks | dict2items }}"
+      loop: "{{ _upgrade_checks | dict2items }}"
       vars:
-        __upgrade_checks:
+        _upgrade_checks:
           NDB is ready for restarts: "{{ __lambdafs_ndb_sql_hosts }}"
           NDB accepts the release: "{{ __lambdafs_ndb_mgmd_hosts }}"
           ready for the upgrade: "{{ __lambdafs_ndb_managers + __lambdafs_ndb_datanode_hosts + __lambdafs_ndb_sql_vms }}"
@@ -161,9 +161,9 @@
 # Skips the VMs of other tiers
 - name: Upgrade ZooKeeper and NDB
   ansible.builtin.import_playbook: fragments/configure.yml
-  when: group_names | intersect(__upgrade_groups) | length > 0
+  when: group_names | intersect(_upgrade_groups) | length > 0
   vars: &tiers
-    __upgrade_groups: [zookeeper, ndb_mgmd, ndb_datanode, ndb_sql]
+    _upgrade_groups: [zookeeper, ndb_mgmd, ndb_datanode, ndb_sql]
 
 - name: Record that ZooKeeper and NDB are upgraded
   hosts: localhost
@@ -181,7 +181,7 @@
 
 - name: Verify the deployment
   ansible.builtin.import_playbook: verify.yml
-  when: inventory_hostname == 'localhost' or group_names | intersect(__upgrade_groups) | length > 0
+  when: inventory_hostname == 'localhost' or group_names | intersect(_upgrade_groups) | length > 0
   vars:
     <<: *tiers
     __scope_nested: true

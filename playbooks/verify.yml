@@ -13,7 +13,7 @@
   ansible.builtin.import_playbook: fragments/state.yml
   vars:
     state_lock: false
-  when: __preflight_vms is not defined
+  when: _preflight_vms is not defined
 
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: fragments/vms.yml

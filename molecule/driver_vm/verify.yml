@@ -3,7 +3,7 @@
   ansible.builtin.import_playbook: verify/configured.yml
 
 - name: Drivers reach the other VMs
-  ansible.builtin.import_playbook: verify/reached.yml
+  ansible.builtin.import_playbook: verify/check_reachable.yml
 
 - name: Invalid requests are rejected
   ansible.builtin.import_playbook: verify/refused.yml

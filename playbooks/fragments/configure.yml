@@ -14,7 +14,7 @@
     - name: Skip VMs that booted long ago or belong to other tiers
       ansible.builtin.meta: end_host
       when: >-
-        not __lambdafs_is_young
+        not __lambdafs_may_be_booting
         or ansible_run_tags is subset(['ndb', 'zookeeper'])
            and group_names | select('match', ansible_run_tags | join('|')) | length == 0
       tags: [always]
@@ -42,7 +42,7 @@
       tags: [preflight, install, service, health]
     - name: Record whether the VM is fully installed
       ansible.builtin.set_fact:
-        __lambdafs_complete: "{{ __zookeeper_complete }}"
+        __lambdafs_complete: "{{ _zookeeper_complete }}"
       tags: [install]
 
 - name: Check the data node VMs before anything is installed
@@ -58,7 +58,7 @@
     - &ndb_complete
       name: Record whether the VM is fully installed
       ansible.builtin.set_fact:
-        __lambdafs_complete: "{{ __ndb_common_complete }}"
+        __lambdafs_complete: "{{ _ndb_common_complete }}"
       tags: [install]
 
 - name: Check the NDB management servers and the settings of the database
@@ -110,7 +110,7 @@
       tags: [preflight, install, service, health]
     - name: Record whether the VM is fully installed
       ansible.builtin.set_fact:
-        __lambdafs_complete: "{{ __driver_vm_complete }}"
+        __lambdafs_complete: "{{ _driver_vm_complete }}"
       tags: [install]
 
 # Each VM at its own pace: no tier waits here for another
@@ -227,7 +227,7 @@
   tasks:
     - name: End the play unless the EKS cluster is being created
       ansible.builtin.meta: end_play
-      when: ansible_check_mode or hostvars['localhost']['__aws_eks_asked'].cluster.status | default('') != 'CREATING'
+      when: ansible_check_mode or hostvars['localhost']['_aws_eks_requested'].cluster.status | default('') != 'CREATING'
     - name: Check the VMs, and install Hadoop
       ansible.builtin.include_role:
         name: lambdafs.cluster.driver_vm

@@ -34,7 +34,7 @@
         tasks_from: namenode_config.yml
         apply:
           tags: [configure, driver, namenodes]
-      when: __file_system_kept is not defined or __file_system_kept is skipped
+      when: _file_system_kept is not defined or _file_system_kept is skipped
 
 - name: Install and configure the clients
   hosts: client_lambdafs:client_hopsfs:!left_out
@@ -52,11 +52,11 @@
       name: Wait until the VM answers over SSH
       ansible.builtin.wait_for_connection:
         timeout: "{{ lambdafs_ssh_timeout }}"
-      when: not ansible_check_mode and __lambdafs_is_young and __lambdafs_reached is not defined
+      when: not ansible_check_mode and __lambdafs_may_be_booting and __lambdafs_reached is not defined
     - name: Skip clients that are up to date
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
-        tasks_from: leave_steady.yml
+        tasks_from: skip_unchanged.yml
     - name: Install and configure Hadoop
       ansible.builtin.include_role:
         name: lambdafs.cluster.driver_vm

@@ -20,4 +20,4 @@
         name: lambdafs.cluster.state
         tasks_from: sizing.yml
       vars:
-        __state_sizing_stage: eks
+        _state_sizing_stage: eks

@@ -1,5 +1,5 @@
 ---
-# The part of experiment.yml for one system, with vars __experiment_system
+# The part of experiment.yml for one system, with vars _experiment_system
 - name: Scale the clients of the system
   hosts: localhost
   connection: local
@@ -12,29 +12,29 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.experiment
         tasks_from: grow.yml
-      when: __experiment_system in __experiment_todo
+      when: _experiment_system in _experiment_todo
 
 - name: Install and configure the clients
   ansible.builtin.import_playbook: drivers.yml
   vars:
-    __drivers_skipped: "{{ __experiment_system not in hostvars['localhost'].__experiment_todo }}"
+    __drivers_skipped: "{{ _experiment_system not in hostvars['localhost']._experiment_todo }}"
 
 - name: Run the benchmarks from the system's driver
-  hosts: "driver_{{ __experiment_system | default('lambdafs') | replace('_cache', '') }}[0]"
+  hosts: "driver_{{ _experiment_system | default('lambdafs') | replace('_cache', '') }}[0]"
   gather_facts: false
   tags: [benchmark]
   vars:
-    benchmark_environment: "{{ __driver_vm_environment }}"
+    benchmark_environment: "{{ _driver_vm_environment }}"
   roles:
     - role: lambdafs.cluster.members
   tasks:
     - name: End the play if the system has no remaining runs
       ansible.builtin.meta: end_play
-      when: __experiment_system not in hostvars['localhost'].__experiment_todo
+      when: _experiment_system not in hostvars['localhost']._experiment_todo
     - name: Locate Hadoop and Java
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
-        tasks_from: look.yml
+        tasks_from: inspect.yml
         public: true
       become: true
     - name: Run the benchmarks of the system

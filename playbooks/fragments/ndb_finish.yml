@@ -13,7 +13,7 @@
   tasks:
     - name: End the play if all data nodes are up to date
       ansible.builtin.meta: end_play
-      when: __ndb_datanode_steady
+      when: _ndb_datanode_steady
       tags: [service]
     - name: Wait for the data nodes, and restart them one per node group if needed
       ansible.builtin.import_role:
@@ -40,12 +40,12 @@
   tasks:
     - name: End the play if there are no new data nodes
       ansible.builtin.meta: end_play
-      when: __ndb_datanode_cluster is not defined or __ndb_datanode_cluster.newcomer_ids | length == 0
+      when: _ndb_datanode_cluster is not defined or _ndb_datanode_cluster.newcomer_ids | length == 0
       tags: [service]
     - name: Start the new data nodes
       ansible.builtin.include_role:
         name: lambdafs.cluster.ndb_datanode
-        tasks_from: newcomers.yml
+        tasks_from: new_nodes.yml
         apply:
           tags: [configure, ndb, service]
       tags: [service]
@@ -66,13 +66,13 @@
     - name: Update the NDB configuration
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_mgmd
-        tasks_from: settle.yml
+        tasks_from: record_node_groups.yml
 
 # A restore needs everything up to here, and nothing that follows may touch its tables
 - name: Check that no restore is unfinished
   ansible.builtin.import_playbook: unfinished.yml
   vars:
-    __unfinished_checkpoint: second
+    _state_checkpoint: second
 
 - name: Create or migrate the metadata schema
   hosts: ndb_mgmd:ndb_sql:!without_sql_node

@@ -20,7 +20,7 @@
           tags: [always]
       when:
         - lambdafs_eks | bool and lambdafs_driver_lambdafs_count | int == 0
-        - eks_openwhisk_client == 'localhost' and not __eks_openwhisk_jar_is_url
+        - eks_openwhisk_client == 'localhost' and not _eks_openwhisk_jar_is_url
         - ansible_run_tags | intersect(['all', 'preflight']) | length > 0
     - name: Check the requirements of the file systems
       ansible.builtin.import_role:

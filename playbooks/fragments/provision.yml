@@ -7,8 +7,8 @@
   # The VMs are launched before NAT gateway and EKS cluster are created, and awaited afterwards: EC2 can refuse a launch
   # for reasons that no query reveals, such as capacity or an organization's policy
   vars:
-    __aws_network_defers_nat: true
-    __aws_compute_defers_wait: true
+    _aws_network_defers_nat: true
+    _aws_compute_defers_wait: true
   pre_tasks:
     - name: Check that an inventory is configured
       ansible.builtin.import_role:
@@ -31,7 +31,7 @@
         tasks_from: preflight.yml
         apply:
           tags: [provision, eks, preflight]
-      when: lambdafs_eks | bool and __aws_compute_found is defined and __aws_compute_plan.create | length > 0
+      when: lambdafs_eks | bool and _aws_compute_found is defined and _aws_compute_plan.create | length > 0
       tags: [preflight]
   roles:
     - role: lambdafs.cluster.aws_network
@@ -45,7 +45,7 @@
         tasks_from: nat_gateway.yml
         apply:
           tags: [provision, network, configure]
-      when: lambdafs_nat_gateway | bool and __aws_network_found is defined and not __aws_network_steady
+      when: lambdafs_nat_gateway | bool and _aws_network_found is defined and not _aws_network_steady
       tags: [network, configure]
     - name: Start creating the EKS cluster
       ansible.builtin.import_role:
@@ -65,7 +65,7 @@
         name: lambdafs.cluster.state
         tasks_from: sizing.yml
       vars:
-        __state_sizing_stage: scaling
+        _state_sizing_stage: scaling
       tags: [scaling]
   post_tasks:
     - name: Refresh the inventory with the new VMs

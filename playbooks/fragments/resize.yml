@@ -47,14 +47,14 @@
     - name: Skip all hosts but one, and that one too if no data node changes its type
       ansible.builtin.meta: end_host
       when: >-
-        hostvars['localhost'].__aws_compute_resized_data_nodes | length == 0
+        hostvars['localhost']._aws_compute_resized_data_nodes | length == 0
         or inventory_hostname not in __lambdafs_ndb_mgmd_hosts[:1]
     - name: Check the running and the desired configuration
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_mgmd
         tasks_from: check_resize.yml
       vars:
-        __ndb_mgmd_vm: "{{ hostvars['localhost'].__preflight_account.instance_types[lambdafs_ndb_datanode_instance_type] }}"
+        _ndb_mgmd_vm: "{{ hostvars['localhost']._preflight_account.instance_types[lambdafs_ndb_datanode_instance_type] }}"
 
 - name: Record the instance types that have passed their checks
   hosts: localhost
@@ -64,12 +64,12 @@
   tasks:
     - name: End the play if no running VM changes its type
       ansible.builtin.meta: end_play
-      when: __aws_compute_changes.resizing | length == 0
+      when: _aws_compute_changes.resizing | length == 0
     - name: Require that every data node was checked
       lambdafs.cluster.guard:
         name: data node can be resized
         state: required
-        hosts: "{{ __aws_compute_resized_data_nodes }}"
+        hosts: "{{ _aws_compute_resized_data_nodes }}"
         action: change instance types
     - name: Require that the configuration of NDB was checked
       lambdafs.cluster.guard:
@@ -77,13 +77,13 @@
         state: required
         hosts: "{{ __lambdafs_ndb_mgmd_hosts[:1] or ['a management server'] }}"
         action: change instance types
-      when: __aws_compute_resized_data_nodes | length > 0
+      when: _aws_compute_resized_data_nodes | length > 0
     - name: Record the sizing of the VMs
       ansible.builtin.import_role:
         name: lambdafs.cluster.aws_compute
         tasks_from: sizing.yml
       vars:
-        __aws_compute_all_checked: true
+        _aws_compute_all_checked: true
 
 - name: Change the instance type of the ZooKeeper servers
   hosts: resizing:&zookeeper
@@ -96,7 +96,7 @@
         name: lambdafs.cluster.zookeeper
         tasks_from: wait.yml
       vars:
-        __zookeeper_condition: synced
+        _zookeeper_condition: synced
     - &resize
       name: Change the instance type
       ansible.builtin.import_role:
@@ -114,7 +114,7 @@
   serial: 1
   <<: *on_vms
   vars:
-    __ndb_datanode_awaited_ids: []
+    _ndb_datanode_awaited_ids: []
   tasks:
     - name: Require that the data node was checked
       lambdafs.cluster.guard:
@@ -156,7 +156,7 @@
         state: required
         hosts: "{{ item.value | list }}"
         action: continue before every VM is resized
-      loop: "{{ __aws_compute_changes | dict2items | selectattr('value') }}"
+      loop: "{{ _aws_compute_changes | dict2items | selectattr('value') }}"
       loop_control:
         label: "{{ item.key }}"
       when: not ansible_check_mode

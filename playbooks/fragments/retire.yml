@@ -16,11 +16,11 @@
     - name: Gather the state of the ZooKeeper server
       ansible.builtin.import_role:
         name: lambdafs.cluster.zookeeper
-        tasks_from: look.yml
+        tasks_from: inspect.yml
         public: true
     - name: Query the members of the ensemble
       lambdafs.cluster.zookeeper_info:
-        servers: "{{ __zookeeper_questions }}"
+        servers: "{{ _zookeeper_queries }}"
       delegate_to: "{{ __lambdafs_zookeeper_staying | first }}"
       run_once: true
       register: __retire_ensemble
@@ -29,7 +29,7 @@
         __retire_name: "{{ inventory_hostname }}"
       when:
         - inventory_hostname in __lambdafs_zookeeper_leaving
-        - not __retire_ensemble.quorum or __zookeeper_own.id in __retire_ensemble.member_ids
+        - not __retire_ensemble.quorum or _zookeeper_own.id in __retire_ensemble.member_ids
     - &checked
       name: Record that the VM was checked
       lambdafs.cluster.guard:
@@ -83,7 +83,7 @@
       vars:
         # As AWS lists them: --tags provision also runs with an inventory that is empty or outdated
         __retire_running: >-
-          {{ __aws_compute_plan.retire | selectattr('tier', 'in', ['zookeeper', 'ndb_mgmd', 'ndb_sql'])
+          {{ _aws_compute_plan.retire | selectattr('tier', 'in', ['zookeeper', 'ndb_mgmd', 'ndb_sql'])
              | selectattr('id', 'in', __lambdafs_listed.instances | selectattr('state', 'eq', 'running') | map(attribute='id'))
              | map(attribute='name') if 'instances' in __lambdafs_listed else [] }}
     - name: Report surplus VMs that are still in use

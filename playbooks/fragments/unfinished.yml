@@ -1,6 +1,6 @@
 ---
 # Before a playbook's first change: finds unfinished operations, and ends the run unless it can finish or tolerate them.
-# A playbook that creates or starts VMs imports it twice, with __unfinished_checkpoint: first, and second once SSH works
+# A playbook that creates or starts VMs imports it twice, with _state_checkpoint: first, and second once SSH works
 - name: Check for unfinished operations
   hosts: localhost
   connection: local
@@ -17,5 +17,5 @@
         apply:
           tags: [always]
       when: >-
-        __lambdafs_unfinished.needs_second_check | default(false) if __unfinished_checkpoint | default('') == 'second'
+        _state_unfinished.needs_second_check | default(false) if _state_checkpoint | default('') == 'second'
         else __lambdafs_scope is defined

@@ -12,7 +12,7 @@
     - name: End the play if the VMs are known or not needed
       ansible.builtin.meta: end_play
       when: >-
-        __preflight_vms is defined
+        _preflight_vms is defined
         or ansible_run_tags | difference(['provision', 'network', 'compute', 'scaling', 'eks', 'state']) | length == 0
     - name: Compare the inventory with AWS
       ansible.builtin.include_role:

@@ -46,7 +46,7 @@ def _zookeeper(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) 
     queried = [host for host in hosts if "__zookeeper_live" in hostvars[host]]
     if not queried:
         return None
-    states = {host: hostvars[host]["__zookeeper_server"] for host in queried}
+    states = {host: hostvars[host]["_zookeeper_server"] for host in queried}
     versions = {server["version"] for server in hostvars[queried[0]]["__zookeeper_live"]["servers"]}
     processes = [(host, state["classpath"] in state["command"]) for host, state in states.items() if state["running"]]
     return _Tier("ZooKeeper", "zookeeper_archive", states[queried[0]]["home"], versions, processes)
@@ -54,7 +54,7 @@ def _zookeeper(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) 
 
 def _ndb(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) -> _Tier | None:
     """The tier, or None if this run has inspected none of its hosts."""
-    states = {host: hostvars[host]["__ndb_common_server"] for host in hosts if "__ndb_common_server" in hostvars[host]}
+    states = {host: hostvars[host]["_ndb_common_server"] for host in hosts if "_ndb_common_server" in hostvars[host]}
     if not states:
         return None
     versions = {

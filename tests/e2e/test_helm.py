@@ -34,7 +34,7 @@ PLAYBOOK = """\
   gather_facts: false
   roles: [lambdafs.cluster.values]
   tasks:
-    - ansible.builtin.import_role: {name: lambdafs.cluster.eks_openwhisk, tasks_from: look.yml}
+    - ansible.builtin.import_role: {name: lambdafs.cluster.eks_openwhisk, tasks_from: inspect.yml}
     - ansible.builtin.import_role: {name: lambdafs.cluster.eks_openwhisk, tasks_from: %s}
 """
 

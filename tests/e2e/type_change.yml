@@ -7,7 +7,7 @@
   tasks:
     - name: Plan the change
       ansible.builtin.set_fact:
-        __aws_compute_changes:
+        _aws_compute_changes:
           resizing:
             localhost: "{{ new_type }}"
 
@@ -16,10 +16,10 @@
         name: lambdafs.cluster.aws_compute
         tasks_from: "{{ tasks_file }}"
       vars:
-        __aws_compute_state: running
-        __aws_compute_components: [ZooKeeperVM]
+        _aws_compute_state: running
+        _aws_compute_components: [ZooKeeperVM]
         __aws_compute_security_group_id: unused
-        __aws_compute_plan:
+        _aws_compute_plan:
           start: ["{{ instance_id }}"]
           resize: []
           retag: []

@@ -66,7 +66,7 @@ def misrouted_by(playbook: Path, seen) -> Iterator[str]:
 def test_every_delegated_task_has_the_connection_of_its_host():
     seen = set()
     assert [task for playbook in PLAYBOOK_FILES for task in misrouted_by(playbook, seen)] == []
-    assert (ROOT / "roles/eks_openwhisk/tasks/prove.yml", True) in seen
+    assert (ROOT / "roles/eks_openwhisk/tasks/test_action.yml", True) in seen
 
 
 @pytest.mark.parametrize(("connection", "delegate"), [("local", "driver"), ("ssh", "localhost")])

@@ -88,7 +88,7 @@ def test_a_surplus_vm_that_was_not_checked_stays(tmp_path: Path, limit: str, sho
 def test_a_surplus_vm_that_the_inventory_lacks_stays(tmp_path: Path) -> None:
     states = {"runs": "running", "rests": "stopped"}
     listed = {
-        "__aws_compute_plan": {"retire": [{"id": name, "name": name, "tier": "zookeeper"} for name in states]},
+        "_aws_compute_plan": {"retire": [{"id": name, "name": name, "tier": "zookeeper"} for name in states]},
         "__lambdafs_listed": {"instances": [{"id": name, "state": state} for name, state in states.items()]},
     }
     code, output = play("playbooks/retire.yml", write_inventory(tmp_path, {}), "-e", json.dumps(listed))
@@ -109,7 +109,7 @@ def test_a_resize_fails_when_it_cannot_check_a_data_node(tmp_path, changed, unre
         "lambdafs_index": 0,
         "confirm_resize": "lambdafs",
         "lambdafs_cluster_name": "lambdafs",
-        "__aws_compute_plan": {
+        "_aws_compute_plan": {
             "resize": [{"id": "i-0", "name": "data0", "instance_type": "r5.large"}] * (changed == "resizing"),
             "start": [],
         },
@@ -150,9 +150,9 @@ _FIRST_START = """
   gather_facts: false
   tasks:
     - ansible.builtin.set_fact:
-        __ndb_common_server: {data_node: {known_ids: [3, 4], has_data: "{{ inventory_hostname in with_data }}"}}
+        _ndb_common_server: {data_node: {known_ids: [3, 4], has_data: "{{ inventory_hostname in with_data }}"}}
         __ndb_datanode_manager_disks: {results: []}
-        __ndb_datanode_cluster: {nodes: []}
+        _ndb_datanode_cluster: {nodes: []}
         __ndb_datanode_nodes: [{name: data0, id: 3}, {name: data1, id: 4}]
     - ansible.builtin.import_role: {name: lambdafs.cluster.ndb_datanode, tasks_from: guard.yml}
 """

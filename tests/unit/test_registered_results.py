@@ -10,18 +10,18 @@ import pytest
 from tests.repository import ROOT
 from tests.unit.playbook_tasks import ENTRY_POINTS, Task, tasks_of
 
-CONSTANT = ("lambdafs_eks | bool", "__file_system_is_first", "intersect(__upgrade_groups) | length > 0")
+CONSTANT = ("lambdafs_eks | bool", "__file_system_is_first", "intersect(_upgrade_groups) | length > 0")
 """Conditions that do not change for a host during a run. Where one is false, there is no earlier result either."""
 
 MAY_BE_OVERWRITTEN = {
-    "__aws_eks_made_roles": "read only by the tasks that follow the same import",
+    "__aws_eks_created_roles": "read only by the tasks that follow the same import",
     "__backup_step": "read only by the next task",
-    "__driver_vm_jar": "its readers are skipped with it",
-    "__driver_vm_looked_at": "`skipped` means that the files were not compared, so they are written",
+    "_driver_vm_jar": "its readers are skipped with it",
+    "__driver_vm_inspected": "`skipped` means that the files were not compared, so they are written",
     "__eks_openwhisk_api": "skipped only if the earlier result is no response either",
     "__eks_openwhisk_configured": "skipped only without a cluster, or if the Secret's version is already known",
     "__eks_openwhisk_iam": "registered earlier only if the certificate is due, and then this is not skipped",
-    "__file_system_kept": "skipped only if the API does not respond, and then nothing is registered with it",
+    "_file_system_kept": "skipped only if the API does not respond, and then nothing is registered with it",
     "__file_system_namespace": "read only by the tasks that follow the same import",
     "__file_system_written": "read only by the tasks that follow the same import",
     "__scope_checked": "read only by the next task, which is skipped with it",

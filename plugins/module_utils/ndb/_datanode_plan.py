@@ -36,7 +36,7 @@ def datanode_plan(
 ) -> dict[str, Any]:
     """The plan for the hosts of a play. It fails if one of them was not inspected."""
     variables = {host: hostvars[host] for host in hosts}
-    states = {host: variables[host]["__ndb_common_server"] for host in hosts}
+    states = {host: variables[host]["_ndb_common_server"] for host in hosts}
     names = {node["id"]: node["name"] for node in nodes}
     in_play = {node_id: name for node_id, name in names.items() if name in hosts}
 

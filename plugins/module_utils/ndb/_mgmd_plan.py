@@ -24,7 +24,7 @@ def _is_settled(variables: Mapping[str, Any], units: Mapping[str, Mapping[str, A
 def mgmd_plan(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
     """The plan for the hosts of a play. It has `pending` only after the unit was inspected on all of them."""
     variables = {host: hostvars[host] for host in hosts}
-    units = {host: variables[host].get("__ndb_common_server", {}).get("units", {}) for host in hosts}
+    units = {host: variables[host].get("_ndb_common_server", {}).get("units", {}) for host in hosts}
     if not all(UNIT in units[host] for host in hosts):
         return {"steady": False}
     return {

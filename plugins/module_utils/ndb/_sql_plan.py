@@ -14,7 +14,7 @@ def _is_settled(variables: Mapping[str, Any]) -> bool:
     """Whether the server has reported that the NDB engine is available, and its unit is enabled and running."""
     engines = variables.get("__ndb_sql_running", {}).get("query_result", [[]])[0]
     return any(row["SUPPORT"] in ("YES", "DEFAULT") for row in engines) and bool(
-        variables["__ndb_common_server"]["units"]["ndb-sql.service"]["settled"]
+        variables["_ndb_common_server"]["units"]["ndb-sql.service"]["settled"]
     )
 
 

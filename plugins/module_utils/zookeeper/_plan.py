@@ -60,7 +60,7 @@ def zookeeper_plan(
     if "member_ids" not in live:
         return {"steady": False}
     variables = {host: hostvars[host] for host in hosts}
-    states = {host: variables[host].get("__zookeeper_server", {}) for host in hosts}
+    states = {host: variables[host].get("_zookeeper_server", {}) for host in hosts}
     member_ids = list(live["member_ids"])
     in_play = [server for server in servers if server["name"] in hosts]
     member_hosts = [server["name"] for server in live["servers"] if server["id"] in member_ids]

@@ -7,7 +7,7 @@
 
 - name: Grow the file systems
   lambdafs.cluster.ebs_file_systems:
-    volumes: "{{ hostvars['localhost'].__aws_compute_changes.growing[inventory_hostname] }}"
+    volumes: "{{ hostvars['localhost']._aws_compute_changes.growing[inventory_hostname] }}"
     timeout: "{{ lambdafs_instance_timeout }}"
 
 - name: Tag the volumes whose file systems were grown
@@ -16,7 +16,7 @@
     resource: "{{ item.id }}"
     tags:
       FileSystemGrowth: done
-  loop: "{{ hostvars['localhost'].__aws_compute_changes.growing[inventory_hostname] }}"
+  loop: "{{ hostvars['localhost']._aws_compute_changes.growing[inventory_hostname] }}"
   loop_control:
     label: "{{ item.id }}"
   connection: local

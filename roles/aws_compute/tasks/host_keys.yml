@@ -5,6 +5,6 @@
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     path: "{{ lambdafs_state_dir }}/known_hosts"
-    instances: "{{ __lambdafs_listed.instances if __aws_compute_settled else omit }}"
+    instances: "{{ __lambdafs_listed.instances if _aws_compute_settled else omit }}"
     timeout: "{{ lambdafs_host_keys_timeout }}"
   when: lambdafs_host_keys == 'console'

@@ -4,7 +4,7 @@
     file: preflight.yml
     apply:
       tags: [compute, preflight]
-  when: __aws_compute_found is not defined or __aws_compute_plan.create | length > 0
+  when: _aws_compute_found is not defined or _aws_compute_plan.create | length > 0
   tags: [preflight]
 
 - name: Record the sizing before any VM is created
@@ -19,10 +19,10 @@
 - name: Reserve the fixed private IP addresses
   lambdafs.cluster.ec2_address_reservations:
     region: "{{ lambdafs_region }}"
-    addresses: "{{ __aws_compute_plan.reserve }}"
+    addresses: "{{ _aws_compute_plan.reserve }}"
     tags: "{{ __lambdafs_tags }}"
   when:
-    - __aws_compute_plan.reserve | length > 0
+    - _aws_compute_plan.reserve | length > 0
     - __aws_compute_security_group_id != __aws_compute_placeholder_id
   tags: [configure]
 
@@ -31,7 +31,7 @@
     file: instances.yml
     apply:
       tags: [compute, configure]
-  when: not __aws_compute_settled
+  when: not _aws_compute_settled
   tags: [configure]
 
 - name: Update the size and performance of the volumes
@@ -48,5 +48,5 @@
     file: wait.yml
     apply:
       tags: [compute, configure]
-  when: not __aws_compute_defers_wait | default(false)
+  when: not _aws_compute_defers_wait | default(false)
   tags: [configure]

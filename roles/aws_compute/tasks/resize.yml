@@ -4,7 +4,7 @@
   amazon.aws.ec2_instance:
     region: "{{ lambdafs_region }}"
     instance_ids: ["{{ instance_id }}"]
-    instance_type: "{{ hostvars['localhost'].__aws_compute_changes.resizing[inventory_hostname] }}"
+    instance_type: "{{ hostvars['localhost']._aws_compute_changes.resizing[inventory_hostname] }}"
     state: running
     wait_timeout: "{{ lambdafs_instance_timeout }}"
   register: __aws_compute_restarted

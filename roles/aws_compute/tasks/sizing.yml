@@ -4,7 +4,7 @@
     name: lambdafs.cluster.state
     tasks_from: sizing.yml
   vars:
-    __state_sizing_stage: compute
-    __state_sizing_pending: >-
+    _state_sizing_stage: compute
+    _state_sizing_pending: >-
       {{ __lambdafs_vm_tiers
          | lambdafs.cluster._pending_sizing(__aws_compute_listed, __aws_compute_checked, __aws_compute_unmodified) }}

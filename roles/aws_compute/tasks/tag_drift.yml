@@ -13,6 +13,6 @@
   vars:
     __aws_compute_matched: >-
       {{ __lambdafs_listed.instances
-         | lambdafs.cluster._tag_drift(__aws_compute_members.instances, __aws_compute_plan.create,
+         | lambdafs.cluster._tag_drift(__aws_compute_members.instances, _aws_compute_plan.create,
                                        {'Cluster': lambdafs_cluster_name, 'Project': lambdafs_project}) }}
   when: (__aws_compute_matched.repairs + __aws_compute_matched.problems) | length > 0

@@ -4,7 +4,7 @@
     file: running.yml
     apply:
       tags: [compute, configure]
-  when: not __aws_compute_settled
+  when: not _aws_compute_settled
 
 - name: Collect the SSH host keys of the VMs
   ansible.builtin.import_tasks: host_keys.yml

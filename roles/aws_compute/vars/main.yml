@@ -8,7 +8,7 @@ __aws_compute_security_group_id: "{{ __lambdafs_security_group.id | default(__aw
 # In check mode, the ID of a resource that does not exist yet
 __aws_compute_placeholder_id: unmade
 __aws_compute_listed: "{{ __aws_compute_drift.instances | default(__lambdafs_listed.instances) }}"
-__aws_compute_plan: >-
+_aws_compute_plan: >-
   {{ __lambdafs_vm_tiers
      | lambdafs.cluster.instance_plan(__aws_compute_listed, __aws_compute_subnets,
                                       confirm_shrink | default('') == lambdafs_cluster_name) }}
@@ -16,7 +16,7 @@ __aws_compute_plan: >-
 __aws_compute_type_pending: LaunchPlan instance type does not match
 __aws_compute_start_retries: 24
 __aws_compute_repairs: "{{ __aws_compute_drift.repairs | default([]) }}"
-__aws_compute_resized: "{{ __aws_compute_plan.resize if confirm_resize | default('') == lambdafs_cluster_name else [] }}"
+__aws_compute_resized: "{{ _aws_compute_plan.resize if confirm_resize | default('') == lambdafs_cluster_name else [] }}"
 __aws_compute_data_nodes: >-
   {{ __aws_compute_listed | lambdafs.cluster._instances_of(['NDB_DataNodeVM'])
      | selectattr('id', 'in', __aws_compute_resized | map(attribute='id')) }}
@@ -31,14 +31,14 @@ __aws_compute_unmodified: >-
      if __aws_compute_modified is defined else __aws_compute_volume_plan.modify }}
 # Stopped VMs are checked by preflight.yml, running ones by playbooks/fragments/resize.yml
 __aws_compute_checked: >-
-  {{ __aws_compute_resized | map(attribute='id') if __aws_compute_all_checked | default(false)
-     else __aws_compute_resized | map(attribute='id') | intersect(__aws_compute_plan.start) }}
+  {{ __aws_compute_resized | map(attribute='id') if _aws_compute_all_checked | default(false)
+     else __aws_compute_resized | map(attribute='id') | intersect(_aws_compute_plan.start) }}
 __aws_compute_names: >-
-  {{ __aws_compute_plan.keep + (__aws_compute_plan.create | map(attribute='name') | list) }}
+  {{ _aws_compute_plan.keep + (_aws_compute_plan.create | map(attribute='name') | list) }}
 # Whether all VMs are running and match the settings
-__aws_compute_settled: >-
+_aws_compute_settled: >-
   {{ __aws_compute_all_run and __aws_compute_repairs | length == 0
-     and ['stale', 'down', 'leaving', 'create', 'start', 'retag'] | map('extract', __aws_compute_plan)
+     and ['stale', 'down', 'leaving', 'create', 'start', 'retag'] | map('extract', _aws_compute_plan)
          | select | length == 0 }}
 __aws_compute_all_run: >-
   {{ __aws_compute_names

@@ -54,5 +54,5 @@
       tags: [configure]
   when:
     - not ansible_check_mode
-    - __aws_eks_storage_class is changed or __aws_eks_addons_made is changed or __aws_eks_made_roles is changed
+    - __aws_eks_storage_class is changed or __aws_eks_created_addons is changed or __aws_eks_created_roles is changed
   tags: [configure]

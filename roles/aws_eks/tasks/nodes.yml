@@ -13,7 +13,7 @@
     wait: false
     wait_timeout: "{{ lambdafs_eks_timeout }}"
   loop: "{{ __aws_eks_addons | list }}"
-  register: __aws_eks_addons_made
+  register: __aws_eks_created_addons
 
 - name: List the existing node groups
   lambdafs.cluster.eks_nodegroup_info:
@@ -54,7 +54,7 @@
     max_size: "{{ item.max_count }}"
     desired_size: "{{ item.count }}"
     desired_size_tag: DesiredSize
-    restore_size: "{{ __aws_eks_restores_sizes | default(false) }}"
+    restore_size: "{{ _aws_eks_restores_sizes | default(false) }}"
     labels:
       openwhisk-role: "{{ item.label }}"
     version: "{{ __aws_eks_live.version | default(lambdafs_eks_version) }}"
@@ -84,10 +84,10 @@
   loop: "{{ __aws_eks_groups }}"
   loop_control:
     label: "{{ item.name }}"
-  register: __aws_eks_groups_made
+  register: __aws_eks_created_groups
 
 - name: Check the sizes of the node groups
   ansible.builtin.import_tasks: check_sizes.yml
   vars:
-    __aws_eks_nodegroups: "{{ __aws_eks_groups_made.results | map(attribute='nodegroup') }}"
+    __aws_eks_nodegroups: "{{ __aws_eks_created_groups.results | map(attribute='nodegroup') }}"
   when: not ansible_check_mode

@@ -33,4 +33,4 @@
     purge_tags: false
     wait: false
     wait_timeout: "{{ lambdafs_eks_timeout }}"
-  register: __aws_eks_asked
+  register: _aws_eks_requested

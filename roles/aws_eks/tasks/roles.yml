@@ -18,11 +18,11 @@
                                          __lambdafs_iam_path, __lambdafs_tags) }}
   loop_control:
     label: "{{ item.name }}"
-  register: __aws_eks_made_roles
+  register: __aws_eks_created_roles
 
 - name: Store the ARNs of the IAM roles
   ansible.builtin.set_fact:
-    __aws_eks_made_arns: >-
-      {{ __aws_eks_made_roles.results | selectattr('iam_role.arn', 'defined') | map(attribute='iam_role')
-         | items2dict(key_name='role_name', value_name='arn') | combine(__aws_eks_made_arns | default({})) }}
-  when: __aws_eks_made_roles is not skipped
+    __aws_eks_created_arns: >-
+      {{ __aws_eks_created_roles.results | selectattr('iam_role.arn', 'defined') | map(attribute='iam_role')
+         | items2dict(key_name='role_name', value_name='arn') | combine(__aws_eks_created_arns | default({})) }}
+  when: __aws_eks_created_roles is not skipped

@@ -19,11 +19,11 @@
 
     - name: Check the node groups and add-ons unless they are active and unchanged
       ansible.builtin.include_tasks: health.yml
-      when: not __aws_eks_ready or __aws_eks_groups_made is changed or __aws_eks_addons_made is changed
+      when: not __aws_eks_ready or __aws_eks_created_groups is changed or __aws_eks_created_addons is changed
 
     - name: Check the node group sizes if they have not been checked yet
       ansible.builtin.include_tasks: check_sizes.yml
-      when: __aws_eks_groups_made is not defined
+      when: __aws_eks_created_groups is not defined
 
     - name: List the Kubernetes nodes
       kubernetes.core.k8s_info:

@@ -47,7 +47,7 @@ __aws_eks_unbounded_roles: >-
      if __aws_eks_found_roles.boundary_arn else [] }}
 # ARNs of the existing and the new roles, by name
 __aws_eks_arns: >-
-  {{ __aws_eks_found_roles.roles | items2dict(key_name='name', value_name='arn') | combine(__aws_eks_made_arns | default({})) }}
+  {{ __aws_eks_found_roles.roles | items2dict(key_name='name', value_name='arn') | combine(__aws_eks_created_arns | default({})) }}
 
 # Reuses this run's earlier listing; the IDs of subnets and security groups do not change
 __aws_eks_own: >-
@@ -72,7 +72,7 @@ __aws_eks_wanted:
 # The state of the cluster after the wait
 __aws_eks_live: "{{ __aws_eks_state.clusters | default(__aws_eks_was_active) | first | default({}) }}"
 __aws_eks_was_active: >-
-  {{ [__aws_eks_asked | default({})] | reject('changed') | selectattr('cluster.status', 'defined')
+  {{ [_aws_eks_requested | default({})] | reject('changed') | selectattr('cluster.status', 'defined')
      | selectattr('cluster.status', 'eq', 'ACTIVE') | map(attribute='cluster') }}
 # The security group that EKS creates for the control plane and the nodes
 __aws_eks_node_group: "{{ __aws_eks_live.resources_vpc_config.cluster_security_group_id | default('') }}"
@@ -130,13 +130,13 @@ __aws_eks_group_disks: >-
 
 # Whether this run has applied the node groups and add-ons, and all of them were active
 __aws_eks_ready: >-
-  {{ ((__aws_eks_groups_made | default({})).results | default([{}]) | map(attribute='nodegroup.status', default='')
-      + (__aws_eks_addons_made | default({})).results | default([{}]) | map(attribute='addon.status', default=''))
+  {{ ((__aws_eks_created_groups | default({})).results | default([{}]) | map(attribute='nodegroup.status', default='')
+      + (__aws_eks_created_addons | default({})).results | default([{}]) | map(attribute='addon.status', default=''))
      | unique == ['ACTIVE'] }}
 # The most recently read state of the node groups
 __aws_eks_nodegroups: >-
   {{ (__aws_eks_group_states | default({})).nodegroups
-     | default(__aws_eks_groups_made.results | default([]) | map(attribute='nodegroup')) }}
+     | default(__aws_eks_created_groups.results | default([]) | map(attribute='nodegroup')) }}
 
 # The credential plugin of the kubeconfig
 __aws_eks_token_program: "{{ lambdafs_state_dir }}/eks_token"

@@ -13,7 +13,7 @@
 
 - name: End the role if the network is up to date
   ansible.builtin.meta: end_role
-  when: __aws_network_steady
+  when: _aws_network_steady
   tags: [configure]
 
 - name: Bind the state directory before the first resource is created
@@ -35,7 +35,7 @@
 
 - name: Create the NAT gateway
   ansible.builtin.import_tasks: nat_gateway.yml
-  when: lambdafs_nat_gateway | bool and not __aws_network_defers_nat | default(false)
+  when: lambdafs_nat_gateway | bool and not _aws_network_defers_nat | default(false)
   tags: [configure]
 
 - name: Route the public subnets

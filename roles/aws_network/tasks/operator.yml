@@ -4,14 +4,14 @@
     url: "{{ lambdafs_operator_address_url }}"
     return_content: true
     timeout: 10
-  register: __aws_network_operator
+  register: _aws_network_operator
   check_mode: false
 
 - name: Check that the detected address is an IPv4 address
   ansible.builtin.assert:
-    that: __aws_network_operator.content | trim is ansible.utils.ipv4_address
+    that: _aws_network_operator.content | trim is ansible.utils.ipv4_address
     fail_msg: >-
-      Found {{ __aws_network_operator.content | trim | truncate(60) | to_json }} at
+      Found {{ _aws_network_operator.content | trim | truncate(60) | to_json }} at
       {{ lambdafs_operator_address_url }}, expected the public IPv4 address of the control node:
       set lambdafs_operator_cidrs.
     quiet: true

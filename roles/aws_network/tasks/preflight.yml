@@ -8,7 +8,7 @@
     kinds: "{{ (__aws_network_kinds + (['eks_clusters'] if lambdafs_eks | bool else [])) | difference(__lambdafs_listed) }}"
   vars:
     __aws_network_kinds: [subnets, internet_gateways, elastic_ips, nat_gateways, route_tables, security_groups]
-  register: __aws_network_found
+  register: _aws_network_found
 
 - name: Find the VPC by ID or by the deployment's tags
   amazon.aws.ec2_vpc_net_info:

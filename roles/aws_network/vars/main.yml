@@ -1,5 +1,5 @@
 ---
-__aws_network_resources: "{{ __lambdafs_listed | combine(__aws_network_found.resources) }}"
+__aws_network_resources: "{{ __lambdafs_listed | combine(_aws_network_found.resources) }}"
 __aws_network_vpcs: "{{ __aws_network_named.vpcs | default(__aws_network_known.vpcs) }}"
 __aws_network_lacks_subnets: >-
   {{ (__lambdafs_public_subnet_cidrs + __lambdafs_private_subnet_cidrs)
@@ -42,12 +42,12 @@ __aws_network_wanted_group:
   others: "{{ __aws_network_vpc_groups.security_groups | default([]) }}"
   instances: "{{ __aws_network_resources.instances | default([]) if __aws_network_lacks_group else [] }}"
   cidrs: "{{ __lambdafs_operator_cidrs }}"
-  address: "{{ __aws_network_operator.content | default('') | trim }}"
+  address: "{{ _aws_network_operator.content | default('') | trim }}"
   # The aws_eks role adds the rule for this group when it creates the cluster
   node_group: >-
     {{ __aws_network_resources.eks_clusters | default([])
        | map(attribute='resources_vpc_config.cluster_security_group_id', default='') | first | default('') }}
 
 # Whether main.yml has nothing to create or update
-__aws_network_steady: >-
+_aws_network_steady: >-
   {{ __aws_network_plan.is_current and __aws_network_subnet_plan | length == 0 and __aws_network_group_plan.is_current }}

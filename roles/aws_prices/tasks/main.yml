@@ -4,16 +4,16 @@
     region: "{{ lambdafs_region }}"
     instance_types: "{{ aws_prices_instance_types }}"
     path: "{{ lambdafs_state_dir }}/prices.json"
-  register: __aws_prices_asked
+  register: __aws_prices_queried
   when: aws_prices_ask | bool
 
 - name: Store the prices as a fact
   ansible.builtin.set_fact:
-    aws_prices_found: "{{ __aws_prices_asked.prices | default({}) }}"
+    aws_prices_found: "{{ __aws_prices_queried.prices | default({}) }}"
 
 - name: Report that the bundled price list is used
   ansible.builtin.debug:
     msg: >-
-      Could not query the AWS Price List API ({{ __aws_prices_asked.problem }}), so the collection's bundled prices are used.
+      Could not query the AWS Price List API ({{ __aws_prices_queried.problem }}), so the collection's bundled prices are used.
       Grant the pricing:GetProducts permission, or set aws_prices_ask=false to skip the query.
-  when: __aws_prices_asked.problem | default('') | length > 0
+  when: __aws_prices_queried.problem | default('') | length > 0

@@ -8,4 +8,4 @@
     timeout: "{{ lambdafs_host_keys_timeout }}"
   when:
     - lambdafs_host_keys == 'console'
-    - __aws_scaling_plan.members > 0 or __aws_scaling_plan.wait | length > 0
+    - _aws_scaling_plan.members > 0 or _aws_scaling_plan.wait | length > 0

@@ -12,7 +12,7 @@
     file: groups.yml
     apply:
       tags: [scaling, configure]
-  when: not __aws_scaling_steady
+  when: not _aws_scaling_steady
   tags: [configure]
 
 - name: Replace the VMs with an outdated launch template

@@ -11,12 +11,12 @@
 
 - name: Plan the changes to the Auto Scaling groups
   ansible.builtin.set_fact:
-    __aws_scaling_plan: >-
+    _aws_scaling_plan: >-
       {{ __aws_scaling_tiers
          | lambdafs.cluster.scaling_plan(__aws_scaling_found, __aws_scaling_network, __lambdafs_tags) }}
 
 - name: Check the settings against the existing Auto Scaling groups
   ansible.builtin.assert:
-    that: __aws_scaling_plan.problems | length == 0
-    fail_msg: "{{ __aws_scaling_plan.problems | join('\n') }}"
+    that: _aws_scaling_plan.problems | length == 0
+    fail_msg: "{{ _aws_scaling_plan.problems | join('\n') }}"
     quiet: true

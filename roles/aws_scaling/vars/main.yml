@@ -48,12 +48,12 @@ __aws_scaling_network:
   key_name: "{{ lambdafs_key_name }}"
 __aws_scaling_is_planned: >-
   {{ __aws_scaling_found is defined and __aws_scaling_network.security_group != __aws_scaling_placeholder_id }}
-__aws_scaling_steady: >-
-  {{ ['changes', 'skipped', 'stale', 'templates', 'retag', 'groups', 'wait'] | map('extract', __aws_scaling_plan)
+_aws_scaling_steady: >-
+  {{ ['changes', 'skipped', 'stale', 'templates', 'retag', 'groups', 'wait'] | map('extract', _aws_scaling_plan)
      | select | length == 0 }}
 
 # The groups of the tiers in aws_scaling_refresh: those that exist, and those with VMs to replace
 __aws_scaling_selected_groups: >-
-  {{ __aws_scaling_plan.present | dict2items | selectattr('key', 'in', aws_scaling_refresh) | map(attribute='value') }}
+  {{ _aws_scaling_plan.present | dict2items | selectattr('key', 'in', aws_scaling_refresh) | map(attribute='value') }}
 __aws_scaling_old_groups: >-
-  {{ __aws_scaling_plan.refresh | dict2items | selectattr('key', 'in', aws_scaling_refresh) | map(attribute='value') }}
+  {{ _aws_scaling_plan.refresh | dict2items | selectattr('key', 'in', aws_scaling_refresh) | map(attribute='value') }}

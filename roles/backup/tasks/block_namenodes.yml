@@ -11,7 +11,7 @@
     tasks_from: operation.yml
     rolespec_validate: false
   vars:
-    __state_started:
+    _state_started:
       restore: [namenodes]
 
 - name: Record that the NameNodes are being blocked
@@ -92,4 +92,4 @@
   when: __backup_zookeeper_servers | length > 0 and not ansible_check_mode
 
 - name: Check that ZooKeeper was reached
-  ansible.builtin.import_tasks: reached.yml
+  ansible.builtin.import_tasks: check_reachable.yml

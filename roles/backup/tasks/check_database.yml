@@ -15,7 +15,7 @@
       lambdafs.cluster.ndb_tables:
         state: absent
         prefix: "{{ __backup_drill_prefix }}"
-        databases: "{{ __backup_source.ndb.databases }}"
+        databases: "{{ _backup_source.ndb.databases }}"
         login_socket: "{{ backup_ndb_sql_socket }}"
         job: "{{ __backup_run }}-leftovers"
       delegate_to: "{{ __backup_sql.host }}"
@@ -24,7 +24,7 @@
       lambdafs.cluster.ndb_restore_info:
         connectstring: "{{ item.connectstring }}"
         login_socket: "{{ backup_ndb_sql_socket }}"
-        backup: "{{ __backup_source.ndb }}"
+        backup: "{{ _backup_source.ndb }}"
         drill: "{{ __backup_is_drill }}"
         databases: "{{ item.databases }}"
         deployments: "{{ item.deployments }}"

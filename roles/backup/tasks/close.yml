@@ -3,4 +3,4 @@
   lambdafs.cluster.backup_set:
     state: closed
     store: "{{ __backup_source_store }}"
-  when: __backup_source is defined
+  when: _backup_source is defined

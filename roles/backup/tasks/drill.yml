@@ -16,7 +16,7 @@
       lambdafs.cluster.ndb_tables:
         state: absent
         prefix: "{{ __backup_drill_prefix }}"
-        databases: "{{ __backup_source.ndb.databases }}"
+        databases: "{{ _backup_source.ndb.databases }}"
         login_socket: "{{ backup_ndb_sql_socket }}"
         job: "{{ __backup_run }}-drop-drill"
       connection: ssh

@@ -14,4 +14,4 @@
   failed_when: __backup_step is failed and 'Could not find the requested service' not in __backup_step.msg
 
 - name: Check that the NameNodes were reached
-  ansible.builtin.import_tasks: reached.yml
+  ansible.builtin.import_tasks: check_reachable.yml

@@ -8,8 +8,8 @@
       lambdafs.cluster.ndb_tables:
         state: bare
         prefix: "{{ __backup_prefix }}"
-        databases: "{{ __backup_source.ndb.databases }}"
-        tables: "{{ __backup_source.ndb.tables }}"
+        databases: "{{ _backup_source.ndb.databases }}"
+        tables: "{{ _backup_source.ndb.tables }}"
         note: "{{ __backup_note | to_json }}"
         login_socket: "{{ backup_ndb_sql_socket }}"
         job: "{{ __backup_run }}-tables"
@@ -19,17 +19,17 @@
     - name: Load the rows
       lambdafs.cluster.ndb_restore_part:
         state: loaded
-        id: "{{ __backup_source.ndb.id }}"
+        id: "{{ _backup_source.ndb.id }}"
         data_dir: "{{ item.1.data_dir }}"
         files: "{{ item.1.files }}"
         program: "{{ hostvars[item.1.host].__backup_program }}"
         connectstring: "{{ __backup_sql.connectstring }}"
-        databases: "{{ __backup_source.ndb.databases | list }}"
+        databases: "{{ _backup_source.ndb.databases | list }}"
         prefix: "{{ __backup_prefix }}"
         job: "{{ __backup_run }}-load"
         wait: "{{ item.0 }}"
       delegate_to: "{{ item.1.host }}"
-      loop: "{{ [false, true] | product(__backup_source.shares) }}"
+      loop: "{{ [false, true] | product(_backup_source.shares) }}"
       loop_control:
         label: "{{ item.1.host }}"
 
@@ -37,8 +37,8 @@
       lambdafs.cluster.ndb_tables:
         state: verified
         prefix: "{{ __backup_prefix }}"
-        databases: "{{ __backup_source.ndb.databases }}"
-        tables: "{{ __backup_source.ndb.tables }}"
+        databases: "{{ _backup_source.ndb.databases }}"
+        tables: "{{ _backup_source.ndb.tables }}"
         login_socket: "{{ backup_ndb_sql_socket }}"
         job: "{{ __backup_run }}-compare"
       delegate_to: "{{ __backup_sql.host }}"

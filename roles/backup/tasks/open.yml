@@ -5,8 +5,8 @@
     store: "{{ __backup_source_store }}"
     name: "{{ backup_name }}"
     data_nodes: "{{ __backup_data_nodes }}"
-  register: __backup_source
+  register: _backup_source
 
 - name: Report the time and the rows of the backup
   ansible.builtin.debug:
-    msg: "{{ __backup_source.summary }}"
+    msg: "{{ _backup_source.summary }}"

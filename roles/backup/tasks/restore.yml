@@ -12,7 +12,7 @@
       ansible.builtin.import_tasks: stage.yml
 
     - name: Test ndb_restore before the drop
-      ansible.builtin.import_tasks: rehearse.yml
+      ansible.builtin.import_tasks: test_restore.yml
 
     - name: Start the safety backup
       ansible.builtin.include_tasks: start.yml
@@ -20,7 +20,7 @@
 
     - name: Block the NameNodes
       ansible.builtin.include_tasks: block_namenodes.yml
-      when: __backup_source.ndb | length > 0
+      when: _backup_source.ndb | length > 0
 
     - name: Finish the safety backup
       ansible.builtin.include_tasks: finish.yml
@@ -32,11 +32,11 @@
 
     - name: Record that the data is being replaced
       ansible.builtin.set_fact:
-        __backup_is_dropped: true
+        _backup_is_dropped: true
 
     - name: Replace the rows
       ansible.builtin.include_tasks: load.yml
-      when: __backup_source.ndb | length > 0
+      when: _backup_source.ndb | length > 0
 
     - name: Replace the znodes
       ansible.builtin.include_tasks: restore_znodes.yml
@@ -44,7 +44,7 @@
 
     - name: Return the database to service
       ansible.builtin.include_tasks: resume.yml
-      when: __backup_source.ndb | length > 0
+      when: _backup_source.ndb | length > 0
   rescue:
     - name: Handle the failure
       ansible.builtin.import_tasks: recover.yml

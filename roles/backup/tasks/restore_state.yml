@@ -2,14 +2,14 @@
 # Runs on the control node and restores its missing passwords, keys and configurations
 - name: Open the backup
   ansible.builtin.include_tasks: open.yml
-  when: __backup_source is not defined
+  when: _backup_source is not defined
 
 - name: Restore missing files of the state directory
-  when: backup_cluster == lambdafs_cluster_name and 'state.vault' in __backup_source.files
+  when: backup_cluster == lambdafs_cluster_name and 'state.vault' in _backup_source.files
   block:
     - name: Read the encrypted secrets
       ansible.builtin.slurp:
-        src: "{{ __backup_source.directory }}/state.vault"
+        src: "{{ _backup_source.directory }}/state.vault"
       register: __backup_vault
 
     - name: Decrypt the secrets
@@ -57,7 +57,7 @@
   ansible.builtin.assert:
     that: __backup_secrets | default({}) | length > 0
     fail_msg: >-
-      {{ __backup_source.name }} holds no secrets of {{ lambdafs_cluster_name }}, expected a backup that backup.yml took of
+      {{ _backup_source.name }} holds no secrets of {{ lambdafs_cluster_name }}, expected a backup that backup.yml took of
       it: select an earlier one with backup_name, or correct backup_cluster
     quiet: true
   when: "'state' in ansible_run_tags"

@@ -21,4 +21,4 @@
       ansible.builtin.import_tasks: unstage_znodes.yml
 
 - name: Check that ZooKeeper was reached
-  ansible.builtin.import_tasks: reached.yml
+  ansible.builtin.import_tasks: check_reachable.yml

@@ -7,7 +7,7 @@
     - name: Clear the restore-in-progress marker
       lambdafs.cluster.ndb_tables:
         state: finished
-        databases: "{{ __backup_source.ndb.databases }}"
+        databases: "{{ _backup_source.ndb.databases }}"
         login_socket: "{{ backup_ndb_sql_socket }}"
         job: "{{ __backup_run }}-finish"
 
@@ -23,7 +23,7 @@
       when: not ansible_check_mode
 
 - name: Check that the SQL node was reached
-  ansible.builtin.import_tasks: reached.yml
+  ansible.builtin.import_tasks: check_reachable.yml
 
 - name: Unblock the NameNodes
   ansible.builtin.import_tasks: unblock_namenodes.yml

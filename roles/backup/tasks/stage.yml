@@ -10,7 +10,7 @@
   lambdafs.cluster.guard:
     name: restore install
     state: required
-    hosts: "{{ __backup_source.shares | map(attribute='host') }}"
+    hosts: "{{ _backup_source.shares | map(attribute='host') }}"
     action: restore the backup
 
 - name: Stage the parts on the data nodes
@@ -21,23 +21,23 @@
       lambdafs.cluster.backup_transfer:
         direction: restore
         store: "{{ __backup_source_store }}"
-        name: "{{ __backup_source.name }}"
-        id: "{{ __backup_source.ndb.id }}"
+        name: "{{ _backup_source.name }}"
+        id: "{{ _backup_source.ndb.id }}"
         node: "{{ item }}"
         checkpoint_bytes: "{{ __backup_target.checkpoint_bytes }}"
         job: "{{ __backup_run }}-stage"
       delegate_to: "{{ item.host }}"
-      loop: "{{ __backup_source.shares }}"
+      loop: "{{ _backup_source.shares }}"
       loop_control: &by_host
         label: "{{ item.host }}"
 
     - name: Verify and unpack the parts
       lambdafs.cluster.ndb_restore_part:
         state: staged
-        id: "{{ __backup_source.ndb.id }}"
+        id: "{{ _backup_source.ndb.id }}"
         data_dir: "{{ item.data_dir }}"
         files: "{{ item.files }}"
         job: "{{ __backup_run }}-stage"
       delegate_to: "{{ item.host }}"
-      loop: "{{ __backup_source.shares }}"
+      loop: "{{ _backup_source.shares }}"
       loop_control: *by_host

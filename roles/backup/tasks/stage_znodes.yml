@@ -2,7 +2,7 @@
 # Also in check mode, which compares them; unstage_znodes.yml removes the file
 - name: Copy the znodes of the backup to the VM
   ansible.builtin.copy:
-    src: "{{ __backup_source.directory }}/znodes.gz"
+    src: "{{ _backup_source.directory }}/znodes.gz"
     dest: "{{ __backup_znodes_file }}"
     mode: "0600"
   check_mode: false

@@ -35,7 +35,7 @@
       when: not ansible_check_mode
 
     - name: Check that ZooKeeper was reached
-      ansible.builtin.import_tasks: reached.yml
+      ansible.builtin.import_tasks: check_reachable.yml
   always:
     - name: Remove the file of znodes
       ansible.builtin.import_tasks: unstage_znodes.yml

@@ -46,7 +46,7 @@
     tasks_from: operation.yml
     rolespec_validate: false
   vars:
-    __state_finished:
+    _state_finished:
       restore: [namenodes]
 
 - name: Record that the NameNodes are unblocked

@@ -5,7 +5,7 @@ __backup_own_store:
   cluster: "{{ lambdafs_cluster_name }}"
   staging_dir: "{{ backup_staging_dir }}"
   region: "{{ lambdafs_region }}"
-  origin: "{{ __lambdafs_identity.origin | default('') }}"
+  origin: "{{ _state_deployment.origin | default('') }}"
 __backup_source_store: "{{ __backup_own_store | combine({'cluster': backup_cluster}) }}"
 
 # What tasks/find_host.yml has recorded
@@ -36,7 +36,7 @@ __backup_passphrase: >-
                            if __backup_passphrase_file is file else '') }}
 __backup_passphrase_hint: "The passphrase for its secrets is in {{ __backup_passphrase_file }}: keep a copy elsewhere."
 __backup_passphrase_problem: >-
-  No passphrase decrypts the secrets of {{ __backup_source.name }}, expected the one that it was written with in
+  No passphrase decrypts the secrets of {{ _backup_source.name }}, expected the one that it was written with in
   LAMBDAFS_BACKUP_PASSPHRASE, backup_passphrase or {{ __backup_passphrase_file }}.
 __backup_drivers: "{{ groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([]) }}"
 # For each file of the state directory, whether it is in use; a secret that a setting supplies has no file
@@ -60,7 +60,7 @@ __backup_missing_files: >-
 # Restore and drill
 __backup_is_drill: "{{ 'drill' in ansible_run_tags }}"
 __backup_drill_prefix: drill_
-__backup_restores_znodes: "{{ 'znodes.gz' in __backup_source.files and not __backup_is_drill }}"
+__backup_restores_znodes: "{{ 'znodes.gz' in _backup_source.files and not __backup_is_drill }}"
 __backup_target: "{{ __backup_targets.results[0] | default({'filled': [], 'restoring': false, 'note': ''}) }}"
 # Also the tables of an interrupted restore, which clients may have written to
 __backup_replaces_data: >-
@@ -71,7 +71,7 @@ __backup_needs_safety: >-
 
 # The state of the data, which selects the advice to print if the restore ends now
 __backup_phase: >-
-  {{ 'dropped' if __backup_target.restoring or __backup_is_dropped | default(false)
+  {{ 'dropped' if __backup_target.restoring or _backup_is_dropped | default(false)
      else 'blocked' if __backup_is_blocked | default(false) else 'live' }}
 # The variables that select the safety backup, of this run or of the interrupted one
 __backup_way_back: >-
@@ -82,7 +82,7 @@ __backup_noted: "{{ __backup_target.note | default('{}', true) | from_json }}"
 # The variables that finish this restore if it is interrupted, which the marker in NDB holds
 __backup_note: >-
   {{ __backup_way_back
-     or {'backup_name': __backup_source.name, 'backup_location': backup_location, 'backup_cluster': backup_cluster} }}
+     or {'backup_name': _backup_source.name, 'backup_location': backup_location, 'backup_cluster': backup_cluster} }}
 __backup_command: >-
   {{ 'restore' | lambdafs.cluster._playbook_command(__backup_note | combine({'confirm_restore': lambdafs_cluster_name})) }}
 # Each command has a line of its own, which Ansible does not wrap

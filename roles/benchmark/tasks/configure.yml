@@ -3,7 +3,7 @@
   ansible.builtin.import_tasks: preflight.yml
 
 - name: Inspect the benchmark utility
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
 
 - name: Set up the benchmark utility if its files differ
   ansible.builtin.include_tasks: set_up.yml

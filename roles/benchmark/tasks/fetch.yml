@@ -74,7 +74,7 @@
         ansible: "{{ ansible_version.full }}"
         java: "{{ __benchmark_java_versions.results | map(attribute='stderr_lines') | map('first') | unique }}"
         hadoop: "{{ __benchmark_hadoop_version.stdout_lines }}"
-        hadoop_archive_checksum: "{{ __driver_vm_software.hadoop.checksum | default('') }}"
+        hadoop_archive_checksum: "{{ _driver_vm_software.hadoop.checksum | default('') }}"
       vms: >-
         {{ dict(__benchmark_hosts | zip(__benchmark_vms.results | map(attribute='ansible_facts')
                                         | map('ansible.utils.keep_keys', target=__benchmark_vm_facts))) }}

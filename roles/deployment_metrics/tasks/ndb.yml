@@ -24,10 +24,10 @@
     owner: root
     group: root
     mode: "0644"
-  register: __deployment_metrics_questions
+  register: __deployment_metrics_queries
 
 - name: Restart the SQL exporter
   ansible.builtin.systemd_service:
     name: prometheus-sql-exporter
     state: restarted
-  when: __deployment_metrics_questions is changed and not ansible_check_mode
+  when: __deployment_metrics_queries is changed and not ansible_check_mode

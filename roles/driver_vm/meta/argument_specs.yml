@@ -332,7 +332,7 @@ argument_specs:
     author: *author
     version_added: 0.1.0
     options: *options
-  leave_steady:
+  skip_unchanged:
     short_description: End the play for clients that are up to date
     description:
       - Runs on clients, before the entry point C(main), and changes nothing.
@@ -342,7 +342,7 @@ argument_specs:
   hadoop:
     short_description: Write Hadoop's configuration and the shell profile
     description:
-      - Runs on HopsFS NameNodes, after the entry point C(look).
+      - Runs on HopsFS NameNodes, after the entry point C(inspect).
     author: *author
     version_added: 0.1.0
     options: *options
@@ -353,7 +353,7 @@ argument_specs:
     author: *author
     version_added: 0.1.0
     options: *options
-  look:
+  inspect:
     short_description: Locate Hadoop and Java for other roles
     description:
       - Defines C(driver_vm_hadoop_home), C(driver_vm_conf_dir), C(driver_vm_java_home), C(driver_vm_benchmark_dir),
@@ -382,3 +382,9 @@ argument_specs:
     author: *author
     version_added: 0.1.0
     options: {driver_vm_ssh_key: *ssh_key}
+  leave_steady:
+    short_description: Alias of the entry point skip_unchanged
+    options: *options
+  look:
+    short_description: Alias of the entry point inspect
+    options: *options

@@ -16,11 +16,11 @@
         message: "driver_vm_install_method is '{{ driver_vm_install_method }}', expected auto, archive or preinstalled"
       - ok: "{{ driver_vm_jdk in ['auto', 'archive', 'package', 'preinstalled'] }}"
         message: "driver_vm_jdk is '{{ driver_vm_jdk }}', expected auto, archive, package or preinstalled"
-      - ok: "{{ driver_vm_install_method != 'archive' or __driver_vm_software.hadoop.source | length > 0 }}"
+      - ok: "{{ driver_vm_install_method != 'archive' or _driver_vm_software.hadoop.source | length > 0 }}"
         message: >-
           driver_vm_install_method is archive and driver_vm_{{ driver_vm_system }}_archive is empty,
           expected the URL or path of a Hadoop distribution, or lambdafs_software
-      - ok: "{{ driver_vm_jdk != 'archive' or __driver_vm_software.jdk.source | length > 0 }}"
+      - ok: "{{ driver_vm_jdk != 'archive' or _driver_vm_software.jdk.source | length > 0 }}"
         message: driver_vm_jdk is archive and driver_vm_jdk_archive is empty, expected the URL or path of a JDK
       - ok: "{{ driver_vm_ndb_mgmd_hosts | length > 0 and driver_vm_ndb_sql_hosts | length > 0 }}"
         message: >-
@@ -28,10 +28,10 @@
           {{ driver_vm_ndb_sql_hosts | length }}, expected one or more of each
       - ok: "{{ driver_vm_system != 'lambdafs' or driver_vm_zookeeper_hosts | length > 0 }}"
         message: driver_vm_zookeeper_hosts is empty, expected λFS's ZooKeeper servers
-      - ok: "{{ driver_vm_properties | difference(__driver_vm_files) | length == 0 }}"
+      - ok: "{{ driver_vm_properties | difference(_driver_vm_files) | length == 0 }}"
         message: >-
-          driver_vm_properties contains {{ driver_vm_properties | difference(__driver_vm_files) | join(', ') }},
-          expected {{ __driver_vm_files | join(', ') }}
+          driver_vm_properties contains {{ driver_vm_properties | difference(_driver_vm_files) | join(', ') }},
+          expected {{ _driver_vm_files | join(', ') }}
 
 - name: Validate the software sources and checksums
   ansible.builtin.assert:
@@ -46,6 +46,6 @@
   vars:
     __driver_vm_checksum: sha256:[0-9a-f]{64}$
     __driver_vm_archive: .+\.(tar|tgz|tar\.(gz|bz2|xz|zst))$
-  loop: "{{ __driver_vm_plan.archives + __driver_vm_plan.single_files }}"
+  loop: "{{ _driver_vm_plan.archives + _driver_vm_plan.single_files }}"
   loop_control:
     label: "{{ item.setting }}"

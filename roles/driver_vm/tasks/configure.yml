@@ -1,10 +1,10 @@
 ---
 - name: Locate the newly installed Hadoop and Java
   ansible.builtin.include_tasks:
-    file: look.yml
+    file: inspect.yml
     apply:
       tags: [driver, configure]
-  when: not __driver_vm_found.installed or not __driver_vm_found.java_installed
+  when: not _driver_vm_found.installed or not _driver_vm_found.java_installed
 
 - name: Configure Hadoop
   ansible.builtin.import_tasks: hadoop.yml

@@ -4,7 +4,7 @@
     user: "{{ lambdafs_ssh_user }}"
     key: "{{ __driver_vm_earlier_key }}"
     state: absent
-  when: __driver_vm_key_renewing
+  when: _driver_vm_key_renewing
 
 - name: Remove the old private key from the drivers
   ansible.builtin.file:
@@ -22,4 +22,4 @@
   delegate_to: localhost
   become: false
   run_once: true
-  when: __driver_vm_key_renewing
+  when: _driver_vm_key_renewing

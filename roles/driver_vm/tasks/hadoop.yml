@@ -4,7 +4,7 @@
     msg: >-
       The OpenWhisk API host is unknown in this run, so serverless.endpoint in {{ driver_vm_conf_dir }}/hdfs-site.xml
       is left unchanged
-  when: driver_vm_system == 'lambdafs' and __driver_vm_facts.endpoint | length == 0
+  when: driver_vm_system == 'lambdafs' and _driver_vm_facts.endpoint | length == 0
 
 - name: Write Hadoop's configuration
   lambdafs.cluster.hadoop_config:
@@ -22,7 +22,7 @@
     owner: root
     group: root
     mode: "{{ __driver_vm_java_line.mode }}"
-  when: not ansible_check_mode or __driver_vm_found.installed
+  when: not ansible_check_mode or _driver_vm_found.installed
 
 - name: Write the shell profile and the driver's SSH key and known hosts
   lambdafs.cluster.vm_files:

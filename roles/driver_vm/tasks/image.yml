@@ -6,7 +6,7 @@
 # One at a time, since a user's settings may depend on driver_vm_system
 - name: Select the software archives for each file system
   ansible.builtin.set_fact:
-    __driver_vm_planned: "{{ __driver_vm_planned | default({}) | combine({driver_vm_system: __driver_vm_software}) }}"
+    __driver_vm_planned: "{{ __driver_vm_planned | default({}) | combine({driver_vm_system: _driver_vm_software}) }}"
   loop: [lambdafs, hopsfs]
   loop_control:
     loop_var: driver_vm_system
@@ -14,9 +14,9 @@
 - name: Check that new instances will have the software of λFS and HopsFS
   lambdafs.cluster.software_preflight_info:
     region: "{{ lambdafs_region }}"
-    tiers: "{{ __preflight_tiers }}"
+    tiers: "{{ _preflight_tiers }}"
     images: "{{ preflight_images }}"
-    instances: "{{ __preflight_account.resources.instances | default([]) }}"
+    instances: "{{ _preflight_account.resources.instances | default([]) }}"
     sources: "{{ __driver_vm_planned }}"
     install_method: "{{ driver_vm_install_method }}"
     jdk: "{{ driver_vm_jdk }}"

@@ -1,13 +1,13 @@
 ---
 - name: Inspect the installed software
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
 
 - name: Install the missing software archives
   ansible.builtin.include_tasks:
     file: archive.yml
     apply:
       tags: [driver, install]
-  loop: "{{ __driver_vm_plan.missing_archives }}"
+  loop: "{{ _driver_vm_plan.missing_archives }}"
   loop_control:
     loop_var: __driver_vm_item
     label: "{{ __driver_vm_item.source | basename }}"
@@ -17,7 +17,7 @@
     file: single_file.yml
     apply:
       tags: [driver, install]
-  loop: "{{ __driver_vm_plan.missing_files }}"
+  loop: "{{ _driver_vm_plan.missing_files }}"
   loop_control:
     loop_var: __driver_vm_item
     label: "{{ __driver_vm_item.path }}"
@@ -28,7 +28,7 @@
     dest: "{{ item.key }}"
     state: link
     force: "{{ ansible_check_mode }}"
-  loop: "{{ __driver_vm_plan.missing_links | dict2items }}"
+  loop: "{{ _driver_vm_plan.missing_links | dict2items }}"
 
 - name: Install Java
   ansible.builtin.apt:
@@ -41,7 +41,7 @@
   retries: 3
   delay: 10
   until: __driver_vm_java_package is succeeded
-  when: __driver_vm_found.jdk == 'package' and not __driver_vm_found.java_installed
+  when: _driver_vm_found.jdk == 'package' and not _driver_vm_found.java_installed
 
 - name: Install chrony and the Python clients for ZooKeeper and MySQL
   ansible.builtin.apt:

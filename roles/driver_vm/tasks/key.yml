@@ -12,7 +12,7 @@
         mode: "0700"
 
     - name: Generate the SSH key pair
-      ansible.builtin.import_tasks: make_key.yml
+      ansible.builtin.import_tasks: create_key.yml
       when: driver_vm_ssh_key is not exists
 
     - name: Read the SSH public key

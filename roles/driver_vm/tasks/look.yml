@@ -1,10 +1,4 @@
 ---
-# Other roles use this too: it defines driver_vm_hadoop_home, driver_vm_java_home and the variables derived from them
-- name: Inspect the installed software unless it is known to be complete
-  ansible.builtin.include_tasks:
-    file: look_at_vm.yml
-    apply:
-      tags: [always]
-  when: >-
-    not (__driver_vm_complete | default(false))
-    or __driver_vm_found.asked | combine(__driver_vm_question) != __driver_vm_found.asked
+# Alias of a released entry point
+- name: Run the entry point inspect
+  ansible.builtin.import_tasks: inspect.yml

@@ -3,12 +3,12 @@
   ansible.builtin.import_tasks: check_settings.yml
 
 - name: Inspect the installed software
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
 
 - name: Check that Hadoop and Java are installed or can be installed
   ansible.builtin.assert:
-    that: __driver_vm_plan.problems | length == 0
-    fail_msg: "{{ inventory_hostname }}: {{ __driver_vm_plan.problems | join('; ') }}"
+    that: _driver_vm_plan.problems | length == 0
+    fail_msg: "{{ inventory_hostname }}: {{ _driver_vm_plan.problems | join('; ') }}"
     quiet: true
 
 - name: Verify the local software files that will be copied to the host
@@ -16,7 +16,7 @@
     file: check_source.yml
     apply:
       tags: [driver, preflight, install]
-  loop: "{{ __driver_vm_plan.missing_archives + __driver_vm_plan.missing_files }}"
+  loop: "{{ _driver_vm_plan.missing_archives + _driver_vm_plan.missing_files }}"
   loop_control:
     loop_var: __driver_vm_item
     label: "{{ __driver_vm_item.setting }}"

@@ -11,6 +11,6 @@
     mode: "0600"
 
 - name: Generate a new SSH key pair
-  ansible.builtin.import_tasks: make_key.yml
+  ansible.builtin.import_tasks: create_key.yml
   vars:
     __driver_vm_another_key: true

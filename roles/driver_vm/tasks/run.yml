@@ -1,7 +1,7 @@
 ---
 # The phases after preflight and install
 - name: Inspect the installed software
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
   tags: [driver, configure, service, health]
 
 - name: Prepare the deployment's SSH key pair
@@ -9,7 +9,7 @@
   tags: [driver, configure]
 
 - name: Check a fully installed driver for configuration drift
-  ansible.builtin.import_tasks: look_at_files.yml
+  ansible.builtin.import_tasks: inspect_files.yml
   when: __driver_vm_is_driver and __lambdafs_complete | default(false)
   tags: [driver, configure]
 

@@ -1,6 +1,6 @@
 ---
 - name: Inspect the installed software
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
   tags: [driver, health]
 
 - name: Check the installation and configuration unless this run already has

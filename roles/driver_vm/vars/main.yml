@@ -1,10 +1,10 @@
 ---
-# Paths on the host. They are defined after look.yml, and other roles use them too
-driver_vm_hadoop_home: "{{ __driver_vm_found.hadoop_home }}"
+# Paths on the host. They are defined after inspect.yml, and other roles use them too
+driver_vm_hadoop_home: "{{ _driver_vm_found.hadoop_home }}"
 driver_vm_conf_dir: "{{ driver_vm_hadoop_home }}/etc/hadoop"
-driver_vm_java_home: "{{ __driver_vm_found.java_home }}"
+driver_vm_java_home: "{{ _driver_vm_found.java_home }}"
 driver_vm_benchmark_dir: >-
-  {{ __driver_vm_links.benchmark if __driver_vm_software.benchmark.source
+  {{ __driver_vm_links.benchmark if _driver_vm_software.benchmark.source
      else driver_vm_preinstalled_benchmark_dirs[driver_vm_system] }}
 driver_vm_database: "{{ driver_vm_databases[driver_vm_system] }}"
 driver_vm_home: "/home/{{ lambdafs_ssh_user }}"
@@ -14,7 +14,7 @@ __driver_vm_earlier_identity: "{{ driver_vm_ssh_identity }}.earlier"
 __driver_vm_earlier_key_file: "{{ driver_vm_ssh_key }}.earlier"
 __driver_vm_earlier_key: >-
   {{ lookup('ansible.builtin.file', __driver_vm_earlier_key_file) if __driver_vm_earlier_key_file is file else '' }}
-__driver_vm_key_renewing: >-
+_driver_vm_key_renewing: >-
   {{ __driver_vm_earlier_key is match('ssh-') and (driver_vm_ssh_key ~ '.pub') is file
      and __driver_vm_earlier_key.split()[1] not in lookup('ansible.builtin.file', driver_vm_ssh_key ~ '.pub') }}
 
@@ -34,22 +34,22 @@ __driver_vm_given:
   ndb_client: {source: "{{ driver_vm_ndb_client_archive }}", checksum: "{{ driver_vm_ndb_client_archive_checksum }}"}
   benchmark: {source: "{{ driver_vm_benchmark_archive }}", checksum: "{{ driver_vm_benchmark_archive_checksum }}"}
   basic_test: {source: "{{ driver_vm_basic_test_archive }}", checksum: "{{ driver_vm_basic_test_archive_checksum }}"}
-__driver_vm_software: >-
+_driver_vm_software: >-
   {{ __driver_vm_given
      | lambdafs.cluster.software_sources(__driver_vm_bundle if __driver_vm_has_bundle else {}, driver_vm_system) }}
 # A bundle takes precedence over the image
 __driver_vm_method: >-
-  {{ 'archive' if driver_vm_install_method == 'auto' and __driver_vm_software.hadoop.bundled else driver_vm_install_method }}
+  {{ 'archive' if driver_vm_install_method == 'auto' and _driver_vm_software.hadoop.bundled else driver_vm_install_method }}
 __driver_vm_homes:
   auto: ["{{ driver_vm_preinstalled_homes[driver_vm_system] }}", "{{ __driver_vm_links.hadoop }}"]
   archive: ["{{ __driver_vm_links.hadoop }}"]
   preinstalled: ["{{ driver_vm_preinstalled_homes[driver_vm_system] }}"]
 __driver_vm_is_driver: "{{ inventory_hostname in driver_vm_drivers }}"
 __driver_vm_is_operators: "{{ __driver_vm_is_driver and driver_vm_system == 'lambdafs' }}"
-__driver_vm_plan: "{{ __driver_vm_installation | lambdafs.cluster._driver_plan(__driver_vm_found | default({})) }}"
+_driver_vm_plan: "{{ __driver_vm_installation | lambdafs.cluster._driver_plan(_driver_vm_found | default({})) }}"
 __driver_vm_installation:
   system: "{{ driver_vm_system }}"
-  software: "{{ __driver_vm_software }}"
+  software: "{{ _driver_vm_software }}"
   links: "{{ __driver_vm_links }}"
   runs_benchmarks: "{{ inventory_hostname in driver_vm_drivers + driver_vm_clients }}"
   has_tools: "{{ __driver_vm_is_operators }}"
@@ -61,35 +61,35 @@ __driver_vm_installation:
 # The modules' clients for ZooKeeper and MySQL. Debian and Ubuntu use the same package names
 __driver_vm_packages: "{{ ['python3-kazoo', 'python3-pymysql'] if __driver_vm_is_driver else [] }}"
 __driver_vm_missing_packages: >-
-  {{ __driver_vm_found.missing_packages
-     + (['chrony'] if __driver_vm_keeps_clock and __driver_vm_found.time_service | length == 0 else []) }}
+  {{ _driver_vm_found.missing_packages
+     + (['chrony'] if __driver_vm_keeps_clock and _driver_vm_found.time_service | length == 0 else []) }}
 __driver_vm_question:
   method: "{{ __driver_vm_method }}"
   preinstalled_home: "{{ driver_vm_preinstalled_homes[driver_vm_system] }}"
   archive_home: "{{ __driver_vm_links.hadoop }}"
   jdk: "{{ driver_vm_jdk }}"
   jdk_preinstalled_home: "{{ driver_vm_jdk_home }}"
-  jdk_archive_home: "{{ __driver_vm_links.jdk if __driver_vm_software.jdk.source else '' }}"
+  jdk_archive_home: "{{ __driver_vm_links.jdk if _driver_vm_software.jdk.source else '' }}"
   jdk_package: "{{ driver_vm_jdk_package }}"
-  links: "{{ __driver_vm_plan.links }}"
-  files: "{{ __driver_vm_plan.checksums }}"
+  links: "{{ _driver_vm_plan.links }}"
+  files: "{{ _driver_vm_plan.checksums }}"
   packages: "{{ __driver_vm_packages }}"
 # Whether there is nothing to install
-__driver_vm_complete: >-
-  {{ __driver_vm_found.installed and __driver_vm_found.java_installed and __driver_vm_found.unlinked | length == 0
-     and __driver_vm_found.outdated_files | length == 0 and __driver_vm_missing_packages | length == 0 }}
+_driver_vm_complete: >-
+  {{ _driver_vm_found.installed and _driver_vm_found.java_installed and _driver_vm_found.unlinked | length == 0
+     and _driver_vm_found.outdated_files | length == 0 and __driver_vm_missing_packages | length == 0 }}
 # Whether this run found the host up to date
 __driver_vm_steady: >-
   {{ __lambdafs_complete | default(false)
      and (__driver_vm_has_files or not (__driver_vm_written | default({})).changed | default(true)) }}
-__driver_vm_has_files: "{{ (__driver_vm_looked_at | default({})).differing | default(none) == [] }}"
+__driver_vm_has_files: "{{ (__driver_vm_inspected | default({})).differing | default(none) == [] }}"
 
 # Hadoop's configuration
-__driver_vm_files:
+_driver_vm_files:
   hdfs_site: hdfs-site.xml
   core_site: core-site.xml
   ndb_config: ndb-config.properties
-__driver_vm_facts:
+_driver_vm_facts:
   deployments: "{{ driver_vm_deployments | int }}"
   # Sorted, like the NameNodes, so that the inventory order does not matter
   zookeeper: >-
@@ -118,7 +118,7 @@ __driver_vm_facts:
   hopsfs_handlers: "{{ lambdafs_hopsfs_handlers | int }}"
 # The files with their desired properties
 __driver_vm_hadoop_files: >-
-  {{ __driver_vm_facts | lambdafs.cluster._hadoop_files('client' if driver_vm_system == 'lambdafs' else 'hopsfs',
+  {{ _driver_vm_facts | lambdafs.cluster._hadoop_files('client' if driver_vm_system == 'lambdafs' else 'hopsfs',
                                                         driver_vm_conf_dir, driver_vm_properties, lambdafs_ssh_user) }}
 
 # The environment of login shells and of the roles' commands. Hadoop's scripts ignore CLASSPATH and LD_LIBRARY_PATH
@@ -127,8 +127,8 @@ __driver_vm_class_path: >-
      + (['common/lib/*', 'common/*', 'hdfs', 'hdfs/lib/*', 'hdfs/*']
         | map('regex_replace', '^', driver_vm_hadoop_home ~ '/share/hadoop/'))
      + driver_vm_class_path }}
-__driver_vm_library_path: >-
-  {{ ([__driver_vm_links.ndb_client ~ '/lib'] if __driver_vm_software.ndb_client.source else [])
+_driver_vm_library_path: >-
+  {{ ([__driver_vm_links.ndb_client ~ '/lib'] if _driver_vm_software.ndb_client.source else [])
      + [driver_vm_hadoop_home ~ '/lib/native'] + driver_vm_library_path }}
 __driver_vm_profile:
   path: /etc/profile.d/lambdafs.sh
@@ -139,13 +139,13 @@ __driver_vm_java_line:
   prefix: export JAVA_HOME=
   line: "export JAVA_HOME={{ driver_vm_java_home | quote }}"
   mode: "0644"
-__driver_vm_environment: "{{ __driver_vm_own_environment | combine(driver_vm_environment) }}"
+_driver_vm_environment: "{{ __driver_vm_own_environment | combine(driver_vm_environment) }}"
 __driver_vm_own_environment:
   HADOOP_HOME: "{{ driver_vm_hadoop_home }}"
   HADOOP_CONF_DIR: "{{ driver_vm_conf_dir }}"
   JAVA_HOME: "{{ driver_vm_java_home }}"
-  LD_LIBRARY_PATH: "{{ __driver_vm_library_path | join(':') }}"
-  JAVA_LIBRARY_PATH: "{{ __driver_vm_library_path | join(':') }}"
+  LD_LIBRARY_PATH: "{{ _driver_vm_library_path | join(':') }}"
+  JAVA_LIBRARY_PATH: "{{ _driver_vm_library_path | join(':') }}"
   HADOOP_CLASSPATH: "{{ driver_vm_class_path | join(':') }}"
   HADOOP_USER_NAME: "{{ driver_vm_hadoop_user }}"
 
@@ -174,8 +174,8 @@ __driver_vm_ssh_files:
   driver: "{{ __driver_vm_ssh | lambdafs.cluster._driver_ssh_files }}"
 
 # Time synchronization: a time service that is already running is left unchanged
-__driver_vm_keeps_clock: "{{ driver_vm_time_sync | bool and __driver_vm_found.own_clock }}"
-__driver_vm_runs_chrony: "{{ __driver_vm_keeps_clock and __driver_vm_found.time_service in ['', 'chrony.service'] }}"
+__driver_vm_keeps_clock: "{{ driver_vm_time_sync | bool and _driver_vm_found.own_clock }}"
+__driver_vm_runs_chrony: "{{ __driver_vm_keeps_clock and _driver_vm_found.time_service in ['', 'chrony.service'] }}"
 __driver_vm_time_file:
   path: /etc/chrony/sources.d/lambdafs.sources
   content: "{{ driver_vm_time_servers | map('regex_replace', '^(.*)$', 'server \\1 iburst\n') | join }}"

@@ -457,7 +457,7 @@ argument_specs:
       - Invokes a temporary web action, counts healthy invokers and bound volumes, and sends a request to every deployment.
     author: *author
     options: {}
-  look_at_certificate:
+  inspect_certificate:
     short_description: Read the expiry date of the API's certificate
     description:
       - Runs on the control node and changes nothing.
@@ -479,3 +479,5 @@ argument_specs:
     author: *author
     version_added: 0.1.0
     options: {}
+  look_at_certificate:
+    short_description: Alias of the entry point inspect_certificate

@@ -1,12 +1,12 @@
 ---
 - name: Generate the TLS key and certificate
   ansible.builtin.include_tasks:
-    file: make_certificate.yml
+    file: create_certificate.yml
     apply:
       tags: [openwhisk, install]
   when:
     - not ansible_check_mode or __eks_openwhisk_dir is directory
-    - not __eks_openwhisk_own_certificate and (__eks_openwhisk_another_key or not __eks_openwhisk_certified)
+    - not _eks_openwhisk_own_certificate and (__eks_openwhisk_another_key or not __eks_openwhisk_certified)
 
 - name: Upload the TLS certificate to IAM
   ansible.builtin.import_tasks: upload_certificate.yml

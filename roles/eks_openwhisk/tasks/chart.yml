@@ -6,7 +6,7 @@
       repo: "{{ eks_openwhisk_chart_git }}"
       version: "{{ eks_openwhisk_chart_git_version }}"
       dest: "{{ __eks_openwhisk_checkout }}"
-  register: __eks_openwhisk_git
+  register: _eks_openwhisk_git
   when: eks_openwhisk_chart_git | length > 0
 
 - name: List the load balancer's subnets, and the addresses that a public one must admit
@@ -36,7 +36,7 @@
     repository: "{{ eks_openwhisk_chart_repository }}"
     version: "{{ eks_openwhisk_chart_version }}"
     checksum: "{{ eks_openwhisk_chart_checksum }}"
-    origin: "{{ __eks_openwhisk_git.after | default('') }}"
+    origin: "{{ _eks_openwhisk_git.after | default('') }}"
     json_files: "{{ __eks_openwhisk_json_files }}"
     objects: "{{ [__eks_openwhisk_puller] if eks_openwhisk_image_pull_ahead | bool else [] }}"
     # The chart has no switch for this Job, which needs GitHub and npm. Only the event providers need what it installs
@@ -49,14 +49,14 @@
     secret_values: "{{ __eks_openwhisk_secret_values }}"
     first_values: "{{ __eks_openwhisk_first_values }}"
     timeout: "{{ eks_openwhisk_timeout }}"
-  register: __eks_openwhisk_release
+  register: _eks_openwhisk_release
   check_mode: "{{ ansible_check_mode or __eks_openwhisk_only_asks }}"
-  changed_when: __eks_openwhisk_release is changed and not __eks_openwhisk_only_asks
+  changed_when: _eks_openwhisk_release is changed and not __eks_openwhisk_only_asks
   when:
     - __eks_openwhisk_has_cluster
-    - not (ansible_check_mode and __eks_openwhisk_git is changed)
+    - not (ansible_check_mode and _eks_openwhisk_git is changed)
 
 - name: Report Kubernetes objects that drifted from the Helm release
   ansible.builtin.debug:
-    msg: "{{ __eks_openwhisk_release.drift }}"
-  when: __eks_openwhisk_release.drift | default([]) | length > 0
+    msg: "{{ _eks_openwhisk_release.drift }}"
+  when: _eks_openwhisk_release.drift | default([]) | length > 0

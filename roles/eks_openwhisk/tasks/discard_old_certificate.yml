@@ -5,4 +5,4 @@
     content: "finished\n"
     dest: "{{ __eks_openwhisk_earlier_path }}"
     mode: "0644"
-  when: __eks_openwhisk_renewing
+  when: _eks_openwhisk_renewing

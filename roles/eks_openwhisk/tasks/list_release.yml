@@ -18,6 +18,6 @@
         - --kubeconfig={{ lambdafs_kubeconfig | expanduser }}
         - --namespace={{ lambdafs_openwhisk_namespace }}
         - --selector=name={{ lambdafs_openwhisk_release }}
-  register: __eks_openwhisk_listed_releases
+  register: _eks_openwhisk_listed_releases
   check_mode: false
   changed_when: false

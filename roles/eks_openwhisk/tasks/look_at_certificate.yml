@@ -1,7 +1,4 @@
 ---
-# Runs on the control node
-- name: Read the expiry date of the OpenWhisk certificate
-  community.crypto.x509_certificate_info:
-    path: "{{ __eks_openwhisk_certificate_path }}"
-  register: __eks_openwhisk_certificate_info
-  when: __eks_openwhisk_certificate_path is file
+# Alias of a released entry point
+- name: Run the entry point inspect_certificate
+  ansible.builtin.import_tasks: inspect_certificate.yml

@@ -6,11 +6,11 @@
         file: preflight.yml
         apply:
           tags: [openwhisk, preflight, install, configure, service, health]
-      when: __eks_openwhisk_capacity is not defined
+      when: _eks_openwhisk_capacity is not defined
       tags: [openwhisk, preflight, install, configure, service, health]
 
     - name: Load the OpenWhisk credentials
-      ansible.builtin.import_tasks: look.yml
+      ansible.builtin.import_tasks: inspect.yml
       tags: [openwhisk, install, configure, service, health, namenodes]
 
     - name: Install OpenWhisk
@@ -18,5 +18,5 @@
       tags: [openwhisk, install]
 
     - name: Find the host name of the OpenWhisk API
-      ansible.builtin.import_tasks: reach.yml
+      ansible.builtin.import_tasks: api_host.yml
       tags: [openwhisk, install, configure, service, health, namenodes]

@@ -1,7 +1,7 @@
 ---
 # Runs on the control node, after main.yml; the API is called from eks_openwhisk_client
 - name: Wait for the OpenWhisk API to respond
-  ansible.builtin.import_tasks: answer.yml
+  ansible.builtin.import_tasks: wait_for_api.yml
   tags: [openwhisk, service, namenodes]
 
 # Must precede the actions, because NameNodes read it at startup
@@ -20,7 +20,7 @@
     name: "{{ __eks_openwhisk_configuration }}"
   register: __eks_openwhisk_configured
   no_log: true
-  when: __eks_openwhisk_answers and (__file_system_kept | default({})).result.metadata.resourceVersion is not defined
+  when: __eks_openwhisk_answers and (_file_system_kept | default({})).result.metadata.resourceVersion is not defined
   tags: [openwhisk, service, namenodes]
 
 - name: Register the NameNode deployments
@@ -34,7 +34,7 @@
         path: "{{ __eks_openwhisk_jar | dirname }}"
         state: directory
         mode: "0755"
-      when: __eks_openwhisk_jar_is_url
+      when: _eks_openwhisk_jar_is_url
 
     - name: Download the NameNode jar
       ansible.builtin.get_url:
@@ -46,7 +46,7 @@
       retries: 3
       delay: 5
       until: __eks_openwhisk_download is succeeded
-      when: __eks_openwhisk_jar_is_url
+      when: _eks_openwhisk_jar_is_url
 
     - name: Find and verify the NameNode jar
       ansible.builtin.import_tasks: jar.yml
@@ -57,7 +57,7 @@
         auth: "{{ __eks_openwhisk_keys.system }}"
         ca_file: "{{ __eks_openwhisk_ca }}"
         prefix: "{{ eks_openwhisk_namenode_prefix }}"
-      register: __eks_openwhisk_registered
+      register: _eks_openwhisk_registered
 
     - name: Check that surplus NameNode deployments may be removed
       ansible.builtin.assert:
@@ -76,7 +76,7 @@
         count: "{{ eks_openwhisk_namenodes }}"
         prefix: "{{ eks_openwhisk_namenode_prefix }}"
         prune: "{{ eks_openwhisk_namenode_prune }}"
-        jar: "{{ __driver_vm_jar.jar }}"
+        jar: "{{ _driver_vm_jar.jar }}"
         main_class: "{{ eks_openwhisk_namenode_main }}"
         kind: "{{ eks_openwhisk_namenode_kind }}"
         memory: "{{ eks_openwhisk_namenode_memory_mb }}"
@@ -86,12 +86,12 @@
         # A new configuration updates the action, which stops the NameNodes that use the old one
         annotations:
           lambdafs.cluster/configuration: "{{ __eks_openwhisk_configuration_version }}"
-      when: __driver_vm_jar.jar | length > 0
+      when: _driver_vm_jar.jar | length > 0
 
 - name: Finish the certificate rotation
   ansible.builtin.include_tasks:
     file: retire_certificates.yml
     apply:
       tags: [openwhisk, service, namenodes]
-  when: __eks_openwhisk_has_old_certificates or __eks_openwhisk_renewing
+  when: __eks_openwhisk_has_old_certificates or _eks_openwhisk_renewing
   tags: [openwhisk, service, namenodes]

@@ -1,7 +1,7 @@
 ---
 # Runs on the control node before an upgrade; changes nothing
 - name: Load the OpenWhisk credentials
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
 
 - name: List the Helm release
   ansible.builtin.import_tasks: list_release.yml
@@ -19,11 +19,11 @@
         - --output=json
         - --kubeconfig={{ lambdafs_kubeconfig | expanduser }}
         - --namespace={{ lambdafs_openwhisk_namespace }}
-  register: __eks_openwhisk_release_values
+  register: _eks_openwhisk_release_values
   check_mode: false
   changed_when: false
   no_log: true
-  when: __eks_openwhisk_listed_releases.stdout | default('[]') | from_json | length > 0
+  when: _eks_openwhisk_listed_releases.stdout | default('[]') | from_json | length > 0
 
 - name: List the Kubernetes nodes
   kubernetes.core.k8s_info:

@@ -44,7 +44,7 @@
         message: >-
           eks_openwhisk_namenode_concurrency is {{ eks_openwhisk_namenode_concurrency }}, expected at most
           {{ eks_openwhisk_concurrency_limits.max }}; lower it, or raise eks_openwhisk_concurrency_limits
-      - ok: "{{ not __eks_openwhisk_jar_is_url or eks_openwhisk_namenode_jar_checksum is match('[0-9a-f]{64}$') }}"
+      - ok: "{{ not _eks_openwhisk_jar_is_url or eks_openwhisk_namenode_jar_checksum is match('[0-9a-f]{64}$') }}"
         message: >-
           eks_openwhisk_namenode_jar is a URL and eks_openwhisk_namenode_jar_checksum is
           '{{ eks_openwhisk_namenode_jar_checksum }}', expected the jar's SHA-256 in 64 digits
@@ -69,7 +69,7 @@
     invokers: "{{ eks_openwhisk_invoker_replicas }}"
     invoker_memory_mb: "{{ eks_openwhisk_invoker_heap_mb }}"
     offers_file: "{{ __lambdafs_offers_file }}"
-  register: __eks_openwhisk_capacity
+  register: _eks_openwhisk_capacity
 
 - name: Check that every container image can be pulled
   lambdafs.cluster.openwhisk_images_info:

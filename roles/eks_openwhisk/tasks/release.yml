@@ -6,7 +6,7 @@
     api_version: v1
     kind: Namespace
     name: "{{ lambdafs_openwhisk_namespace }}"
-  register: __eks_openwhisk_made_namespace
+  register: __eks_openwhisk_created_namespace
   when: __eks_openwhisk_has_cluster and __eks_openwhisk_live | length == 0 # it exists if the release's Secrets do
 
 - name: Create the TLS Secret so that the chart does not generate one
@@ -55,7 +55,7 @@
         ndb-config.properties: ""
   when:
     - __eks_openwhisk_has_cluster and __eks_openwhisk_configured.resources | length == 0
-    - not (ansible_check_mode and __eks_openwhisk_made_namespace is changed)
+    - not (ansible_check_mode and __eks_openwhisk_created_namespace is changed)
 
 - name: Install or upgrade the release
   ansible.builtin.import_tasks: chart.yml
@@ -81,4 +81,4 @@
   when:
     - __eks_openwhisk_has_cluster and __eks_openwhisk_certificate_path is file
     - __eks_openwhisk_iam is skipped
-    - not (ansible_check_mode and __eks_openwhisk_release is changed)
+    - not (ansible_check_mode and _eks_openwhisk_release is changed)

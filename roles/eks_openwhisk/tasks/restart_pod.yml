@@ -22,8 +22,8 @@
 
 # During an installation, pods are restarted before the API's host name is known
 - name: Wait for the OpenWhisk API to respond
-  ansible.builtin.import_tasks: answer.yml
+  ansible.builtin.import_tasks: wait_for_api.yml
   when: __eks_openwhisk_answers
 
 - name: Invoke a test action
-  ansible.builtin.import_tasks: prove.yml
+  ansible.builtin.import_tasks: test_action.yml

@@ -4,10 +4,10 @@
   ansible.builtin.import_tasks: find.yml
 
 - name: Wait for the OpenWhisk API to respond
-  ansible.builtin.import_tasks: answer.yml
+  ansible.builtin.import_tasks: wait_for_api.yml
 
 - name: Invoke a test action before the first restart
-  ansible.builtin.import_tasks: prove.yml
+  ansible.builtin.import_tasks: test_action.yml
 
 - name: Restart controllers, then invokers
   ansible.builtin.import_tasks: renew.yml

@@ -1,7 +1,7 @@
 ---
 # Runs on the control node; queries once, without waiting or retrying
 - name: Read the OpenWhisk certificate
-  ansible.builtin.import_tasks: look_at_certificate.yml
+  ansible.builtin.import_tasks: inspect_certificate.yml
 
 - name: Query OpenWhisk
   when: __eks_openwhisk_has_cluster
@@ -30,25 +30,25 @@
       kubernetes.core.k8s_info:
         kubeconfig: "{{ lambdafs_kubeconfig }}"
         kind: Node
-      register: __eks_openwhisk_status_nodes
+      register: _eks_openwhisk_status_nodes
 
     - name: List the registered NameNode deployments
       lambdafs.cluster.whisk_deployments_info:
-        api_host: "{{ eks_openwhisk_api_host or __eks_openwhisk_found_host }}"
+        api_host: "{{ eks_openwhisk_api_host or _eks_openwhisk_found_host }}"
         auth: "{{ __eks_openwhisk_secret.resources[0].data.system | b64decode }}"
         ca_file: "{{ __eks_openwhisk_ca }}"
         prefix: "{{ eks_openwhisk_namenode_prefix }}"
         request_timeout: 15
-      register: __eks_openwhisk_registered
+      register: _eks_openwhisk_registered
       connection: "{{ __eks_openwhisk_client_connection }}"
       delegate_to: "{{ eks_openwhisk_client }}"
       ignore_unreachable: true # the next task turns it into a failure, which a caller can rescue
-      when: __eks_openwhisk_secret.resources | length > 0 and __eks_openwhisk_status_nodes.resources | length > 0
+      when: __eks_openwhisk_secret.resources | length > 0 and _eks_openwhisk_status_nodes.resources | length > 0
 
     - name: Check that the host that calls the OpenWhisk API was reachable
       ansible.builtin.assert:
-        that: __eks_openwhisk_registered is not unreachable
+        that: _eks_openwhisk_registered is not unreachable
         fail_msg: >-
           {{ eks_openwhisk_client }}, from which the API is called, is unreachable:
-          {{ __eks_openwhisk_registered.msg | default('') }}
+          {{ _eks_openwhisk_registered.msg | default('') }}
         quiet: true

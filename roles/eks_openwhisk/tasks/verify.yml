@@ -12,11 +12,11 @@
   tags: [openwhisk, health]
 
 - name: Wait for the OpenWhisk API to respond
-  ansible.builtin.import_tasks: answer.yml
+  ansible.builtin.import_tasks: wait_for_api.yml
   tags: [openwhisk, health]
 
 - name: Invoke a test action
-  ansible.builtin.import_tasks: prove.yml
+  ansible.builtin.import_tasks: test_action.yml
   tags: [openwhisk, health]
 
 - name: Send a request to every NameNode deployment
@@ -26,7 +26,7 @@
     ca_file: "{{ __eks_openwhisk_ca }}"
     prefix: "{{ eks_openwhisk_namenode_prefix }}"
     reach: true
-  register: __eks_openwhisk_registered
+  register: _eks_openwhisk_registered
   connection: "{{ __eks_openwhisk_client_connection }}"
   delegate_to: "{{ eks_openwhisk_client }}"
   when: __eks_openwhisk_answers

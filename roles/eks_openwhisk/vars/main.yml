@@ -7,7 +7,7 @@ __eks_openwhisk_namespace: "whisk.system"
 __eks_openwhisk_client_connection: "{{ 'local' if eks_openwhisk_client == 'localhost' else 'ssh' }}"
 
 # The certificate is the user's own or self-signed. The drivers get a copy
-__eks_openwhisk_own_certificate: "{{ eks_openwhisk_tls_certificate_file | length > 0 }}"
+_eks_openwhisk_own_certificate: "{{ eks_openwhisk_tls_certificate_file | length > 0 }}"
 __eks_openwhisk_key_path: "{{ eks_openwhisk_tls_key_file or __eks_openwhisk_dir ~ '/tls.key' }}"
 __eks_openwhisk_certificate_path: "{{ eks_openwhisk_tls_certificate_file or __eks_openwhisk_dir ~ '/tls.crt' }}"
 __eks_openwhisk_another_key: false
@@ -23,8 +23,8 @@ __eks_openwhisk_earlier_path: "{{ __eks_openwhisk_dir }}/tls.crt.earlier"
 __eks_openwhisk_earlier: >-
   {{ lookup('ansible.builtin.file', __eks_openwhisk_earlier_path, rstrip=false) if __eks_openwhisk_earlier_path is file
      else '' }}
-__eks_openwhisk_renewing: >-
-  {{ not __eks_openwhisk_own_certificate and __eks_openwhisk_earlier is match('-----BEGIN')
+_eks_openwhisk_renewing: >-
+  {{ not _eks_openwhisk_own_certificate and __eks_openwhisk_earlier is match('-----BEGIN')
      and __eks_openwhisk_earlier != __eks_openwhisk_chain }}
 # Whether this run found IAM certificates that the current one replaces
 __eks_openwhisk_has_old_certificates: "{{ (__eks_openwhisk_iam | default({})).certificate.others | default([]) | length > 0 }}"
@@ -35,7 +35,7 @@ __eks_openwhisk_ca: >-
 __eks_openwhisk_client_access:
   ca_file: "{{ __eks_openwhisk_vm_ca }}"
   certificate: "{{ __eks_openwhisk_chain if not ansible_check_mode or __eks_openwhisk_certificate_path is exists else none }}"
-  old_certificate: "{{ __eks_openwhisk_earlier if __eks_openwhisk_renewing else '' }}"
+  old_certificate: "{{ __eks_openwhisk_earlier if _eks_openwhisk_renewing else '' }}"
   user: "{{ lambdafs_ssh_user }}"
   wskprops: >-
     {{ lookup('ansible.builtin.template', 'wskprops.j2')
@@ -44,7 +44,7 @@ __eks_openwhisk_facts: "{{ hostvars['localhost'] }}"
 __eks_openwhisk_configuration: "{{ lambdafs_openwhisk_release }}-namenode-config"
 # The role file_system registers the version when it writes the configuration
 __eks_openwhisk_configuration_version: >-
-  {{ (__file_system_kept | default({})).result.metadata.resourceVersion
+  {{ (_file_system_kept | default({})).result.metadata.resourceVersion
      | default((__eks_openwhisk_configured.resources | default([]) | first | default({})).metadata.resourceVersion)
      | default('') }}
 # Matches invoker options that mount the configuration into NameNode pods. Only the last pod template takes effect
@@ -79,7 +79,7 @@ __eks_openwhisk_settings:
   invoker_heap_mb: "{{ eks_openwhisk_invoker_heap_mb | int }}"
   invoker_options: "{{ eks_openwhisk_invoker_options }}"
   concurrency: "{{ eks_openwhisk_concurrency | bool }}"
-  pool_memory_mb: "{{ eks_openwhisk_pool_memory_mb | int or __eks_openwhisk_capacity.pool_memory_mb | default(0) }}"
+  pool_memory_mb: "{{ eks_openwhisk_pool_memory_mb | int or _eks_openwhisk_capacity.pool_memory_mb | default(0) }}"
   idle_container: "{{ eks_openwhisk_idle_container }}"
   pause_grace: "{{ eks_openwhisk_pause_grace }}"
   pod_start_timeout: "{{ eks_openwhisk_pod_start_timeout | int }}"
@@ -129,7 +129,7 @@ __eks_openwhisk_json_files:
 __eks_openwhisk_chart_path: >-
   {{ __eks_openwhisk_checkout ~ '/' ~ eks_openwhisk_chart if eks_openwhisk_chart_git else eks_openwhisk_chart }}
 
-# The state of the cluster, as read by look.yml
+# The state of the cluster, as read by inspect.yml
 __eks_openwhisk_has_cluster: "{{ lambdafs_kubeconfig is file }}"
 __eks_openwhisk_live: >-
   {{ __eks_openwhisk_secrets.results | default([]) | map(attribute='resources', default=[]) | flatten
@@ -165,12 +165,12 @@ __eks_openwhisk_services: >-
   {{ (__eks_openwhisk_balancer | default({})).resources
      | default((__eks_openwhisk_service_before | default({})).resources) | default([]) }}
 __eks_openwhisk_service_is_known: >-
-  {{ (__eks_openwhisk_service_before | default({})).resources is defined and __eks_openwhisk_release is not changed
-     and __eks_openwhisk_found_host | length > 0 }}
+  {{ (__eks_openwhisk_service_before | default({})).resources is defined and _eks_openwhisk_release is not changed
+     and _eks_openwhisk_found_host | length > 0 }}
 __eks_openwhisk_must_recreate: >-
   {{ __eks_openwhisk_service_before.resources is defined and __eks_openwhisk_service_before.resources
      | lambdafs.cluster._scheme_problem(__eks_openwhisk_values.whisk.ingress) | length > 0 }}
-__eks_openwhisk_found_host: >-
+_eks_openwhisk_found_host: >-
   {{ (__eks_openwhisk_services | first | default({})).status.loadBalancer.ingress
      | default([]) | map(attribute='hostname', default='') | select | first | default('') }}
 __eks_openwhisk_key_form: "[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}:[A-Za-z0-9]{64}$"
@@ -183,17 +183,17 @@ __eks_openwhisk_chain: >-
 
 # The NameNode deployments
 __eks_openwhisk_answers: "{{ (__eks_openwhisk_api.status | default(0)) == 200 }}"
-__eks_openwhisk_jar_is_url: "{{ eks_openwhisk_namenode_jar is match('https?://') }}"
+_eks_openwhisk_jar_is_url: "{{ eks_openwhisk_namenode_jar is match('https?://') }}"
 __eks_openwhisk_jar: >-
-  {{ '/var/tmp/lambdafs/' ~ eks_openwhisk_namenode_jar_checksum[:12] ~ '.jar' if __eks_openwhisk_jar_is_url
+  {{ '/var/tmp/lambdafs/' ~ eks_openwhisk_namenode_jar_checksum[:12] ~ '.jar' if _eks_openwhisk_jar_is_url
      else eks_openwhisk_namenode_jar }}
 __eks_openwhisk_wanted: >-
   {{ range(eks_openwhisk_namenodes | int) | map('regex_replace', '^', eks_openwhisk_namenode_prefix) }}
-__eks_openwhisk_names_found: "{{ __eks_openwhisk_registered.deployments | map(attribute='name') }}"
+__eks_openwhisk_names_found: "{{ _eks_openwhisk_registered.deployments | map(attribute='name') }}"
 __eks_openwhisk_surplus: "{{ __eks_openwhisk_names_found | reject('in', __eks_openwhisk_wanted) }}"
 __eks_openwhisk_lacking: "{{ __eks_openwhisk_wanted | reject('in', __eks_openwhisk_names_found) }}"
 __eks_openwhisk_unreached: >-
-  {{ __eks_openwhisk_registered.deployments | selectattr('web_status', 'defined') | rejectattr('web_status', 'in', [200, 204])
+  {{ _eks_openwhisk_registered.deployments | selectattr('web_status', 'defined') | rejectattr('web_status', 'in', [200, 204])
      | map(attribute='name') }}
 __eks_openwhisk_unbound: >-
   {{ __eks_openwhisk_claims.resources | default([]) | rejectattr('status.phase', 'eq', 'Bound')

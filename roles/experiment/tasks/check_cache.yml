@@ -6,7 +6,7 @@
       - path: "{{ __experiment_hopsfs_conf_dir }}/hdfs-site.xml"
         format: xml
         properties:
-          metadatacache.enabled: "{{ __experiment_system == 'hopsfs_cache' }}"
+          metadatacache.enabled: "{{ _experiment_system == 'hopsfs_cache' }}"
   loop: "{{ __experiment_hopsfs_clients + groups['namenode_hopsfs'] | default([]) }}"
   delegate_to: "{{ item }}"
   become: true
@@ -16,7 +16,7 @@
   ansible.builtin.assert:
     that: __experiment_caches.results | selectattr('differing') | length == 0
     fail_msg: >-
-      metadatacache.enabled is not {{ (__experiment_system == 'hopsfs_cache') | lower }} on
+      metadatacache.enabled is not {{ (_experiment_system == 'hopsfs_cache') | lower }} on
       {{ __experiment_caches.results | selectattr('differing') | map(attribute='item') | join(', ') }}, expected that for
-      {{ __experiment_system }}: remove it from driver_vm_properties, and do not pass driver_vm_hopsfs_cache with -e
+      {{ _experiment_system }}: remove it from driver_vm_properties, and do not pass driver_vm_hopsfs_cache with -e
     quiet: true

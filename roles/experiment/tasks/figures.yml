@@ -19,7 +19,7 @@
     tasks_from: operation.yml
     rolespec_validate: false
   vars:
-    __state_finished:
+    _state_finished:
       experiment: [groups, settings]
 
 - name: Count the remaining runs

@@ -11,16 +11,16 @@
     tasks_from: operation.yml
     rolespec_validate: false
   vars:
-    __state_started:
+    _state_started:
       experiment: [groups, settings]
-    __state_note:
+    _state_note:
       experiment_file: "{{ experiment_file }}"
       groups: "{{ __experiment_groups | to_json }}"
 
 # The interrupted experiment may have been another one, whose settings must not be measured
 - name: Undo what an interrupted experiment changed in OpenWhisk
   ansible.builtin.include_tasks: restore_openwhisk.yml
-  when: __experiment_cut_off and __experiment_system == 'lambdafs' and lambdafs_eks | bool
+  when: _experiment_interrupted and _experiment_system == 'lambdafs' and lambdafs_eks | bool
 
 - name: Record that OpenWhisk's release has to be restored
   ansible.builtin.copy:

@@ -27,7 +27,7 @@
       Found no VM in the group driver_{{ item }}, expected a driver to run benchmarks on: set
       lambdafs_driver_{{ item }}_count and run site.yml, or remove {{ item }} from systems
     quiet: true
-  loop: "{{ __experiment_wanted | map('extract', __experiment_platforms) | unique }}"
+  loop: "{{ _experiment_wanted | map('extract', __experiment_platforms) | unique }}"
 
 - name: Check that enough NameNode deployments exist
   ansible.builtin.assert:
@@ -56,7 +56,7 @@
     __experiment_groups: >-
       {{ (lookup('ansible.builtin.file', __experiment_groups_file) | from_json) if __experiment_groups_file is file
          else __experiment_recorded_groups | from_json if __experiment_recorded_groups else __experiment_groups_found }}
-    __experiment_cut_off: "{{ __experiment_groups_file is file or __experiment_recorded_groups | length > 0 }}"
+    _experiment_interrupted: "{{ __experiment_groups_file is file or __experiment_recorded_groups | length > 0 }}"
     # Only the control node that ran it knows whether it changed OpenWhisk's release
     __experiment_ran_elsewhere: "{{ __experiment_groups_file is not file and __experiment_recorded_groups | length > 0 }}"
     __experiment_first_drivers: "{{ __experiment_drivers }}"

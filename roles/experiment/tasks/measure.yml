@@ -1,5 +1,5 @@
 ---
-# Runs on the driver of __experiment_system
+# Runs on the driver of _experiment_system
 - name: Measure one system
   block:
     - name: Stop the benchmark units of an interrupted experiment
@@ -11,7 +11,7 @@
            | product([inventory_hostname] + groups['client_' ~ __experiment_platform] | default([])) }}
       delegate_to: "{{ item.1 }}"
       become: true
-      when: hostvars['localhost'].__experiment_cut_off
+      when: hostvars['localhost']._experiment_interrupted
 
     - name: Check HopsFS's cache setting
       ansible.builtin.include_tasks: check_cache.yml
@@ -34,5 +34,5 @@
     - name: Save the error until the deployment is restored
       ansible.builtin.set_fact:
         __experiment_problem: >-
-          {{ __experiment_problem ~ '; ' if __experiment_problem is defined else '' }}{{ __experiment_system }}:
+          {{ __experiment_problem ~ '; ' if __experiment_problem is defined else '' }}{{ _experiment_system }}:
           {{ ansible_failed_result.msg | default(ansible_failed_task.name ~ ' failed') }}

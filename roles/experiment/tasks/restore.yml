@@ -6,4 +6,4 @@
 
 - name: Restore the settings of OpenWhisk and λFS's NameNodes
   ansible.builtin.include_tasks: restore_openwhisk.yml
-  when: lambdafs_eks | bool and (__experiment_cut_off or __experiment_lambdafs_changes | length > 0)
+  when: lambdafs_eks | bool and (_experiment_interrupted or __experiment_lambdafs_changes | length > 0)

@@ -12,19 +12,19 @@ __experiment_deployment:
   invoker: "{{ lambdafs_eks_invoker_count }} {{ lambdafs_eks_invoker_instance_type }}"
   hopsfs_namenode: "{{ lambdafs_hopsfs_namenode_instance_type }}"
   clients: "{{ lambdafs_client_instance_type }}, {{ lambdafs_hopsfs_client_instance_type }}"
-  namenode_size: "{{ hostvars['localhost'].__eks_openwhisk_capacity.namenode_size | default({}) }}"
+  namenode_size: "{{ hostvars['localhost']._eks_openwhisk_capacity.namenode_size | default({}) }}"
   random_http_percent: "{{ lambdafs_random_http_percent | float }}"
   straggler_mitigation: "{{ lambdafs_straggler_mitigation | bool }}"
   hopsfs_handlers: "{{ lambdafs_hopsfs_handlers | int }}"
 
 # The file system whose VMs the system that is being measured runs on
 __experiment_platforms: {lambdafs: lambdafs, hopsfs: hopsfs, hopsfs_cache: hopsfs}
-__experiment_platform: "{{ __experiment_platforms[__experiment_system] }}"
+__experiment_platform: "{{ __experiment_platforms[_experiment_system] }}"
 
 # The original sizes of the groups; the file outlives an interrupted experiment
 __experiment_groups_file: "{{ experiment_dir }}/groups.json"
 # The same for other control nodes, as JSON
-__experiment_recorded_groups: "{{ __lambdafs_unfinished.experiment.groups | default('') }}"
+__experiment_recorded_groups: "{{ _state_unfinished.experiment.groups | default('') }}"
 # Exists while OpenWhisk's release may have the settings of an experiment
 __experiment_release_marker: "{{ experiment_dir }}/openwhisk-changed"
 __experiment_groups_found:
@@ -55,7 +55,7 @@ __experiment_guess: "{{ '' if __experiment.estimate.measured else ' (a guess unt
 __experiment_cost: >-
   {{ '%.2f' | format(__experiment_hourly * __experiment.estimate.seconds / 3600 + __experiment.estimate.client_usd) }}
 
-__experiment_wanted: "{{ __experiment.plan.systems | dict2items | selectattr('value.sizes') | map(attribute='key') }}"
+_experiment_wanted: "{{ __experiment.plan.systems | dict2items | selectattr('value.sizes') | map(attribute='key') }}"
 __experiment_beside_folders: >-
   {{ [experiment_dir ~ '/'] | product(experiment_beside | lambdafs.cluster.as_list) | map('join') }}
 
@@ -81,12 +81,12 @@ __experiment_hopsfs_addresses: >-
   {{ groups['namenode_hopsfs'] | map('extract', hostvars, 'private_ip_address') | sort
      | map('regex_replace', '$', ':' ~ __experiment_hopsfs_port) }}
 __experiment_hopsfs_port: 8020
-__experiment_hopsfs_conf_dir: "{{ hostvars[item].__driver_vm_found.hadoop_home }}/etc/hadoop"
+__experiment_hopsfs_conf_dir: "{{ hostvars[item]._driver_vm_found.hadoop_home }}/etc/hadoop"
 
 # On a driver; the plan is a fact of the control node
-__experiment_part: "{{ hostvars['localhost'].__experiment.plan.systems[__experiment_system] }}"
+__experiment_part: "{{ hostvars['localhost'].__experiment.plan.systems[_experiment_system] }}"
 __experiment_paths: >-
-  {{ (__experiment_prepared | default(hostvars['localhost'].__experiment)).paths[__experiment_system] }}
+  {{ (__experiment_prepared | default(hostvars['localhost'].__experiment)).paths[_experiment_system] }}
 __experiment_settings: "{{ hostvars['localhost'].__experiment.defaults | combine(__experiment_run.settings) }}"
 __experiment_drivers: "{{ groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([]) }}"
 __experiment_problems: "{{ __experiment_drivers | map('extract', hostvars, '__experiment_problem') | select('defined') }}"

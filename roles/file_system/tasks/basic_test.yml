@@ -32,7 +32,7 @@
     conf_dir: "{{ driver_vm_conf_dir }}"
     java: "{{ driver_vm_java_home }}/bin/java"
     files: "{{ file_system_basic_test_files }}"
-    environment: "{{ __driver_vm_environment }}"
+    environment: "{{ _driver_vm_environment }}"
     log_dir: "{{ file_system_log_dir }}"
     timeout: "{{ file_system_basic_test_timeout }}"
   register: __file_system_basic_test

@@ -20,6 +20,6 @@
     path: "{{ file_system_basic_test_config }}"
     format: xml
     properties: >-
-      {{ __driver_vm_facts | combine({'extra': driver_vm_properties.hdfs_site | default({})})
+      {{ _driver_vm_facts | combine({'extra': driver_vm_properties.hdfs_site | default({})})
          | lambdafs.cluster.hadoop_properties('hdfs_site', 'client') }}
   when: __file_system_test_config.stat.exists and not __file_system_test_config.stat.islnk

@@ -7,8 +7,8 @@
     apply:
       tags: [driver, configure]
   vars:
-    __ndb_sql_host: "{{ __file_system_members.ndb_sql | first }}"
-    __ndb_sql_formatted_database: "{{ driver_vm_database }}"
+    _ndb_sql_host: "{{ __file_system_members.ndb_sql | first }}"
+    _ndb_sql_formatted_database: "{{ driver_vm_database }}"
 
 - name: Format the updated database
   ansible.builtin.import_tasks: hopsfs_format.yml

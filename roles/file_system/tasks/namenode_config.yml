@@ -42,8 +42,8 @@
         core-site.xml: "{{ lookup('ansible.builtin.file', __file_system_dir ~ '/core-site.xml', rstrip=false) | b64encode }}"
         ndb-config.properties: >-
           {{ lookup('ansible.builtin.file', __file_system_dir ~ '/ndb-config.properties', rstrip=false) | b64encode }}
-  register: __file_system_kept
-  changed_when: __file_system_kept is changed or (ansible_check_mode and __file_system_written is changed)
+  register: _file_system_kept
+  changed_when: _file_system_kept is changed or (ansible_check_mode and __file_system_written is changed)
   no_log: true
   diff: false
   when:

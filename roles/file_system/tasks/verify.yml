@@ -3,7 +3,7 @@
 - name: Locate Hadoop and Java
   ansible.builtin.import_role:
     name: lambdafs.cluster.driver_vm
-    tasks_from: look.yml
+    tasks_from: inspect.yml
     public: true
   tags: [driver, health]
 

@@ -15,4 +15,4 @@
     mode: "0644"
 
 - name: Inspect the NameNode service again
-  ansible.builtin.import_tasks: look_unit.yml
+  ansible.builtin.import_tasks: inspect_unit.yml

@@ -3,7 +3,7 @@
   ansible.builtin.import_tasks: wait.yml
 
 - name: Inspect the NameNode service
-  ansible.builtin.import_tasks: look_unit.yml
+  ansible.builtin.import_tasks: inspect_unit.yml
 
 - name: Check that the NameNode service runs with the current configuration
   ansible.builtin.assert:

@@ -1,7 +1,7 @@
 ---
 # The phases after preflight and install
 - name: Inspect the host
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
   tags: [driver, configure, service, health]
 
 - name: Configure the NameNode

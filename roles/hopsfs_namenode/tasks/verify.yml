@@ -1,6 +1,6 @@
 ---
 - name: Inspect the host
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
   tags: [driver, health]
 
 - name: Check the NameNode's health

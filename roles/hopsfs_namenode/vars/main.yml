@@ -6,7 +6,7 @@ __hopsfs_namenode_unit: /etc/systemd/system/hopsfs-namenode.service
 __hopsfs_namenode_port: 8020
 # The files that a NameNode reads at startup
 __hopsfs_namenode_files: >-
-  {{ __driver_vm_files.values() | map('regex_replace', '^', driver_vm_conf_dir ~ '/') + [__hopsfs_namenode_unit] }}
+  {{ _driver_vm_files.values() | map('regex_replace', '^', driver_vm_conf_dir ~ '/') + [__hopsfs_namenode_unit] }}
 __hopsfs_namenode_service: "{{ __hopsfs_namenode_found.units['hopsfs-namenode.service'] }}"
 # MaxRAMFraction works in every update of Java 8; MaxRAMPercentage does not
 __hopsfs_namenode_options: >-
@@ -14,12 +14,12 @@ __hopsfs_namenode_options: >-
       + hopsfs_namenode_jvm_options) | join(' ') }}
 # HDFS_NAMENODE_OPTS in driver_vm_environment overrides the default heap, but not this role's own settings
 __hopsfs_namenode_environment: >-
-  {{ {'HDFS_NAMENODE_OPTS': __hopsfs_namenode_options} | combine(__driver_vm_environment)
+  {{ {'HDFS_NAMENODE_OPTS': __hopsfs_namenode_options} | combine(_driver_vm_environment)
      if hopsfs_namenode_heap_mb | int == 0 and not hopsfs_namenode_jvm_options
-     else __driver_vm_environment | combine({'HDFS_NAMENODE_OPTS': __hopsfs_namenode_options}) }}
+     else _driver_vm_environment | combine({'HDFS_NAMENODE_OPTS': __hopsfs_namenode_options}) }}
 # A new Hadoop distribution or JDK behind the same symlink also requires a restart
 __hopsfs_namenode_versions: >-
-  {{ __driver_vm_plan.archives | selectattr('name', 'in', ['hadoop', 'jdk', 'ndb_client'])
+  {{ _driver_vm_plan.archives | selectattr('name', 'in', ['hadoop', 'jdk', 'ndb_client'])
      | map(attribute='directory') | join(' ') }}
 __hopsfs_namenode_pending: >-
   {{ ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, '__hopsfs_namenode_restart_pending'))

@@ -3,8 +3,8 @@
 - name: Install a valid MySQL repository key
   when:
     - not ansible_check_mode
-    - __ndb_common_server.apt_key | length > 0 or __ndb_common_new_repository | default(false)
-    - __ndb_common_server.apt_key is not search(__ndb_common_good_key, multiline=true)
+    - _ndb_common_server.apt_key | length > 0 or __ndb_common_new_repository | default(false)
+    - _ndb_common_server.apt_key is not search(__ndb_common_good_key, multiline=true)
   block:
     - name: Download the MySQL repository key
       ansible.builtin.get_url:

@@ -68,7 +68,7 @@
     argv:
       - mv
       - --no-target-directory
-      - "{{ __ndb_common_archive_staging }}/{{ __ndb_common_archive_name }}"
+      - "{{ __ndb_common_archive_staging }}/{{ _ndb_common_archive_name }}"
       - "{{ __ndb_common_archive_home }}"
     creates: "{{ __ndb_common_archive_home }}"
 

@@ -6,13 +6,13 @@
     tasks_from: needrestart.yml
 
 - name: Gather NDB host state
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
 
 - name: Create the NDB group
   ansible.builtin.group:
     name: "{{ ndb_common_group }}"
     system: true
-  when: not __ndb_common_server.user_exists
+  when: not _ndb_common_server.user_exists
 
 - name: Create the NDB user
   ansible.builtin.user:
@@ -22,13 +22,13 @@
     system: true
     create_home: false
     shell: /usr/sbin/nologin
-  when: not __ndb_common_server.user_exists
+  when: not _ndb_common_server.user_exists
 
 - name: Install NDB from the archive
   ansible.builtin.include_tasks: archive.yml
   when:
-    - __ndb_common_server.method == 'archive'
-    - __ndb_common_server.missing | length > 0
+    - _ndb_common_server.method == 'archive'
+    - _ndb_common_server.missing | length > 0
 
 - name: Replace an expired MySQL repository key
   ansible.builtin.include_tasks: apt_key.yml
@@ -45,31 +45,31 @@
 - name: Install NDB from the MySQL APT repository
   ansible.builtin.include_tasks: package.yml
   when:
-    - __ndb_common_server.method == 'package'
-    - __ndb_common_server.missing | length > 0
+    - _ndb_common_server.method == 'package'
+    - _ndb_common_server.missing | length > 0
 
 - name: Gather host state after the installation
-  ansible.builtin.include_tasks: look.yml
-  when: __ndb_common_server.missing | length > 0 or not __ndb_common_server.user_exists
+  ansible.builtin.include_tasks: inspect.yml
+  when: _ndb_common_server.missing | length > 0 or not _ndb_common_server.user_exists
 
 # The first installation of a cluster decides the version
 - *hold
 
 - name: Install missing shared libraries
   ansible.builtin.include_tasks: libraries.yml
-  when: __ndb_common_server.missing_libraries | length > 0
+  when: _ndb_common_server.missing_libraries | length > 0
 
 - name: Check that the NDB binaries can run
   ansible.builtin.assert:
     that: __ndb_common_obstacles | length == 0
     fail_msg: >-
       {{ inventory_hostname }}: {{ __ndb_common_obstacles | join('; ') }}, expected binaries in {{ __ndb_common_bin_dir }}
-      that run on {{ __ndb_common_server.distribution }} {{ __ndb_common_server.codename }}: choose an archive that is built
+      that run on {{ _ndb_common_server.distribution }} {{ _ndb_common_server.codename }}: choose an archive that is built
       for it, or install what is missing
     quiet: true
   vars:
     __ndb_common_obstacles: >-
-      {{ __ndb_common_server.unfit + __ndb_common_server.missing_libraries | map('regex_replace', '$', ' is missing') }}
+      {{ _ndb_common_server.unfit + _ndb_common_server.missing_libraries | map('regex_replace', '$', ' is missing') }}
 
 - name: Install PyMySQL
   ansible.builtin.apt:
@@ -82,4 +82,4 @@
   retries: 3
   delay: 10
   until: __ndb_common_pymysql is succeeded
-  when: "'mysqld' in ndb_common_programs and not __ndb_common_server.pymysql"
+  when: "'mysqld' in ndb_common_programs and not _ndb_common_server.pymysql"

@@ -11,26 +11,26 @@
   changed_when: false
 
 - name: Find the packages that provide the missing libraries
-  ansible.builtin.include_tasks: look.yml
+  ansible.builtin.include_tasks: inspect.yml
 
 - name: Install the library packages
   ansible.builtin.apt:
-    name: "{{ __ndb_common_server.library_packages }}"
+    name: "{{ _ndb_common_server.library_packages }}"
     install_recommends: false
     lock_timeout: 300
-  when: __ndb_common_server.library_packages | length > 0
+  when: _ndb_common_server.library_packages | length > 0
 
 - name: Locate the installed libraries
-  ansible.builtin.include_tasks: look.yml
+  ansible.builtin.include_tasks: inspect.yml
 
 - name: Link the libraries to the names that the binaries expect
   ansible.builtin.file:
     src: "{{ item.value }}"
     dest: "{{ item.key }}"
     state: link
-  loop: "{{ __ndb_common_server.library_links | dict2items }}"
+  loop: "{{ _ndb_common_server.library_links | dict2items }}"
   loop_control:
     label: "{{ item.key }}"
 
 - name: Check the NDB binaries again
-  ansible.builtin.include_tasks: look.yml
+  ansible.builtin.include_tasks: inspect.yml

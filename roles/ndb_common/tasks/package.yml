@@ -15,8 +15,8 @@
 - name: Add the MySQL APT repository
   ansible.builtin.deb822_repository:
     name: mysql
-    uris: "{{ ndb_common_apt_repository }}/{{ __ndb_common_server.distribution }}"
-    suites: "{{ __ndb_common_server.codename }}"
+    uris: "{{ ndb_common_apt_repository }}/{{ _ndb_common_server.distribution }}"
+    suites: "{{ _ndb_common_server.codename }}"
     components: "{{ ndb_common_apt_component }}"
     signed_by: "{{ __ndb_common_keyring }}"
   when: not ansible_check_mode
@@ -29,7 +29,7 @@
 
 - name: Install the NDB packages
   ansible.builtin.apt:
-    name: "{{ __ndb_common_server.missing | map('extract', __ndb_common_package_of) }}"
+    name: "{{ _ndb_common_server.missing | map('extract', __ndb_common_package_of) }}"
     install_recommends: false
     update_cache: true
     lock_timeout: 300

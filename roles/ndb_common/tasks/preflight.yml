@@ -26,7 +26,7 @@
   run_once: true
 
 - name: Gather NDB host state
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
 
 - name: Check that the host supports the installation method
   ansible.builtin.assert:
@@ -36,13 +36,13 @@
   vars:
     __ndb_common_wrong: "{{ __ndb_common_checks | rejectattr('ok') | map(attribute='message') }}"
     __ndb_common_checks:
-      - ok: "{{ __ndb_common_server.method != 'preinstalled' or __ndb_common_server.missing | length == 0 }}"
+      - ok: "{{ _ndb_common_server.method != 'preinstalled' or _ndb_common_server.missing | length == 0 }}"
         message: >-
-          {{ __ndb_common_server.missing | join(', ') }} found neither in {{ ndb_common_preinstalled_bin_dir }} nor in
+          {{ _ndb_common_server.missing | join(', ') }} found neither in {{ ndb_common_preinstalled_bin_dir }} nor in
           {{ ndb_common_preinstalled_base_dir }}/bin, expected there: choose another ndb_common_install_method
-      - ok: "{{ __ndb_common_server.method != 'package' or __ndb_common_server.apt }}"
+      - ok: "{{ _ndb_common_server.method != 'package' or _ndb_common_server.apt }}"
         message: no apt-get found, expected Debian or Ubuntu, or an archive or image that has NDB
 
 - name: Check the MySQL APT repository
   ansible.builtin.include_tasks: repository.yml
-  when: __ndb_common_server.method == 'package' and __ndb_common_server.apt and __ndb_common_server.missing | length > 0
+  when: _ndb_common_server.method == 'package' and _ndb_common_server.apt and _ndb_common_server.missing | length > 0

@@ -15,12 +15,12 @@
     that: __ndb_common_wanted | difference(__ndb_common_found) | length == 0
     fail_msg: >-
       {{ inventory_hostname }}: MySQL's repository has {{ __ndb_common_found | join(', ') or 'nothing' }} for
-      {{ __ndb_common_server.distribution }} {{ __ndb_common_server.codename }}, expected
+      {{ _ndb_common_server.distribution }} {{ _ndb_common_server.codename }}, expected
       {{ __ndb_common_wanted | join(' and ') }}: set ndb_common_archive and ndb_common_archive_checksum to Oracle's archive
       for this architecture, or choose another image or instance type
     quiet: true
   vars:
-    __ndb_common_wanted: ["{{ __ndb_common_server.architecture }}", "{{ ndb_common_apt_component }}"]
+    __ndb_common_wanted: ["{{ _ndb_common_server.architecture }}", "{{ ndb_common_apt_component }}"]
     # The fields Architectures and Components of the release file
     __ndb_common_found: >-
       {{ __ndb_common_release.content | default('') | regex_findall('^(?:Architectures|Components):(.*)', multiline=true)

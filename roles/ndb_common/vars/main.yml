@@ -1,32 +1,32 @@
 ---
 # The cluster according to the inventory. It needs no facts, so --limit works
-__ndb_common_nodes: >-
+_ndb_common_nodes: >-
   {{ {'mgmd': ndb_common_mgmd_hosts, 'datanode': ndb_common_datanode_hosts, 'sql': ndb_common_sql_hosts}
      | lambdafs.cluster.ndb_nodes(hostvars) }}
-__ndb_common_connectstring: >-
-  {{ __ndb_common_nodes | selectattr('kind', '==', 'mgmd') | map(attribute='host')
+_ndb_common_connectstring: >-
+  {{ _ndb_common_nodes | selectattr('kind', '==', 'mgmd') | map(attribute='host')
      | map('regex_replace', '$', ':' ~ ndb_common_mgmd_port) | join(',') }}
-__ndb_common_own: "{{ __ndb_common_nodes | selectattr('name', '==', inventory_hostname) }}"
+_ndb_common_own: "{{ _ndb_common_nodes | selectattr('name', '==', inventory_hostname) }}"
 __ndb_common_problems: >-
-  {{ __ndb_common_nodes | lambdafs.cluster.ndb_problems(ndb_common_replicas | int, ndb_common_shared_arbitrator | bool) }}
+  {{ _ndb_common_nodes | lambdafs.cluster.ndb_problems(ndb_common_replicas | int, ndb_common_shared_arbitrator | bool) }}
 
 # Paths of the binaries, also before they are installed
-__ndb_common_paths: "{{ __ndb_common_server.paths }}"
-__ndb_common_bin_dir: "{{ __ndb_common_server.bin_dir }}"
-__ndb_common_base_dir: "{{ __ndb_common_server.base_dir }}"
-__ndb_common_plugin_dir: "{{ __ndb_common_server.plugin_dir }}"
+_ndb_common_paths: "{{ _ndb_common_server.paths }}"
+__ndb_common_bin_dir: "{{ _ndb_common_server.bin_dir }}"
+_ndb_common_base_dir: "{{ _ndb_common_server.base_dir }}"
+_ndb_common_plugin_dir: "{{ _ndb_common_server.plugin_dir }}"
 
 # In check mode, the user does not exist yet on a new host
-__ndb_common_owner: >-
-  {{ 'root' if ansible_check_mode and not __ndb_common_server.user_exists else ndb_common_user }}
-__ndb_common_owner_group: >-
-  {{ 'root' if ansible_check_mode and not __ndb_common_server.user_exists else ndb_common_group }}
+_ndb_common_owner: >-
+  {{ 'root' if ansible_check_mode and not _ndb_common_server.user_exists else ndb_common_user }}
+_ndb_common_owner_group: >-
+  {{ 'root' if ansible_check_mode and not _ndb_common_server.user_exists else ndb_common_group }}
 
 # The archive unpacks into a directory of the same name
-__ndb_common_archive_name: "{{ ndb_common_archive | basename | regex_replace('\\.tar\\.gz$', '') }}"
-__ndb_common_archive_home: "{{ ndb_common_archive_dir }}/{{ __ndb_common_archive_name }}"
+_ndb_common_archive_name: "{{ ndb_common_archive | basename | regex_replace('\\.tar\\.gz$', '') }}"
+__ndb_common_archive_home: "{{ ndb_common_archive_dir }}/{{ _ndb_common_archive_name }}"
 __ndb_common_archive_file: "{{ ndb_common_archive_dir }}/{{ ndb_common_archive | basename }}"
-__ndb_common_archive_staging: "{{ ndb_common_archive_dir }}/.{{ __ndb_common_archive_name }}"
+__ndb_common_archive_staging: "{{ ndb_common_archive_dir }}/.{{ _ndb_common_archive_name }}"
 __ndb_common_archive_is_url: "{{ ndb_common_archive is match('https?://') }}"
 
 # The package that provides each binary
@@ -41,27 +41,27 @@ __ndb_common_keyring: /etc/apt/keyrings/mysql.asc
 __ndb_common_good_key: "^pub:[^er]?:[^\\n]*\\nfpr:+{{ ndb_common_apt_key_fingerprint }}:"
 # An expired key prevents APT from updating its cache
 __ndb_common_key_holds: >-
-  {{ __ndb_common_server.apt_key | length == 0
-     or __ndb_common_server.apt_key is search(__ndb_common_good_key, multiline=true) }}
+  {{ _ndb_common_server.apt_key | length == 0
+     or _ndb_common_server.apt_key is search(__ndb_common_good_key, multiline=true) }}
 __ndb_common_wanted_version: >-
-  {{ ndb_common_package_version | string or __ndb_common_server.package_version
+  {{ ndb_common_package_version | string or _ndb_common_server.package_version
      or (ndb_common_mgmd_hosts + ndb_common_datanode_hosts) | map('extract', hostvars)
-        | map(attribute='__ndb_common_server.package_version', default='') | select | first | default('') }}
+        | map(attribute='_ndb_common_server.package_version', default='') | select | first | default('') }}
 __ndb_common_is_held: >-
-  {{ __ndb_common_server.method != 'package' or __ndb_common_server.held_version == __ndb_common_wanted_version }}
+  {{ _ndb_common_server.method != 'package' or _ndb_common_server.held_version == __ndb_common_wanted_version }}
 __ndb_common_release_url: >-
-  {{ ndb_common_apt_repository }}/{{ __ndb_common_server.distribution }}/dists/{{ __ndb_common_server.codename }}/InRelease
+  {{ ndb_common_apt_repository }}/{{ _ndb_common_server.distribution }}/dists/{{ _ndb_common_server.codename }}/InRelease
 
 # Whether there is nothing to install
-__ndb_common_complete: >-
-  {{ __ndb_common_server.missing | length == 0 and __ndb_common_server.missing_libraries | length == 0
-     and __ndb_common_server.unfit | length == 0 and __ndb_common_server.user_exists and __ndb_common_key_holds
+_ndb_common_complete: >-
+  {{ _ndb_common_server.missing | length == 0 and _ndb_common_server.missing_libraries | length == 0
+     and _ndb_common_server.unfit | length == 0 and _ndb_common_server.user_exists and __ndb_common_key_holds
      and __ndb_common_is_held
-     and ('mysqld' not in ndb_common_programs or __ndb_common_server.pymysql) }}
+     and ('mysqld' not in ndb_common_programs or _ndb_common_server.pymysql) }}
 
 # Directory of the scripts that the units run, and the management client that they share
-__ndb_common_library: /usr/local/lib/lambdafs
-__ndb_common_client:
-  path: "{{ __ndb_common_library }}/ndb_management.py"
+_ndb_common_library: /usr/local/lib/lambdafs
+_ndb_common_client:
+  path: "{{ _ndb_common_library }}/ndb_management.py"
   content: "{{ lookup('ansible.builtin.file', role_path ~ '/../../plugins/module_utils/ndb/management.py', rstrip=false) }}"
   mode: "0644"

@@ -65,7 +65,10 @@ argument_specs:
     short_description: Perform a rolling restart of the data nodes that need one
     description: Restarts at most one node per node group at a time, and changes nothing else.
     options: *options
-  newcomers:
+  new_nodes:
     short_description: Start the data nodes that are new to an existing cluster
     description: Run it on all data nodes, after the SQL nodes were restarted.
+    options: *options
+  newcomers:
+    short_description: Alias of the entry point new_nodes
     options: *options

@@ -10,4 +10,4 @@
   lambdafs.cluster.vm_files:
     files: "{{ __ndb_datanode_files }}"
   register: __ndb_datanode_unit_written
-  when: __ndb_datanode_files | lambdafs.cluster.differing_files(__ndb_common_server.fingerprints) | length > 0
+  when: __ndb_datanode_files | lambdafs.cluster.differing_files(_ndb_common_server.fingerprints) | length > 0

@@ -4,7 +4,7 @@
     __ndb_datanode_failure:
       hosts: "{{ __ndb_datanode_unstarted | map(attribute='inventory_hostname') }}"
       text: "{{ __ndb_datanode_unstarted | map(attribute='__ndb_datanode_start.msg') | join(' ') }}"
-      is_rollout: "{{ __ndb_datanode_cluster.outdated_ids | length > 0 }}"
+      is_rollout: "{{ _ndb_datanode_cluster.outdated_ids | length > 0 }}"
 
 - name: Report why the data nodes cannot start
   ansible.builtin.debug:
@@ -31,7 +31,7 @@
 
 - name: Restart the data nodes that have the new configuration
   ansible.builtin.include_tasks: roll_back_round.yml
-  loop: "{{ __ndb_datanode_cluster.outdated_ids | lambdafs.cluster.ndb_restart_rounds(__ndb_datanode_cluster.node_groups) }}"
+  loop: "{{ _ndb_datanode_cluster.outdated_ids | lambdafs.cluster.ndb_restart_rounds(_ndb_datanode_cluster.node_groups) }}"
   loop_control:
     loop_var: __ndb_datanode_undone_ids
 

@@ -5,7 +5,7 @@
     file: service.yml
     apply:
       tags: [ndb, service]
-  when: not __ndb_datanode_steady
+  when: not _ndb_datanode_steady
   tags: [ndb, service]
 
 - name: Check data node health
@@ -13,5 +13,5 @@
     file: health.yml
     apply:
       tags: [ndb, health]
-  when: not __ndb_datanode_steady
+  when: not _ndb_datanode_steady
   tags: [ndb, health]

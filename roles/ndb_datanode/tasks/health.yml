@@ -7,5 +7,5 @@
       tags: [ndb, health]
   run_once: true
   vars:
-    __ndb_datanode_awaited_ids: "{{ __ndb_datanode_plan.established_play_ids }}"
+    _ndb_datanode_awaited_ids: "{{ __ndb_datanode_plan.established_play_ids }}"
   when: __ndb_datanode_plan.established_play_ids | length > 0

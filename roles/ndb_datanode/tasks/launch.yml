@@ -1,6 +1,6 @@
 ---
 - name: Refresh the host state
-  ansible.builtin.import_tasks: look_vm.yml
+  ansible.builtin.import_tasks: inspect_vm.yml
 
 - name: Check for data loss
   ansible.builtin.import_tasks: guard.yml
@@ -10,7 +10,7 @@
     name: ndb-datanode.service
     daemon_reload: true
     enabled: true
-    state: "{{ omit if __ndb_datanode_is_newcomer else 'started' }}"
+    state: "{{ omit if __ndb_datanode_is_new else 'started' }}"
   when:
     - not __ndb_datanode_service.settled
     - not ansible_check_mode or __ndb_datanode_service.loaded

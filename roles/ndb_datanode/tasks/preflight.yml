@@ -5,9 +5,9 @@
     tasks_from: preflight.yml
   vars:
     ndb_common_programs: "{{ __ndb_datanode_programs }}"
-    __ndb_common_units: "{{ __ndb_datanode_units }}"
-    __ndb_common_files: "{{ __ndb_datanode_files }}"
-    __ndb_common_data_node: "{{ __ndb_datanode_disk }}"
+    _ndb_common_units: "{{ __ndb_datanode_units }}"
+    _ndb_common_files: "{{ __ndb_datanode_files }}"
+    _ndb_common_data_node: "{{ __ndb_datanode_disk }}"
 
 - name: Check that no unmanaged data node is running
   ansible.builtin.assert:
@@ -16,7 +16,7 @@
     quiet: true
   vars:
     __ndb_datanode_foreign: >-
-      {{ __ndb_common_server.processes | lambdafs.cluster.ndb_foreign_server('ndb-datanode.service') }}
+      {{ _ndb_common_server.processes | lambdafs.cluster.ndb_foreign_server('ndb-datanode.service') }}
 
 - name: Validate ndb_datanode_stop_timeout
   ansible.builtin.assert:

@@ -8,4 +8,4 @@
 - name: Wait until every data node is started
   ansible.builtin.include_tasks: wait.yml
   vars:
-    __ndb_datanode_awaited_ids: "{{ __ndb_datanode_plan.known_ids }}"
+    _ndb_datanode_awaited_ids: "{{ __ndb_datanode_plan.known_ids }}"

@@ -8,8 +8,8 @@
   vars:
     __ndb_datanode_watched_ids: >-
       {{ __ndb_datanode_plan.established_play_ids
-         | difference(__ndb_datanode_cluster.nodes | selectattr('state', 'eq', 'started') | map(attribute='id')) }}
-  when: __ndb_datanode_cluster.outdated_ids | length > 0
+         | difference(_ndb_datanode_cluster.nodes | selectattr('state', 'eq', 'started') | map(attribute='id')) }}
+  when: _ndb_datanode_cluster.outdated_ids | length > 0
 
 # Includes nodes that were already running: if one has failed since, its node group would not survive a restart
 - name: Wait for the data nodes to start
@@ -18,7 +18,7 @@
     apply:
       tags: [ndb, service]
   vars:
-    __ndb_datanode_awaited_ids: "{{ __ndb_datanode_plan.established_play_ids }}"
+    _ndb_datanode_awaited_ids: "{{ __ndb_datanode_plan.established_play_ids }}"
   run_once: true
   when: __ndb_datanode_plan.established_play_ids | length > 0
 
@@ -27,6 +27,6 @@
 
 - name: Record the started data nodes
   ansible.builtin.include_tasks:
-    file: remember.yml
+    file: record_started.yml
     apply:
       tags: [ndb, service]

@@ -2,14 +2,14 @@
 # Does not wait for the nodes, so other tiers can be configured before finish.yml
 - name: Gather the host state if it is not current
   ansible.builtin.include_tasks:
-    file: look_vm.yml
+    file: inspect_vm.yml
     apply:
       tags: [ndb, configure, service, health]
   when: not __ndb_datanode_seen
   tags: [ndb, configure, service, health]
 
 - name: Gather the cluster state
-  ansible.builtin.import_tasks: look_cluster.yml
+  ansible.builtin.import_tasks: inspect_cluster.yml
   tags: [ndb, configure, service, health]
 
 - name: Configure the data nodes
@@ -18,7 +18,7 @@
 
 - name: End the role if all data nodes are up to date
   ansible.builtin.meta: end_role
-  when: __ndb_datanode_steady
+  when: _ndb_datanode_steady
   tags: [ndb, service]
 
 - name: Start the data nodes that are not running

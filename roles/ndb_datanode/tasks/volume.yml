@@ -13,7 +13,7 @@
 
 - name: Create a file system on the data volume if it has none
   community.general.filesystem:
-    dev: "{{ __ndb_common_server.data_node.device }}"
+    dev: "{{ _ndb_common_server.data_node.device }}"
     fstype: "{{ ndb_datanode_filesystem }}"
     opts: "-L {{ __ndb_datanode_label }}"
     force: false
@@ -28,4 +28,4 @@
   when: not ansible_check_mode
 
 - name: Inspect the data on the mounted volume
-  ansible.builtin.import_tasks: look_vm.yml
+  ansible.builtin.import_tasks: inspect_vm.yml

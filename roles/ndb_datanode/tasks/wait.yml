@@ -1,9 +1,9 @@
 ---
 - name: Wait for the data nodes to start
   lambdafs.cluster.ndb_start_wait:
-    connectstring: "{{ __ndb_common_connectstring }}"
-    node_ids: "{{ __ndb_datanode_awaited_ids }}"
+    connectstring: "{{ _ndb_common_connectstring }}"
+    node_ids: "{{ _ndb_datanode_awaited_ids }}"
     timeout: "{{ ndb_datanode_start_timeout }}"
-    data_mib: "{{ __ndb_common_server.memory_mb | default(0) }}"
-  register: __ndb_datanode_cluster
+    data_mib: "{{ _ndb_common_server.memory_mb | default(0) }}"
+  register: _ndb_datanode_cluster
   run_once: true

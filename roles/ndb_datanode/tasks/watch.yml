@@ -2,10 +2,10 @@
 # For the nodes in __ndb_datanode_watched_ids, which join a running cluster
 - name: Wait until the data node has started or keeps failing
   lambdafs.cluster.ndb_start_wait:
-    connectstring: "{{ __ndb_common_connectstring }}"
+    connectstring: "{{ _ndb_common_connectstring }}"
     node_ids: ["{{ __ndb_datanode_id }}"]
     timeout: "{{ ndb_datanode_start_timeout }}"
-    data_mib: "{{ __ndb_common_server.memory_mb | default(0) }}"
+    data_mib: "{{ _ndb_common_server.memory_mb | default(0) }}"
     unit: ndb-datanode.service
   register: __ndb_datanode_start
   failed_when: false # failed_start.yml reports it

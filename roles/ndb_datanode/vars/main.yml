@@ -1,16 +1,16 @@
 ---
 __ndb_datanode_unit: /etc/systemd/system/ndb-datanode.service
-__ndb_datanode_stop_program: "{{ __ndb_common_library }}/ndb_stop_node.py"
+__ndb_datanode_stop_program: "{{ _ndb_common_library }}/ndb_stop_node.py"
 __ndb_datanode_label: ndb-data
 
 __ndb_datanode_files: >-
-  {{ [__lambdafs_needrestart, __ndb_datanode_directory, __ndb_common_client, __ndb_datanode_stop_file,
+  {{ [__lambdafs_needrestart, __ndb_datanode_directory, _ndb_common_client, __ndb_datanode_stop_file,
       __ndb_datanode_unit_file] }}
 __ndb_datanode_directory:
   path: "{{ ndb_common_datanode_data_dir }}"
   state: directory
-  owner: "{{ __ndb_common_owner }}"
-  group: "{{ __ndb_common_owner_group }}"
+  owner: "{{ _ndb_common_owner }}"
+  group: "{{ _ndb_common_owner_group }}"
   mode: "0750"
 __ndb_datanode_stop_file:
   path: "{{ __ndb_datanode_stop_program }}"
@@ -37,22 +37,22 @@ __ndb_datanode_mount:
   fstype: "{{ ndb_datanode_filesystem }}"
   opts: defaults,noatime,nofail
 __ndb_datanode_lacks_volume: >-
-  {{ __ndb_common_server.data_node.device | length > 0
-     and __ndb_common_server.data_node.mount != ['src', 'path', 'fstype', 'opts'] | map('extract', __ndb_datanode_mount) | list }}
+  {{ _ndb_common_server.data_node.device | length > 0
+     and _ndb_common_server.data_node.mount != ['src', 'path', 'fstype', 'opts'] | map('extract', __ndb_datanode_mount) | list }}
 # Whether the host state that this run gathered earlier is still current
 __ndb_datanode_seen: >-
-  {{ __lambdafs_complete | default(false) and 'ndb-datanode.service' in __ndb_common_server.units }}
-__ndb_datanode_service: "{{ __ndb_common_server.units['ndb-datanode.service'] }}"
+  {{ __lambdafs_complete | default(false) and 'ndb-datanode.service' in _ndb_common_server.units }}
+__ndb_datanode_service: "{{ _ndb_common_server.units['ndb-datanode.service'] }}"
 
-__ndb_datanode_id: "{{ (__ndb_common_own | selectattr('kind', '==', 'datanode') | first).id }}"
-__ndb_datanode_nodes: "{{ __ndb_common_nodes | selectattr('kind', '==', 'datanode') }}"
+__ndb_datanode_id: "{{ (_ndb_common_own | selectattr('kind', '==', 'datanode') | first).id }}"
+__ndb_datanode_nodes: "{{ _ndb_common_nodes | selectattr('kind', '==', 'datanode') }}"
 __ndb_datanode_plan: >-
   {{ __ndb_datanode_nodes | lambdafs.cluster._ndb_datanode_plan(
-       ansible_play_hosts, hostvars, __ndb_datanode_cluster, __ndb_datanode_manager_disks.results, ndb_common_replicas,
+       ansible_play_hosts, hostvars, _ndb_datanode_cluster, __ndb_datanode_manager_disks.results, ndb_common_replicas,
        ndb_common_datanode_data_dir) }}
 # True if all nodes run with the files on disk and every management server knows them, so that this run has nothing to do
-__ndb_datanode_steady: "{{ __ndb_datanode_plan.steady }}"
-__ndb_datanode_is_newcomer: "{{ __ndb_datanode_id in __ndb_datanode_plan.new_ids }}"
+_ndb_datanode_steady: "{{ __ndb_datanode_plan.steady }}"
+__ndb_datanode_is_new: "{{ __ndb_datanode_id in __ndb_datanode_plan.new_ids }}"
 # The variables of the hosts whose node has not started in tasks/watch.yml
 __ndb_datanode_unstarted: >-
   {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__ndb_datanode_start.msg', 'defined') }}

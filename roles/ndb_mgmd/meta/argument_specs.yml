@@ -192,7 +192,7 @@ argument_specs:
     short_description: Verify that every NDB node is healthy
     description: Waits until every node is healthy, and reports those that are not.
     options: *options
-  settle:
+  record_node_groups:
     short_description: Update the configuration after new data nodes have joined a node group
     description: Run it on all management servers, after the entry point C(grow) of the role C(ndb_sql) in the same run.
     options: *options
@@ -208,4 +208,7 @@ argument_specs:
     version_added: 0.3.0
     short_description: Restore the data node parameters from before the last change
     description: Runs on any hosts of the cluster, and sets the fact C(ndb_mgmd_undone_changes) on them.
+    options: *options
+  settle:
+    short_description: Alias of the entry point record_node_groups
     options: *options

@@ -1,12 +1,12 @@
 ---
-# Runs before the data nodes are stopped. __ndb_mgmd_vm has memory_mib and vcpus of their new instance type
+# Runs before the data nodes are stopped. _ndb_mgmd_vm has memory_mib and vcpus of their new instance type
 - name: Wait for SSH on a management server that was just started
   ansible.builtin.wait_for_connection:
     timeout: "{{ lambdafs_ssh_timeout }}"
   when: not ansible_check_mode
 
 - name: Gather the state of the management server
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
   vars:
     __ndb_mgmd_ask: false # the new type gives memory and CPUs
 
@@ -15,9 +15,9 @@
   vars:
     __ndb_mgmd_reload: true
     __ndb_mgmd_check: true
-    __ndb_mgmd_resize_to_mib: "{{ __ndb_mgmd_vm.memory_mib }}"
+    __ndb_mgmd_resize_to_mib: "{{ _ndb_mgmd_vm.memory_mib }}"
     __ndb_mgmd_memory_mb: "{{ ndb_mgmd_datanode_memory_mb }}"
-    __ndb_mgmd_cpus: "{{ ndb_mgmd_datanode_cpus | int or __ndb_mgmd_vm.vcpus }}"
+    __ndb_mgmd_cpus: "{{ ndb_mgmd_datanode_cpus | int or _ndb_mgmd_vm.vcpus }}"
   check_mode: true
   diff: false
 

@@ -2,7 +2,7 @@
 - name: Validate or apply the cluster configuration (config.ini)
   lambdafs.cluster.ndb_config:
     path: "{{ __ndb_mgmd_config }}"
-    nodes: "{{ __ndb_common_nodes }}"
+    nodes: "{{ _ndb_common_nodes }}"
     replicas: "{{ ndb_common_replicas }}"
     parameters: "{{ __ndb_mgmd_given | combine(ndb_mgmd_extra_parameters) }}"
     memory_mb: "{{ __ndb_mgmd_memory_mb }}"
@@ -19,13 +19,13 @@
     datanode_port: "{{ ndb_mgmd_datanode_port }}"
     reserved_data_nodes: "{{ ndb_mgmd_reserved_datanodes }}"
     shared_arbitrator: "{{ ndb_common_shared_arbitrator }}"
-    program: "{{ __ndb_common_paths.ndb_mgmd }}"
+    program: "{{ _ndb_common_paths.ndb_mgmd }}"
     version: "{{ __ndb_mgmd_version }}"
     host: "{{ __ndb_mgmd_own.host }}"
     reload: "{{ __ndb_mgmd_reload }}"
     confirm_restart: "{{ ndb_mgmd_confirm_restart }}"
-    owner: "{{ __ndb_common_owner }}"
-    group: "{{ __ndb_common_owner_group }}"
+    owner: "{{ _ndb_common_owner }}"
+    group: "{{ _ndb_common_owner_group }}"
   register: __ndb_mgmd_configuration
   throttle: 1
   changed_when: __ndb_mgmd_configuration is changed and not __ndb_mgmd_check

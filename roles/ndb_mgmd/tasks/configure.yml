@@ -3,7 +3,7 @@
   lambdafs.cluster.vm_files:
     files: "{{ __ndb_mgmd_files }}"
   register: __ndb_mgmd_written
-  when: __ndb_mgmd_files | lambdafs.cluster.differing_files(__ndb_common_server.fingerprints) | length > 0
+  when: __ndb_mgmd_files | lambdafs.cluster.differing_files(_ndb_common_server.fingerprints) | length > 0
 
 - name: Write config.ini unless the cluster already runs with it
   ansible.builtin.include_tasks:
@@ -15,4 +15,4 @@
   when: not __ndb_mgmd_steady
 
 - name: Save a copy of the configuration
-  ansible.builtin.import_tasks: keep.yml
+  ansible.builtin.import_tasks: save_config.yml

@@ -8,6 +8,6 @@
     device: ""
   register: __ndb_mgmd_data
   delegate_to: "{{ item.name }}"
-  loop: "{{ __ndb_common_nodes | selectattr('kind', '==', 'datanode') }}"
+  loop: "{{ _ndb_common_nodes | selectattr('kind', '==', 'datanode') }}"
   loop_control:
     label: "{{ item.name }}"

@@ -5,8 +5,8 @@
     tasks_from: preflight.yml
   vars:
     ndb_common_programs: "{{ __ndb_mgmd_programs }}"
-    __ndb_common_units: "{{ __ndb_mgmd_units }}"
-    __ndb_common_files: "{{ __ndb_mgmd_files }}"
+    _ndb_common_units: "{{ __ndb_mgmd_units }}"
+    _ndb_common_files: "{{ __ndb_mgmd_files }}"
 
 - name: Check that no unmanaged management server is running
   ansible.builtin.assert:
@@ -15,10 +15,10 @@
     quiet: true
   vars:
     __ndb_mgmd_foreign: >-
-      {{ __ndb_common_server.processes | lambdafs.cluster.ndb_foreign_server('ndb-mgmd.service', ndb_common_mgmd_port) }}
+      {{ _ndb_common_server.processes | lambdafs.cluster.ndb_foreign_server('ndb-mgmd.service', ndb_common_mgmd_port) }}
 
 - name: Gather the state of the data node hosts
-  ansible.builtin.import_tasks: look_data_nodes.yml
+  ansible.builtin.import_tasks: inspect_data_nodes.yml
 
 # Writes nothing: a configuration that the running cluster cannot accept fails before the first change
 - name: Check that the configuration can be applied to the cluster

@@ -2,7 +2,7 @@
 # The other management server keeps running and takes over as arbitrator
 - name: Query which data nodes are connected
   lambdafs.cluster.ndb_cluster_info:
-    connectstring: "{{ __ndb_common_connectstring }}"
+    connectstring: "{{ _ndb_common_connectstring }}"
   register: __ndb_mgmd_before
   when: inventory_hostname == __ndb_mgmd_restarted
 

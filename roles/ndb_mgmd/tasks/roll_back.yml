@@ -9,13 +9,13 @@
     group: "{{ ndb_common_group }}"
   register: __ndb_mgmd_restored
   delegate_to: "{{ item.name }}"
-  loop: "{{ __ndb_common_nodes | selectattr('kind', '==', 'mgmd') }}"
+  loop: "{{ _ndb_common_nodes | selectattr('kind', '==', 'mgmd') }}"
   loop_control:
     label: "{{ item.name }}"
   run_once: true
 
 - name: Save a copy of the configuration
-  ansible.builtin.import_tasks: keep.yml
+  ansible.builtin.import_tasks: save_config.yml
   vars:
     __ndb_mgmd_content: "{{ __ndb_mgmd_restored.results[0].content }}"
 

@@ -1,7 +1,7 @@
 ---
 # Restarts the servers that need it and changes nothing else
 - name: Gather the state of the management server's binary and units
-  ansible.builtin.import_tasks: look_unit.yml
+  ansible.builtin.import_tasks: inspect_unit.yml
 
 - name: Wait for the management server
   ansible.builtin.import_tasks: health.yml

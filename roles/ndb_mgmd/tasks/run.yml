@@ -2,7 +2,7 @@
 # The phases after preflight and install
 - name: Gather the host states if they are not current
   ansible.builtin.include_tasks:
-    file: look.yml
+    file: inspect.yml
     apply:
       tags: [ndb, configure, service, health]
   when: not __ndb_mgmd_known

@@ -1,6 +1,6 @@
 ---
 - name: Gather the state of management server and data node hosts
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
 
 # The first server must know of a second one before that one starts
 - name: Reload the configuration on running management servers
@@ -24,8 +24,8 @@
     enabled: true
     state: started
   when:
-    - not __ndb_common_server.units['ndb-mgmd-shutdown.service'].settled
-    - not ansible_check_mode or __ndb_common_server.units['ndb-mgmd-shutdown.service'].loaded
+    - not _ndb_common_server.units['ndb-mgmd-shutdown.service'].settled
+    - not ansible_check_mode or _ndb_common_server.units['ndb-mgmd-shutdown.service'].loaded
 
 - name: Wait for the management server
   ansible.builtin.include_tasks:

@@ -2,9 +2,9 @@
 # Both queries run before either fails, so that the error names every unhealthy node
 - name: Wait until every data node is started
   lambdafs.cluster.ndb_cluster_info:
-    connectstring: "{{ __ndb_common_connectstring }}"
+    connectstring: "{{ _ndb_common_connectstring }}"
     wait_for: started
-    node_ids: "{{ __ndb_common_nodes | selectattr('kind', '==', 'datanode') | map(attribute='id') }}"
+    node_ids: "{{ _ndb_common_nodes | selectattr('kind', '==', 'datanode') | map(attribute='id') }}"
     generations: true
     timeout: "{{ ndb_mgmd_verify_timeout }}"
   register: __ndb_mgmd_data_nodes
@@ -14,7 +14,7 @@
 
 - name: Wait until management servers and SQL nodes are connected
   lambdafs.cluster.ndb_cluster_info:
-    connectstring: "{{ __ndb_common_connectstring }}"
+    connectstring: "{{ _ndb_common_connectstring }}"
     wait_for: connected
     node_ids: "{{ __ndb_mgmd_other_ids }}"
     timeout: "{{ 1 if not __ndb_mgmd_data_nodes.met else ndb_mgmd_verify_timeout }}"

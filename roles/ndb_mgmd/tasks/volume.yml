@@ -1,13 +1,13 @@
 ---
 # Needs no connection, so it can run before the data nodes are created.
-# __ndb_mgmd_vm has memory_mib and vcpus of their instance type
+# _ndb_mgmd_vm has memory_mib and vcpus of their instance type
 - name: Check the size of the data volume
   when: lambdafs_ndb_datanode_data_volume_gib | int > 0
   vars:
     __ndb_mgmd_disk: >-
       {{ __ndb_mgmd_given | combine(ndb_mgmd_extra_parameters)
-         | lambdafs.cluster.ndb_needed_disk(ndb_mgmd_datanode_memory_mb | int or __ndb_mgmd_vm.memory_mib,
-                                            ndb_mgmd_datanode_cpus | int or __ndb_mgmd_vm.vcpus,
+         | lambdafs.cluster.ndb_needed_disk(ndb_mgmd_datanode_memory_mb | int or _ndb_mgmd_vm.memory_mib,
+                                            ndb_mgmd_datanode_cpus | int or _ndb_mgmd_vm.vcpus,
                                             ndb_mgmd_deployments | int, ndb_common_replicas | int) }}
     __ndb_mgmd_disk_advice: >-
       lambdafs_ndb_datanode_data_volume_gib is {{ lambdafs_ndb_datanode_data_volume_gib }}; expected

@@ -1,24 +1,24 @@
 ---
-__ndb_mgmd_own: "{{ __ndb_common_own | selectattr('kind', '==', 'mgmd') | first }}"
+__ndb_mgmd_own: "{{ _ndb_common_own | selectattr('kind', '==', 'mgmd') | first }}"
 __ndb_mgmd_own_address: "{{ __ndb_mgmd_own.host }}:{{ ndb_common_mgmd_port }}"
 __ndb_mgmd_config: "{{ ndb_mgmd_conf_dir }}/config.ini"
 __ndb_mgmd_unit: /etc/systemd/system/ndb-mgmd.service
 __ndb_mgmd_shutdown_unit: /etc/systemd/system/ndb-mgmd-shutdown.service
 __ndb_mgmd_files: >-
-  {{ [__lambdafs_needrestart, __ndb_common_client] + __ndb_mgmd_directories + __ndb_mgmd_unit_files }}
+  {{ [__lambdafs_needrestart, _ndb_common_client] + __ndb_mgmd_directories + __ndb_mgmd_unit_files }}
 __ndb_mgmd_directories:
   - path: "{{ ndb_mgmd_conf_dir }}"
     state: directory
-    owner: "{{ __ndb_common_owner }}"
-    group: "{{ __ndb_common_owner_group }}"
+    owner: "{{ _ndb_common_owner }}"
+    group: "{{ _ndb_common_owner_group }}"
     mode: "0750"
   - path: "{{ ndb_mgmd_data_dir }}"
     state: directory
-    owner: "{{ __ndb_common_owner }}"
-    group: "{{ __ndb_common_owner_group }}"
+    owner: "{{ _ndb_common_owner }}"
+    group: "{{ _ndb_common_owner_group }}"
     mode: "0750"
 __ndb_mgmd_unit_files:
-  - path: "{{ __ndb_common_library }}/ndb_await_data_nodes.py"
+  - path: "{{ _ndb_common_library }}/ndb_await_data_nodes.py"
     content: "{{ lookup('ansible.builtin.file', 'ndb_await_data_nodes.py', rstrip=false) }}"
     mode: "0644"
   - path: "{{ __ndb_mgmd_unit }}"
@@ -36,29 +36,29 @@ __ndb_mgmd_units:
   ndb-mgmd-shutdown.service: []
 # Whether the host state that this run gathered earlier is still current
 __ndb_mgmd_known: >-
-  {{ __lambdafs_complete | default(false) and 'ndb-mgmd.service' in __ndb_common_server.units }}
+  {{ __lambdafs_complete | default(false) and 'ndb-mgmd.service' in _ndb_common_server.units }}
 __ndb_mgmd_plan: "{{ ansible_play_hosts | lambdafs.cluster._ndb_mgmd_plan(hostvars) }}"
 # True if all servers run with the wanted units and configuration, so that this run has nothing to do
 __ndb_mgmd_steady: "{{ __ndb_mgmd_plan.steady }}"
 # True while the configuration is only validated, which is not reported as a change
 __ndb_mgmd_check: false
-__ndb_mgmd_service: "{{ __ndb_common_server.units['ndb-mgmd.service'] }}"
+__ndb_mgmd_service: "{{ _ndb_common_server.units['ndb-mgmd.service'] }}"
 __ndb_mgmd_starts: "{{ not __ndb_mgmd_service.running or __ndb_mgmd_service.restart_reasons | length > 0 }}"
-__ndb_mgmd_newcomers: "{{ (__ndb_mgmd_configuration | default({})).newcomers | default([]) }}"
+__ndb_mgmd_new_nodes: "{{ (__ndb_mgmd_configuration | default({})).newcomers | default([]) }}"
 
 # Memory and CPUs of the data node hosts, reusing what this run has already gathered
 __ndb_mgmd_ask: "{{ ndb_mgmd_datanode_memory_mb | int == 0 or ndb_mgmd_datanode_cpus | int == 0 }}"
 __ndb_mgmd_seen: >-
-  {{ ndb_common_datanode_hosts | map('extract', hostvars) | selectattr('__ndb_common_server', 'defined')
+  {{ ndb_common_datanode_hosts | map('extract', hostvars) | selectattr('_ndb_common_server', 'defined')
      | map(attribute='inventory_hostname') }}
 __ndb_mgmd_vms: >-
-  {{ (__ndb_mgmd_seen | map('extract', hostvars, '__ndb_common_server'))
-     + (__ndb_mgmd_looked.results | default([]) | rejectattr('skipped', 'defined')) }}
+  {{ (__ndb_mgmd_seen | map('extract', hostvars, '_ndb_common_server'))
+     + (__ndb_mgmd_inspected.results | default([]) | rejectattr('skipped', 'defined')) }}
 __ndb_mgmd_memory_mb: >-
   {{ ndb_mgmd_datanode_memory_mb | int or (__ndb_mgmd_vms | map(attribute='memory_mb') | min) }}
 __ndb_mgmd_cpus: "{{ ndb_mgmd_datanode_cpus | int or (__ndb_mgmd_vms | map(attribute='cpus') | min) }}"
 
-# The control node's copy of the configuration, written by tasks/keep.yml
+# The control node's copy of the configuration, written by tasks/save_config.yml
 __ndb_mgmd_kept_file: "{{ lambdafs_state_dir }}/ndb_config.ini"
 __ndb_mgmd_content: "{{ __ndb_mgmd_configuration.content | default('') }}"
 __ndb_mgmd_kept: >-
@@ -69,7 +69,7 @@ __ndb_mgmd_data_node_ids: >-
      | map(attribute='item.id') }}
 # The version to be installed, if the name of the archive or APT component contains it
 __ndb_mgmd_version: >-
-  {{ (__ndb_common_archive_name if __ndb_common_server.method == 'archive' else ndb_common_apt_component)
+  {{ (_ndb_common_archive_name if _ndb_common_server.method == 'archive' else ndb_common_apt_component)
      | regex_search('\d+\.\d+(\.\d+)?') | default('', true) }}
 
 # Data node parameters; the module computes the empty ones
@@ -101,5 +101,5 @@ __ndb_mgmd_given:
   TimeBetweenEpochs: "{{ ndb_mgmd_time_between_epochs }}"
   TimeBetweenGlobalCheckpoints: "{{ ndb_mgmd_time_between_global_checkpoints }}"
 
-__ndb_mgmd_other_ids: "{{ __ndb_common_nodes | rejectattr('kind', '==', 'datanode') | map(attribute='id') }}"
+__ndb_mgmd_other_ids: "{{ _ndb_common_nodes | rejectattr('kind', '==', 'datanode') | map(attribute='id') }}"
 __ndb_mgmd_node_problems: "{{ __ndb_mgmd_data_nodes | lambdafs.cluster._ndb_node_problems(__ndb_mgmd_others) }}"

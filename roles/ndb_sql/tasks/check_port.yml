@@ -7,4 +7,4 @@
     quiet: true
   vars:
     __ndb_sql_foreign: >-
-      {{ __ndb_common_server.processes | lambdafs.cluster.ndb_foreign_server('ndb-sql.service', ndb_sql_port) }}
+      {{ _ndb_common_server.processes | lambdafs.cluster.ndb_foreign_server('ndb-sql.service', ndb_sql_port) }}

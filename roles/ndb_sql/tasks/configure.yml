@@ -3,12 +3,12 @@
   lambdafs.cluster.vm_files:
     files: "{{ __ndb_sql_files }}"
   register: __ndb_sql_written
-  when: __ndb_sql_files | lambdafs.cluster.differing_files(__ndb_common_server.fingerprints) | length > 0
+  when: __ndb_sql_files | lambdafs.cluster.differing_files(_ndb_common_server.fingerprints) | length > 0
 
 - name: Configure AppArmor for mysqld
   ansible.builtin.include_tasks: apparmor.yml
-  when: __ndb_common_server.apparmor_profiles.mysqld | length > 0
+  when: _ndb_common_server.apparmor_profiles.mysqld | length > 0
 
 - name: Prepare the data directory of a stopped SQL node
   ansible.builtin.include_tasks: data_dir.yml
-  when: not __ndb_sql_service.running
+  when: not _ndb_sql_service.running

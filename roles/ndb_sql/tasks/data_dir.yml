@@ -9,7 +9,7 @@
 
 - name: Initialize the MySQL data directory
   ansible.builtin.include_tasks:
-    file: initialise.yml
+    file: initialize.yml
     apply:
       tags: [ndb, configure]
   when: not __ndb_sql_data.stat.exists

@@ -1,7 +1,7 @@
 ---
 - name: Wait until the SQL nodes are connected to the cluster
   lambdafs.cluster.ndb_cluster_info:
-    connectstring: "{{ __ndb_common_connectstring }}"
+    connectstring: "{{ _ndb_common_connectstring }}"
     wait_for: connected
     node_ids: "{{ __ndb_sql_play_ids }}"
     timeout: "{{ ndb_sql_start_timeout }}"

@@ -2,9 +2,9 @@
 # Runs before nodes are restarted or upgraded: no data node may be missing, and neither topology nor schema may be changing
 - name: Wait until every data node is connected
   lambdafs.cluster.ndb_cluster_info:
-    connectstring: "{{ __ndb_common_connectstring }}"
+    connectstring: "{{ _ndb_common_connectstring }}"
     wait_for: connected
-    node_ids: "{{ __ndb_common_nodes | selectattr('kind', '==', 'datanode') | map(attribute='id') }}"
+    node_ids: "{{ _ndb_common_nodes | selectattr('kind', '==', 'datanode') | map(attribute='id') }}"
     generations: true
     timeout: "{{ ndb_sql_verify_timeout }}"
   register: __ndb_sql_cluster
@@ -25,7 +25,7 @@
     database: "{{ item }}"
     deployments: "{{ ndb_sql_deployments }}"
     count_rows: false
-  loop: "{{ __ndb_sql_databases }}"
+  loop: "{{ _ndb_sql_databases }}"
   register: __ndb_sql_schemas
   run_once: true
 

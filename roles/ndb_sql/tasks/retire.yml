@@ -1,11 +1,11 @@
 ---
 # Stops the SQL node on a host that should no longer run one
 - name: Gather the SQL node state
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
 
 - name: Stop and disable the SQL node
   ansible.builtin.systemd_service:
     name: ndb-sql.service
     enabled: false
     state: stopped
-  when: __ndb_sql_service.loaded
+  when: _ndb_sql_service.loaded

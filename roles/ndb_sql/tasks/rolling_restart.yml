@@ -1,14 +1,14 @@
 ---
 # Restarts the servers that need it and changes nothing else
 - name: Gather the SQL node state
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
 
 - name: Check SQL node health before the restart
   ansible.builtin.import_tasks: health.yml
 
 - name: Record whether the SQL node needs a restart
   ansible.builtin.set_fact:
-    __ndb_sql_restart_pending: "{{ __ndb_sql_service.restart_reasons | length > 0 }}"
+    __ndb_sql_restart_pending: "{{ _ndb_sql_service.restart_reasons | length > 0 }}"
 
 - name: Restart the SQL nodes one at a time
   ansible.builtin.include_tasks: restart.yml

@@ -8,6 +8,6 @@
     prune: "{{ ndb_sql_schema_prune }}"
     confirm_loss: "{{ ndb_sql_schema_confirm_loss }}"
     on_drift: "{{ ndb_sql_schema_on_drift }}"
-  loop: "{{ __ndb_sql_databases }}"
+  loop: "{{ _ndb_sql_databases }}"
   run_once: true
   tags: [ndb, configure, namenodes]

@@ -1,7 +1,7 @@
 ---
 - name: Refresh the SQL node state after the changes
   ansible.builtin.include_tasks:
-    file: look.yml
+    file: inspect.yml
     apply:
       tags: [ndb, service]
   when: __ndb_sql_written is defined and __ndb_sql_written is changed
@@ -20,14 +20,14 @@
   retries: "{{ ndb_sql_start_timeout | int // 2 }}"
   delay: 2
   until: __ndb_sql_running is succeeded
-  when: __ndb_sql_service.running
+  when: _ndb_sql_service.running
 
 - name: Record whether the SQL node needs a restart
   ansible.builtin.set_fact:
-    __ndb_sql_restart_pending: "{{ __ndb_sql_service.restart_reasons | length > 0 or __ndb_sql_unknown_data_nodes | int > 0 }}"
+    __ndb_sql_restart_pending: "{{ _ndb_sql_service.restart_reasons | length > 0 or __ndb_sql_unknown_data_nodes | int > 0 }}"
 
 - name: Start or restart the SQL nodes as needed
-  ansible.builtin.include_tasks: bring.yml
+  ansible.builtin.include_tasks: converge.yml
   when: not __ndb_sql_steady
 
 - name: Create or update the file system account

@@ -4,7 +4,7 @@
     file: verify_database.yml
     apply:
       tags: [ndb, health]
-  loop: "{{ __ndb_sql_databases }}"
+  loop: "{{ _ndb_sql_databases }}"
   loop_control:
     loop_var: __ndb_sql_checked
   tags: [ndb, health]

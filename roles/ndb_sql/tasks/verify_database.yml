@@ -1,7 +1,7 @@
 ---
 - name: Write, read and delete a test row with the file system account
   lambdafs.cluster.ndb_sql_probe:
-    login_host: "{{ (__ndb_common_own | selectattr('kind', '==', 'sql') | first).host }}"
+    login_host: "{{ (_ndb_common_own | selectattr('kind', '==', 'sql') | first).host }}"
     login_port: "{{ ndb_sql_port }}"
     login_user: "{{ ndb_sql_user }}"
     login_password: "{{ ndb_sql_password }}"

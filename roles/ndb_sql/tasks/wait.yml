@@ -1,7 +1,7 @@
 ---
 - name: Wait until the SQL node is connected to the cluster
   lambdafs.cluster.ndb_cluster_info:
-    connectstring: "{{ __ndb_common_connectstring }}"
+    connectstring: "{{ _ndb_common_connectstring }}"
     wait_for: connected
     node_ids: ["{{ __ndb_sql_id }}"]
     timeout: "{{ ndb_sql_start_timeout }}"

@@ -9,8 +9,8 @@ __ndb_sql_files:
     mode: "0755"
   - path: "{{ ndb_sql_data_dir | dirname }}"
     state: directory
-    owner: "{{ __ndb_common_owner }}"
-    group: "{{ __ndb_common_owner_group }}"
+    owner: "{{ _ndb_common_owner }}"
+    group: "{{ _ndb_common_owner_group }}"
     mode: "0750"
   - path: "{{ __ndb_sql_my_cnf }}"
     content: "{{ lookup('ansible.builtin.template', 'my.cnf.j2') }}"
@@ -22,14 +22,14 @@ __ndb_sql_files:
     content: "{{ lookup('ansible.builtin.template', 'ndb-sql.service.j2') }}"
     mode: "0644"
 __ndb_sql_programs: [mysqld]
-__ndb_sql_service: "{{ __ndb_common_server.units['ndb-sql.service'] }}"
+_ndb_sql_service: "{{ _ndb_common_server.units['ndb-sql.service'] }}"
 # In check mode, a new host has no server to connect to
-__ndb_sql_serves: "{{ not ansible_check_mode or __ndb_sql_service.running }}"
+__ndb_sql_serves: "{{ not ansible_check_mode or _ndb_sql_service.running }}"
 
-__ndb_sql_id: "{{ (__ndb_common_own | selectattr('kind', '==', 'sql') | first).id }}"
-__ndb_sql_nodes: "{{ __ndb_common_nodes | selectattr('kind', '==', 'sql') }}"
+__ndb_sql_id: "{{ (_ndb_common_own | selectattr('kind', '==', 'sql') | first).id }}"
+__ndb_sql_nodes: "{{ _ndb_common_nodes | selectattr('kind', '==', 'sql') }}"
 __ndb_sql_play_ids: "{{ __ndb_sql_nodes | selectattr('name', 'in', ansible_play_hosts) | map(attribute='id') }}"
-__ndb_sql_data_nodes: "{{ __ndb_common_nodes | selectattr('kind', '==', 'datanode') | length }}"
+__ndb_sql_data_nodes: "{{ _ndb_common_nodes | selectattr('kind', '==', 'datanode') | length }}"
 __ndb_sql_engine_query: SELECT SUPPORT FROM information_schema.ENGINES WHERE ENGINE = 'ndbcluster'
 __ndb_sql_unknown_data_nodes: >-
   {{ __ndb_sql_data_nodes | int - __ndb_sql_running.query_result[1][0].Value | int
@@ -47,8 +47,8 @@ __ndb_sql_tls_settings: >-
 # The role depends on these, so ndb_sql_extra_settings must not override them
 __ndb_sql_fixed_settings:
   user: "{{ ndb_common_user }}"
-  basedir: "{{ __ndb_common_base_dir }}"
-  plugin_dir: "{{ __ndb_common_plugin_dir }}"
+  basedir: "{{ _ndb_common_base_dir }}"
+  plugin_dir: "{{ _ndb_common_plugin_dir }}"
   datadir: "{{ ndb_sql_data_dir }}"
   socket: "{{ ndb_sql_socket }}"
   pid_file: "{{ ndb_sql_socket | dirname }}/mysqld.pid"
@@ -62,7 +62,7 @@ __ndb_sql_fixed_settings:
   plugin_load_add: auth_socket.so
   init_file: "{{ __ndb_sql_init_file }}"
   ndbcluster: "ON"
-  ndb_connectstring: "{{ __ndb_common_connectstring }}"
+  ndb_connectstring: "{{ _ndb_common_connectstring }}"
   ndb_nodeid: "{{ __ndb_sql_id }}"
   server_id: "{{ __ndb_sql_id }}"
 __ndb_sql_settings: >-
@@ -74,7 +74,7 @@ __ndb_sql_settings: >-
      | combine(ndb_sql_extra_settings, __ndb_sql_tls_settings, __ndb_sql_fixed_settings) }}
 __ndb_sql_reserved_settings: "{{ ndb_sql_extra_settings | intersect(__ndb_sql_fixed_settings) }}"
 
-__ndb_sql_databases: "{{ [ndb_sql_database] + ndb_sql_further_databases }}"
+_ndb_sql_databases: "{{ [ndb_sql_database] + ndb_sql_further_databases }}"
 
 # The salt is specific to the account and the same on every run, so that the hash on the server can be compared
 __ndb_sql_account_salt: "{{ ('lambdafs:' ~ lambdafs_cluster_name ~ ':' ~ ndb_sql_user) | hash('sha1') | truncate(20, true, '') }}"
@@ -82,6 +82,6 @@ __ndb_sql_account_salt: "{{ ('lambdafs:' ~ lambdafs_cluster_name ~ ':' ~ ndb_sql
 # NDB_STORED_USER: shares the account among all SQL nodes. USAGE: MySQL reports it for every account
 __ndb_sql_account_privileges: >-
   {{ {'*.*': 'USAGE,NDB_STORED_USER', 'ndbinfo.*': 'SELECT'}
-     | combine(dict(__ndb_sql_databases | map('regex_replace', '$', '.*') | product(['SELECT,INSERT,UPDATE,DELETE,DROP']))) }}
+     | combine(dict(_ndb_sql_databases | map('regex_replace', '$', '.*') | product(['SELECT,INSERT,UPDATE,DELETE,DROP']))) }}
 
 __ndb_sql_schema_problems: "{{ __ndb_sql_schema | lambdafs.cluster._ndb_schema_problems }}"

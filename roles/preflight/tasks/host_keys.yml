@@ -13,7 +13,7 @@
   delegate_to: localhost
   when:
     - lambdafs_connection == 'public' and groups['all'] | length > 0
-    - "'__aws_network_operator' not in hostvars['localhost']" # the aws_network role has already allowed it
+    - "'_aws_network_operator' not in hostvars['localhost']" # the aws_network role has already allowed it
 
 - name: Collect the SSH host keys of the VMs
   lambdafs.cluster.ec2_host_keys:
@@ -22,10 +22,10 @@
     project: "{{ lambdafs_project }}"
     path: "{{ lambdafs_state_dir }}/known_hosts"
     instances: "{{ __preflight_listed_vms | default(omit) }}"
-    timeout: "{{ lambdafs_host_keys_timeout if __preflight_needs_all_keys | default(true) else 0 }}"
-  register: __preflight_host_keys
+    timeout: "{{ lambdafs_host_keys_timeout if _preflight_needs_all_keys | default(true) else 0 }}"
+  register: _preflight_host_keys
   # A rescue would not work: when a run_once task fails, Ansible drops all other hosts
-  failed_when: __preflight_host_keys is failed and __preflight_needs_all_keys | default(true)
+  failed_when: _preflight_host_keys is failed and _preflight_needs_all_keys | default(true)
   connection: local
   delegate_to: localhost
   when: lambdafs_host_keys == 'console'

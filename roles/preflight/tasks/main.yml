@@ -39,7 +39,7 @@
         cluster_name: "{{ lambdafs_cluster_name }}"
         project: "{{ lambdafs_project }}"
         offers_file: "{{ __lambdafs_offers_file }}"
-        tiers: "{{ __preflight_tiers }}"
+        tiers: "{{ _preflight_tiers }}"
         availability_zones: "{{ __lambdafs_availability_zones }}"
         ubuntu_release: "{{ preflight_ubuntu_release }}"
         key_name: "{{ lambdafs_key_name }}"
@@ -50,7 +50,7 @@
         eks_authentication_mode: "{{ lambdafs_eks_authentication_mode }}"
         eks_public_cidrs: "{{ __lambdafs_eks_endpoint_cidrs if lambdafs_eks_endpoint_public | bool else [] }}"
         policy: "{{ __preflight_policy }}"
-      register: __preflight_account
+      register: _preflight_account
 
     - name: Check the volume size of new data nodes
       ansible.builtin.import_role:
@@ -58,15 +58,15 @@
         tasks_from: volume.yml
         rolespec_validate: false
       vars:
-        __ndb_mgmd_vm: "{{ __preflight_account.instance_types[lambdafs_ndb_datanode_instance_type] }}"
+        _ndb_mgmd_vm: "{{ _preflight_account.instance_types[lambdafs_ndb_datanode_instance_type] }}"
       when:
         - lambdafs_ndb_datanode_count | int > groups['ndb_datanode'] | default([]) | length
-        - lambdafs_ndb_datanode_instance_type in __preflight_account.instance_types | default({})
+        - lambdafs_ndb_datanode_instance_type in _preflight_account.instance_types | default({})
 
     - name: Store the selected AMIs and Availability Zones as facts
       ansible.builtin.set_fact:
-        preflight_images: "{{ __preflight_account.images }}"
-        preflight_zones: "{{ __preflight_account.zones }}"
+        preflight_images: "{{ _preflight_account.images }}"
+        preflight_zones: "{{ _preflight_account.zones }}"
 
     - name: Check that new instances will have the λFS and HopsFS software
       ansible.builtin.include_role:

@@ -6,7 +6,7 @@
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     kinds: [instances]
-  register: __preflight_vms
+  register: _preflight_vms
   connection: local
   delegate_to: localhost
   when: not hostvars['localhost'].__preflight_vms_unchanged | default(false)

@@ -15,7 +15,7 @@ __preflight_published_images:
     namenode_hopsfs: ami-093cb0299f0b291e6
 
 # The instances to check, and the resources that are billed by the hour once all of them exist
-__preflight_tiers: "{{ __preflight_plan.tiers }}"
+_preflight_tiers: "{{ __preflight_plan.tiers }}"
 __preflight_paid: "{{ __preflight_plan.billed }}"
 __preflight_plan: "{{ __lambdafs_tier_settings | lambdafs.cluster._tier_plan(__preflight_context) }}"
 __preflight_context:
@@ -49,25 +49,25 @@ __preflight_deployment:
 __preflight_other_deployment: >-
   {{ __lambdafs_inventory | default({}) | lambdafs.cluster.other_deployment(__preflight_deployment) }}
 __preflight_instances: >-
-  {{ (hostvars['localhost'].__preflight_account if __preflight_vms is skipped else __preflight_vms).resources.instances }}
+  {{ (hostvars['localhost']._preflight_account if _preflight_vms is skipped else _preflight_vms).resources.instances }}
 __preflight_vm_problems: >-
   {{ __preflight_instances
      | lambdafs.cluster.vm_problems(groups['all'], hostvars, __preflight_deployment, ansible_inventory_sources,
                                     [] if __preflight_creates_vms else __preflight_vm_tiers, ansible_run_tags) }}
 # In check mode, VMs that the run would create or start are not reported as missing
-__preflight_creates_vms: "{{ ansible_check_mode and '__aws_compute_found' in hostvars['localhost'] }}"
-# A playbook that needs only some tiers lists them in __preflight_required_tiers
+__preflight_creates_vms: "{{ ansible_check_mode and '_aws_compute_found' in hostvars['localhost'] }}"
+# A playbook that needs only some tiers lists them in _preflight_required_tiers
 __preflight_vm_tiers: >-
-  {{ __lambdafs_vm_tiers | selectattr('name', 'in', __preflight_required_tiers) if __preflight_required_tiers is defined
+  {{ __lambdafs_vm_tiers | selectattr('name', 'in', _preflight_required_tiers) if _preflight_required_tiers is defined
      else __lambdafs_vm_tiers }}
 __preflight_provisioning_tags: [provision, compute, scaling, network, eks, preflight]
 
 # Whether provisioning created, started or replaced no VM, and whether the inventory matches the running instances
 __preflight_no_vm_changes: >-
-  {{ __aws_compute_found is defined and __aws_compute_settled
-     and __aws_scaling_plan is defined and __aws_scaling_steady and aws_scaling_refresh | length == 0 }}
+  {{ _aws_compute_found is defined and _aws_compute_settled
+     and _aws_scaling_plan is defined and _aws_scaling_steady and aws_scaling_refresh | length == 0 }}
 __preflight_inventory_is_current: >-
-  {{ __preflight_account.resources.instances | default([])
+  {{ _preflight_account.resources.instances | default([])
      | lambdafs.cluster._inventory_is_current(groups['aws_ec2'] | default([]), hostvars) }}
 
 # Groups that plays exclude. left_out has the VMs that exceed their tier's count, and the file system VMs if there is no

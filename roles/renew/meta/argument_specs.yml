@@ -5,7 +5,7 @@ argument_specs:
     description:
       - Sets the fact C(renew_due) to the secrets that must be distributed, out of V(certificate), V(ndb_password) and
         V(ssh_key).
-      - Runs on the control node, after the entry point C(look_at_password) of the role ndb_sql has run on the SQL nodes.
+      - Runs on the control node, after the entry point C(inspect_password) of the role ndb_sql has run on the SQL nodes.
     author:
       - lambdafs.cluster developers (@lambdafs)
     version_added: 0.2.0

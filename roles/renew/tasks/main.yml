@@ -2,14 +2,14 @@
 - name: Inspect the OpenWhisk API certificate
   ansible.builtin.include_role:
     name: lambdafs.cluster.eks_openwhisk
-    tasks_from: look_at_certificate.yml
+    tasks_from: inspect_certificate.yml
     public: true
   when: lambdafs_eks | bool
 
 - name: Inspect the SSH key pair of drivers and clients
   ansible.builtin.include_role:
     name: lambdafs.cluster.driver_vm
-    tasks_from: look_at_key.yml
+    tasks_from: inspect_key.yml
     public: true
 
 - name: Check that the secrets exist and can be rotated
@@ -51,7 +51,7 @@
     tasks_from: operation.yml
     rolespec_validate: false
   vars:
-    __state_started:
+    _state_started:
       rotation: [ndb_password]
   when: "'ndb_password' in __renew_makes"
 

@@ -1,17 +1,17 @@
 ---
 # The account as an SQL node has reported it
 __renew_account: >-
-  {{ groups['all'] | map('extract', hostvars) | map(attribute='__ndb_sql_account', default={}) | select | first
+  {{ groups['all'] | map('extract', hostvars) | map(attribute='_ndb_sql_account', default={}) | select | first
      | default({'exists': false}) }}
-__renew_ends: "{{ (__eks_openwhisk_certificate_info | default({})).not_after | default('') }}"
+__renew_ends: "{{ (_eks_openwhisk_certificate_info | default({})).not_after | default('') }}"
 __renew_soon: "{{ '%Y%m%d%H%M%SZ' | strftime(now().timestamp() + renew_certificate_days | int * 86400, utc=true) }}"
 
 # `interrupted` means that a new secret was generated, but not all of its users have it yet
 __renew_found:
   certificate:
     exists: "{{ __renew_ends | length > 0 }}"
-    user_supplied: "{{ __eks_openwhisk_own_certificate | default(false) }}"
-    interrupted: "{{ __eks_openwhisk_renewing | default(false) }}"
+    user_supplied: "{{ _eks_openwhisk_own_certificate | default(false) }}"
+    interrupted: "{{ _eks_openwhisk_renewing | default(false) }}"
     due: "{{ __renew_ends < __renew_soon }}"
     state: >-
       OpenWhisk API certificate expires on {{ [__renew_ends[:4], __renew_ends[4:6], __renew_ends[6:8]] | join('-') }}
@@ -24,9 +24,9 @@ __renew_found:
     state: NDB password of the file systems is {{ __renew_account.age_days | default(0) }} days old
     setting: lambdafs_ndb_password
   ssh_key:
-    exists: "{{ __driver_vm_key_stat.stat.exists }}"
+    exists: "{{ _driver_vm_key_stat.stat.exists }}"
     user_supplied: "{{ driver_vm_ssh_key | dirname != lambdafs_state_dir }}"
-    interrupted: "{{ __driver_vm_key_renewing }}"
+    interrupted: "{{ _driver_vm_key_renewing }}"
     due: false
     state: SSH key pair of drivers and clients does not expire
     setting: driver_vm_ssh_key

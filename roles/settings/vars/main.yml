@@ -93,7 +93,7 @@ __lambdafs_ndb_programs: >-
      + (['mysqld'] if inventory_hostname in __lambdafs_ndb_sql_hosts else []) }}
 
 # Whether EC2 started the VM within the last 15 minutes, so that it may still be booting
-__lambdafs_is_young: >-
+__lambdafs_may_be_booting: >-
   {{ ec2_launch_time | default('unknown') | string | replace(' ', 'T')
      > '%Y-%m-%dT%H:%M:%S' | strftime(now().timestamp() - 900, utc=true) }}
 
@@ -129,7 +129,7 @@ __lambdafs_aws: "{{ __lambdafs_aws_beside if __lambdafs_aws_beside is file else 
 
 # The resources that the roles preflight and aws_compute have listed in this run, and whether the network existed then
 __lambdafs_listed: >-
-  {{ [__preflight_account | default({}), __aws_compute_found | default({})] | map(attribute='resources', default={}) | combine }}
+  {{ [_preflight_account | default({}), _aws_compute_found | default({})] | map(attribute='resources', default={}) | combine }}
 __lambdafs_has_network: >-
   {{ (__lambdafs_private_subnet_cidrs + __lambdafs_public_subnet_cidrs)
      is subset(__lambdafs_listed.subnets | default([]) | map(attribute='cidr_block'))

@@ -3,7 +3,7 @@
 - name: Inspect the software installed on the driver
   ansible.builtin.import_role:
     name: lambdafs.cluster.driver_vm
-    tasks_from: look.yml
+    tasks_from: inspect.yml
     public: true
   become: true
 
@@ -16,7 +16,7 @@
         java_home: "{{ driver_vm_java_home }}"
         benchmark_dir: "{{ driver_vm_benchmark_dir }}"
         basic_test_jar: "{{ driver_vm_basic_test_jar }}"
-        library_path: "{{ __driver_vm_library_path + __software_export_library_path }}"
+        library_path: "{{ _driver_vm_library_path + __software_export_library_path }}"
         owner: "{{ lambdafs_ssh_user }}"
       become: true
       register: __software_export_packed

@@ -11,11 +11,11 @@
 - name: Check that the run includes the drivers and the control node
   ansible.builtin.assert:
     that:
-      - __software_export_drivers | length > 0
-      - (__software_export_drivers + ['localhost']) is subset(ansible_play_hosts_all)
+      - _software_export_drivers | length > 0
+      - (_software_export_drivers + ['localhost']) is subset(ansible_play_hosts_all)
     fail_msg: >-
-      {{ '--limit excludes some of ' ~ (__software_export_drivers + ['localhost']) | join(', ') ~ ', expected all: remove it'
-         if __software_export_drivers
+      {{ '--limit excludes some of ' ~ (_software_export_drivers + ['localhost']) | join(', ') ~ ', expected all: remove it'
+         if _software_export_drivers
          else 'Found no running driver, expected one to copy the software from: run site.yml --tags provision' }}
     quiet: true
   run_once: true

@@ -2,9 +2,9 @@
 # Runs on the control node, after download.yml on the drivers
 - name: Check that every driver has packed its software
   ansible.builtin.assert:
-    that: __software_export_archives | length == __software_export_drivers | length
+    that: __software_export_archives | length == _software_export_drivers | length
     fail_msg: >-
-      {{ __software_export_archives | length }} of the drivers {{ __software_export_drivers | join(', ') }} packed their
+      {{ __software_export_archives | length }} of the drivers {{ _software_export_drivers | join(', ') }} packed their
       software, expected all; the bundle was not changed: fix the failure above and run again
     quiet: true
 

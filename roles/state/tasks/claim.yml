@@ -5,5 +5,5 @@
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     directory: "{{ lambdafs_state_dir }}"
-    earlier: "{{ __lambdafs_identity | default({}) }}"
+    earlier: "{{ _state_deployment | default({}) }}"
     claim: true

@@ -5,7 +5,7 @@
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     directory: "{{ lambdafs_state_dir }}"
-    earlier: "{{ __lambdafs_identity | default({}) }}"
+    earlier: "{{ _state_deployment | default({}) }}"
   register: __state_identity
   # A run that changes nothing can still report what it reaches without AWS
   failed_when: __state_identity.is_rejected is defined or (__state_identity.msg is defined and state_lock | bool)
@@ -13,7 +13,7 @@
 # Unlike a registered result, a fact survives a later import that is skipped
 - name: Store the identity of the deployment
   ansible.builtin.set_fact:
-    __lambdafs_identity: "{{ __state_identity }}"
+    _state_deployment: "{{ __state_identity }}"
   when: __state_identity.is_first | default(false)
 
 - name: Print the account and region

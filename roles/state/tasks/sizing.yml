@@ -5,10 +5,10 @@
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     group_name: "{{ lambdafs_security_group_name }}"
-    stage: "{{ __state_sizing_stage }}"
+    stage: "{{ _state_sizing_stage }}"
     settings: "{{ dict(__state_sizing_names | zip(query('ansible.builtin.vars', *__state_sizing_names))) }}"
     known_tags: "{{ __lambdafs_sizing_tags | default({}) }}"
-    pending: "{{ __state_sizing_pending | default({}) }}"
+    pending: "{{ _state_sizing_pending | default({}) }}"
   vars:
     __state_sizing_names: >-
       {{ query('ansible.builtin.varnames',

@@ -1,5 +1,5 @@
 ---
-# On the control node. Sets __lambdafs_unfinished
+# On the control node. Sets _state_unfinished
 - name: List the resources that record unfinished operations
   lambdafs.cluster.aws_deployment_info:
     region: "{{ lambdafs_region }}"
@@ -24,17 +24,17 @@
 
 - name: Decide what to do about unfinished operations
   ansible.builtin.set_fact:
-    __lambdafs_unfinished: >-
+    _state_unfinished: >-
       {{ __lambdafs_scope
-         | lambdafs.cluster._unfinished_plan(__state_evidence, __state_settings, __unfinished_checkpoint | default('only')) }}
+         | lambdafs.cluster._unfinished_plan(__state_evidence, __state_settings, _state_checkpoint | default('only')) }}
 
 - name: Check that no unfinished operation prevents this run
   ansible.builtin.assert:
-    that: __lambdafs_unfinished.refusal | length == 0
-    fail_msg: "{{ __lambdafs_unfinished.refusal }}"
+    that: _state_unfinished.refusal | length == 0
+    fail_msg: "{{ _state_unfinished.refusal }}"
     quiet: true
 
 - name: Report the unfinished operations
   ansible.builtin.debug:
-    msg: "{{ __lambdafs_unfinished.notice }}"
-  when: __lambdafs_unfinished.notice | length > 0 and __lambdafs_scope.playbook != 'status'
+    msg: "{{ _state_unfinished.notice }}"
+  when: _state_unfinished.notice | length > 0 and __lambdafs_scope.playbook != 'status'

@@ -3,9 +3,9 @@
 __state_path: "/{{ lambdafs_project }}/{{ lambdafs_cluster_name }}"
 
 # Unfinished operations. The first of two checks directly follows the preflight checks, and reuses their listing
-__state_known: "{{ __lambdafs_listed if __unfinished_checkpoint | default('') == 'first' else {} }}"
+__state_known: "{{ __lambdafs_listed if _state_checkpoint | default('') == 'first' else {} }}"
 __state_unlisted_kinds: >-
-  {{ (['instances', 'security_groups'] + ([] if __unfinished_checkpoint is defined else ['auto_scaling_groups']))
+  {{ (['instances', 'security_groups'] + ([] if _state_checkpoint is defined else ['auto_scaling_groups']))
      | difference(__state_known) }}
 __state_resources: "{{ __state_known | combine(__state_listed.resources | default({})) }}"
 __state_queries_ndb: "{{ __lambdafs_scope.playbook != 'status' or 'ndb' not in ansible_skip_tags }}"

@@ -7,15 +7,15 @@
     - name: Inspect the SQL node and load the ndb_sql variables
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_sql
-        tasks_from: look.yml
+        tasks_from: inspect.yml
         public: true
 
     - name: Query the state and memory usage of the NDB nodes
       lambdafs.cluster.ndb_cluster_info:
-        connectstring: "{{ __ndb_common_connectstring }}"
-        login_socket: "{{ ndb_sql_socket if __status_ndb_serves and __ndb_common_server.pymysql else omit }}"
+        connectstring: "{{ _ndb_common_connectstring }}"
+        login_socket: "{{ ndb_sql_socket if __status_ndb_serves and _ndb_common_server.pymysql else omit }}"
       register: __status_ndb
-      when: not (__ndb_common_server.unreachable | default(false))
+      when: not (_ndb_common_server.unreachable | default(false))
 
     - name: Inspect the metadata schema
       lambdafs.cluster.ndb_schema_info:
@@ -30,7 +30,7 @@
       lambdafs.cluster.hopsfs_namespace_info:
         login_socket: "{{ ndb_sql_socket }}"
         database: "{{ item }}"
-      loop: "{{ __ndb_sql_databases }}"
+      loop: "{{ _ndb_sql_databases }}"
       register: __status_namespaces
       when: __status_ndb_serves
   rescue:

@@ -7,12 +7,12 @@
     - name: Inspect the ZooKeeper server and load the zookeeper variables
       ansible.builtin.import_role:
         name: lambdafs.cluster.zookeeper
-        tasks_from: look.yml
+        tasks_from: inspect.yml
         public: true
 
     - name: Query all ZooKeeper servers from the first reachable VM
       lambdafs.cluster.zookeeper_info:
-        servers: "{{ __zookeeper_questions }}"
+        servers: "{{ _zookeeper_queries }}"
       register: __status_ensemble
       when: inventory_hostname == __status_query_host
 
@@ -22,7 +22,7 @@
         count: "{{ zookeeper_deployments }}"
         prefix: "{{ zookeeper_tree_prefix }}"
       vars:
-        __status_leader: "{{ __zookeeper_questions | selectattr('name', 'eq', __status_ensemble.leader) | first }}"
+        __status_leader: "{{ _zookeeper_queries | selectattr('name', 'eq', __status_ensemble.leader) | first }}"
       check_mode: true
       diff: false
       changed_when: false # in check mode it only compares

@@ -18,12 +18,12 @@ __status_resources: "{{ __status_rest.resources | default(__status_listed.resour
 
 __status_ssh_problem: >-
   {{
-    'no SSH: ' ~ __zookeeper_server.msg | regex_replace('^Task failed: ', '')
-    if __zookeeper_server.unreachable | default(false) else ''
+    'no SSH: ' ~ _zookeeper_server.msg | regex_replace('^Task failed: ', '')
+    if _zookeeper_server.unreachable | default(false) else ''
   }}
 # The first of the VMs that have been reached so far
 __status_query_host: >-
-  {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__zookeeper_server.installed', 'defined')
+  {{ ansible_play_hosts | map('extract', hostvars) | selectattr('_zookeeper_server.installed', 'defined')
      | map(attribute='inventory_hostname') | first | default('') }}
 __status_zookeeper:
   name: "{{ inventory_hostname }}"
@@ -35,14 +35,14 @@ __status_zookeeper:
   missing: "{{ __status_tree.created | default([]) }}"
   roots: "{{ zookeeper_deployments | int }}"
 __status_ndb_serves: >-
-  {{ not (__ndb_common_server.unreachable | default(false))
-     and __ndb_common_server.units['ndb-sql.service'].running | default(false) }}
+  {{ not (_ndb_common_server.unreachable | default(false))
+     and _ndb_common_server.units['ndb-sql.service'].running | default(false) }}
 __status_ndb_view:
   name: "{{ inventory_hostname }}"
   problem: >-
     {{ __status_ndb_problem
-       | default('no SSH: ' ~ __ndb_common_server.msg | regex_replace('^Task failed: ', '')
-                 if __ndb_common_server.unreachable | default(false) else '') }}
+       | default('no SSH: ' ~ _ndb_common_server.msg | regex_replace('^Task failed: ', '')
+                 if _ndb_common_server.unreachable | default(false) else '') }}
   nodes: "{{ __status_ndb.nodes | default([]) }}"
   schema: >-
     {{ __status_schema | default({})
@@ -57,16 +57,16 @@ __status_ndb_answers: >-
 __status_answers: "{{ groups['zookeeper'] | default([]) | lambdafs.cluster._status_answers(hostvars, '__status_answer') }}"
 __status_openwhisk:
   problem: "{{ __status_openwhisk_problem | default('') }}"
-  stopped: "{{ __eks_openwhisk_status_nodes.resources | default([none]) | length == 0 }}"
+  stopped: "{{ _eks_openwhisk_status_nodes.resources | default([none]) | length == 0 }}"
   release: >-
-    {{ __eks_openwhisk_listed_releases.stdout | default('[]', true) | from_json | first | default({}) | dict2items
+    {{ _eks_openwhisk_listed_releases.stdout | default('[]', true) | from_json | first | default({}) | dict2items
        | selectattr('key', 'in', __status_release_keys) | items2dict }}
-  api_host: "{{ __eks_openwhisk_found_host | default('') }}"
+  api_host: "{{ _eks_openwhisk_found_host | default('') }}"
   wanted: "{{ lambdafs_namenode_deployments }}"
-  deployments: "{{ __eks_openwhisk_registered.deployments | default([]) }}"
+  deployments: "{{ _eks_openwhisk_registered.deployments | default([]) }}"
 __status_certificates: >-
-  {{ [{'what': "certificate of OpenWhisk's API", 'not_after': __eks_openwhisk_certificate_info.not_after}]
-     if (__eks_openwhisk_certificate_info | default({})).not_after is defined else [] }}
+  {{ [{'what': "certificate of OpenWhisk's API", 'not_after': _eks_openwhisk_certificate_info.not_after}]
+     if (_eks_openwhisk_certificate_info | default({})).not_after is defined else [] }}
 __status_release_keys: [chart, name, namespace, revision, status]
 __status_report: >-
   {{
@@ -75,7 +75,7 @@ __status_report: >-
         lambdafs_cluster_name, lambdafs_region, __status_answers, __status_ndb_answers,
         __status_openwhisk_answer | default({}), __status_hosts, __status_certificates)
     | combine({'costs': __status_resources | lambdafs.cluster.aws_costs(lambdafs_region, aws_prices_found),
-               'problems': __status_differences, 'unfinished': __lambdafs_unfinished.operations | default([])})
+               'problems': __status_differences, 'unfinished': _state_unfinished.operations | default([])})
   }}
 __status_types: >-
   {{ (__status_resources.instances | map(attribute='instance_type'))

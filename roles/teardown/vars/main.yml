@@ -1,6 +1,6 @@
 ---
-__teardown_where: "{{ __lambdafs_identity.text }}"
-__teardown_plan: "{{ __teardown_found | lambdafs.cluster._teardown_plan(__lambdafs_identity, teardown_wait_timeout) }}"
+__teardown_where: "{{ _state_deployment.text }}"
+__teardown_plan: "{{ __teardown_found | lambdafs.cluster._teardown_plan(_state_deployment, teardown_wait_timeout) }}"
 __teardown_rest_ids: >-
   {{ __teardown_rest.resources.values() | flatten | map(attribute='id') | join(', ') }}
 __teardown_reasons: >-

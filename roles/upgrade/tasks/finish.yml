@@ -5,5 +5,5 @@
     tasks_from: operation.yml
     rolespec_validate: false
   vars:
-    __state_finished:
+    _state_finished:
       upgrade: "{{ __upgrade_tiers }}"

@@ -5,6 +5,6 @@
     tasks_from: operation.yml
     rolespec_validate: false
   vars:
-    __state_started:
+    _state_started:
       upgrade: "{{ __upgrade_tiers }}"
-    __state_note: "{{ __upgrade_archives }}"
+    _state_note: "{{ __upgrade_archives }}"

@@ -1,25 +1,25 @@
 ---
 - name: Gather server state after the installation
   ansible.builtin.include_tasks:
-    file: look.yml
+    file: inspect.yml
     apply:
       tags: [zookeeper, configure]
-  when: not __zookeeper_server.installed or not __zookeeper_server.user_exists or not __zookeeper_server.java
+  when: not _zookeeper_server.installed or not _zookeeper_server.user_exists or not _zookeeper_server.java
 
 - name: Write zoo.cfg and create the ZooKeeper directories
   lambdafs.cluster.zookeeper_config:
     path: "{{ zookeeper_conf_dir }}/zoo.cfg"
     settings: "{{ __zookeeper_settings }}"
-    server_id: "{{ __zookeeper_own.id }}"
+    server_id: "{{ _zookeeper_own.id }}"
     data_log_dir: "{{ zookeeper_data_log_dir }}"
     super_password_file: "{{ zookeeper_super_password_file }}"
     owner: "{{ __zookeeper_owner }}"
     group: "{{ __zookeeper_owner_group }}"
   register: __zookeeper_configured
-  when: not __zookeeper_server.configured | default(false)
+  when: not _zookeeper_server.configured | default(false)
 
 - name: Write the systemd units of ZooKeeper and its metrics exporter
   lambdafs.cluster.vm_files:
     files: "{{ __zookeeper_files }}"
   register: __zookeeper_units
-  when: __zookeeper_files | lambdafs.cluster.differing_files(__zookeeper_server.fingerprints) | length > 0
+  when: __zookeeper_files | lambdafs.cluster.differing_files(_zookeeper_server.fingerprints) | length > 0

@@ -4,11 +4,11 @@
     name: zookeeper-exporter.service
     daemon_reload: true
     enabled: true
-    state: "{{ 'restarted' if __zookeeper_server.exporter_restart_reasons | length > 0 else 'started' }}"
+    state: "{{ 'restarted' if _zookeeper_server.exporter_restart_reasons | length > 0 else 'started' }}"
   when:
     - __zookeeper_use_exporter
-    - not __zookeeper_server.exporter_settled or __zookeeper_server.exporter_restart_reasons | length > 0
-    - not ansible_check_mode or __zookeeper_server.exporter_loaded
+    - not _zookeeper_server.exporter_settled or _zookeeper_server.exporter_restart_reasons | length > 0
+    - not ansible_check_mode or _zookeeper_server.exporter_loaded
 
 - name: Stop and disable the metrics exporter if it is not needed
   ansible.builtin.systemd_service:
@@ -17,4 +17,4 @@
     state: stopped
   when:
     - not __zookeeper_use_exporter
-    - __zookeeper_server.exporter_loaded
+    - _zookeeper_server.exporter_loaded

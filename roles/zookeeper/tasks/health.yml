@@ -2,7 +2,7 @@
 - name: Wait until every member is in sync
   ansible.builtin.import_tasks: wait.yml
   vars:
-    __zookeeper_condition: synced
+    _zookeeper_condition: synced
   run_once: true
 
 - name: Check the metrics endpoint

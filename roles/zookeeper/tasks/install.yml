@@ -38,5 +38,5 @@
     apply:
       tags: [zookeeper, install]
   when:
-    - __zookeeper_server.method == 'archive'
-    - not __zookeeper_server.installed
+    - _zookeeper_server.method == 'archive'
+    - not _zookeeper_server.installed

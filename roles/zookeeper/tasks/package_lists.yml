@@ -10,4 +10,4 @@
   changed_when: false
 
 - name: Gather the version of the ZooKeeper package
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml

@@ -31,7 +31,7 @@
   run_once: true
 
 - name: Gather ZooKeeper server state
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
   vars:
     __zookeeper_compares: true
 
@@ -47,29 +47,29 @@
   vars:
     __zookeeper_wrong: "{{ __zookeeper_checks | rejectattr('ok') | map(attribute='message') }}"
     __zookeeper_checks:
-      - ok: "{{ __zookeeper_missing_packages | length == 0 or __zookeeper_server.apt }}"
+      - ok: "{{ __zookeeper_missing_packages | length == 0 or _zookeeper_server.apt }}"
         message: >-
           {{ __zookeeper_missing_packages | join(', ') }} missing and no apt-get found,
           expected Debian or Ubuntu, or an image that has them
-      - ok: "{{ __zookeeper_server.version | length == 0 or __zookeeper_server.version is version('3.5', '>=') }}"
+      - ok: "{{ _zookeeper_server.version | length == 0 or _zookeeper_server.version is version('3.5', '>=') }}"
         message: >-
-          {{ "the distribution's package" if __zookeeper_server.method == 'package' else __zookeeper_server.home }} is
-          ZooKeeper {{ __zookeeper_server.version }}, expected 3.5 or newer, since older versions cannot change their members:
+          {{ "the distribution's package" if _zookeeper_server.method == 'package' else _zookeeper_server.home }} is
+          ZooKeeper {{ _zookeeper_server.version }}, expected 3.5 or newer, since older versions cannot change their members:
           set zookeeper_install_method to archive, and zookeeper_archive and zookeeper_archive_checksum to Apache's
           archive, or use Ubuntu 24.04 or Debian 12
       - ok: >-
-          {{ __zookeeper_server.method != 'preinstalled' or __zookeeper_server.installed
-             or __zookeeper_server.version | length > 0 }}
+          {{ _zookeeper_server.method != 'preinstalled' or _zookeeper_server.installed
+             or _zookeeper_server.version | length > 0 }}
         message: >-
           no ZooKeeper found in {{ zookeeper_preinstalled_home }}/lib, expected one: choose another zookeeper_install_method
-      - ok: "{{ zookeeper_heap_mb | int < __zookeeper_server.memory_mb }}"
+      - ok: "{{ zookeeper_heap_mb | int < _zookeeper_server.memory_mb }}"
         message: >-
-          zookeeper_heap_mb is {{ zookeeper_heap_mb }}, expected less than the VM's {{ __zookeeper_server.memory_mb }} MiB
-      - ok: "{{ not __zookeeper_server.data.logs_alone or __zookeeper_trust_empty in zookeeper_jvm_options }}"
+          zookeeper_heap_mb is {{ zookeeper_heap_mb }}, expected less than the VM's {{ _zookeeper_server.memory_mb }} MiB
+      - ok: "{{ not _zookeeper_server.data.logs_alone or __zookeeper_trust_empty in zookeeper_jvm_options }}"
         message: >-
           {{ zookeeper_data_log_dir }} holds transactions without a snapshot, as ZooKeeper 3.4 leaves them; expected one, since
           newer servers do not start without it: set zookeeper_jvm_options to [{{ __zookeeper_trust_empty }}] for one run
-      - ok: "{{ zookeeper_stop_foreign_server | bool or __zookeeper_server.foreign_pids | length == 0 }}"
+      - ok: "{{ zookeeper_stop_foreign_server | bool or _zookeeper_server.foreign_pids | length == 0 }}"
         message: >-
           a ZooKeeper server that zookeeper.service did not start runs as process
-          {{ __zookeeper_server.foreign_pids | join(', ') }}: stop it, or set zookeeper_stop_foreign_server to have it stopped
+          {{ _zookeeper_server.foreign_pids | join(', ') }}: stop it, or set zookeeper_stop_foreign_server to have it stopped

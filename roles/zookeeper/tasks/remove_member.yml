@@ -22,7 +22,7 @@
 
 - name: Wait until every remaining server accepts requests
   lambdafs.cluster.zookeeper_info:
-    servers: "{{ __zookeeper_questions }}"
+    servers: "{{ _zookeeper_queries }}"
     wait_for: serving
     must_serve: "{{ __zookeeper_staying | map(attribute='name') }}"
     timeout: "{{ zookeeper_quorum_timeout }}"
@@ -54,7 +54,7 @@
 
 - name: Wait until every remaining member is in sync
   lambdafs.cluster.zookeeper_info:
-    servers: "{{ __zookeeper_questions | rejectattr('name', 'in', zookeeper_leaving_hosts) }}"
+    servers: "{{ _zookeeper_queries | rejectattr('name', 'in', zookeeper_leaving_hosts) }}"
     wait_for: synced
     timeout: "{{ zookeeper_quorum_timeout }}"
   delegate_to: "{{ __zookeeper_staying | map(attribute='name') | first }}"

@@ -16,4 +16,4 @@
 - name: Wait until every member is in sync
   ansible.builtin.include_tasks: wait.yml
   vars:
-    __zookeeper_condition: synced
+    _zookeeper_condition: synced

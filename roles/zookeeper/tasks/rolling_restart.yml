@@ -2,7 +2,7 @@
 - name: Wait until every member is in sync
   ansible.builtin.include_tasks: wait.yml
   vars:
-    __zookeeper_condition: synced
+    _zookeeper_condition: synced
 
 - name: Reset the list of restarted servers
   ansible.builtin.set_fact:

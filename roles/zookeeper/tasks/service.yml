@@ -1,12 +1,12 @@
 ---
 - name: Query the ensemble status
   lambdafs.cluster.zookeeper_info:
-    servers: "{{ __zookeeper_questions }}"
+    servers: "{{ _zookeeper_queries }}"
     wait_for: synced
     must_serve: "{{ ansible_play_hosts }}"
     timeout: 0
   register: __zookeeper_live
-  failed_when: false # bring.yml repairs an ensemble that is not in sync
+  failed_when: false # converge.yml repairs an ensemble that is not in sync
   run_once: true
 
 - name: End the role if all servers are up to date
@@ -15,6 +15,6 @@
 
 - name: Start, add or restart servers as needed
   ansible.builtin.include_tasks:
-    file: bring.yml
+    file: converge.yml
     apply:
       tags: [zookeeper, service]

@@ -7,14 +7,14 @@
       tags: [zookeeper, configure]
       run_once: true
   vars:
-    __zookeeper_condition: quorum
+    _zookeeper_condition: quorum
   run_once: true
   when: not __zookeeper_steady
   tags: [zookeeper, configure]
 
 - name: Create the znodes of the NameNode deployments
   lambdafs.cluster.zookeeper_tree:
-    hosts: "{{ __zookeeper_own.host }}:{{ zookeeper_client_port }}"
+    hosts: "{{ _zookeeper_own.host }}:{{ zookeeper_client_port }}"
     count: "{{ zookeeper_deployments }}"
     prefix: "{{ zookeeper_tree_prefix }}"
     prune: "{{ zookeeper_tree_prune }}"

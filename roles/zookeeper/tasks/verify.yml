@@ -1,7 +1,7 @@
 ---
 - name: Wait until every member is in sync
   lambdafs.cluster.zookeeper_info:
-    servers: "{{ __zookeeper_questions }}"
+    servers: "{{ _zookeeper_queries }}"
     wait_for: synced
     timeout: "{{ zookeeper_quorum_timeout }}"
   register: __zookeeper_live
@@ -24,7 +24,7 @@
 
 - name: Find missing znodes
   lambdafs.cluster.zookeeper_tree:
-    hosts: "{{ __zookeeper_own.host }}:{{ zookeeper_client_port }}"
+    hosts: "{{ _zookeeper_own.host }}:{{ zookeeper_client_port }}"
     count: "{{ zookeeper_deployments }}"
     prefix: "{{ zookeeper_tree_prefix }}"
   check_mode: true

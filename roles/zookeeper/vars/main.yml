@@ -5,15 +5,15 @@ __zookeeper_servers: >-
        hostvars, zookeeper_first_server_id,
        {'client': zookeeper_client_port, 'quorum': zookeeper_quorum_port, 'election': zookeeper_election_port}) }}
 # The keys that zookeeper_info accepts; keep_keys is slow, because it parses its documentation for each server
-__zookeeper_questions: >-
+_zookeeper_queries: >-
   {{ __zookeeper_servers | map('dict2items') | map('selectattr', 'key', 'in', ['name', 'host', 'port']) | map('items2dict') }}
 # The servers that remain after zookeeper_leaving_hosts are removed
 __zookeeper_staying: "{{ __zookeeper_servers | rejectattr('name', 'in', zookeeper_leaving_hosts) }}"
-__zookeeper_own: "{{ __zookeeper_servers | selectattr('name', '==', inventory_hostname) | first }}"
+_zookeeper_own: "{{ __zookeeper_servers | selectattr('name', '==', inventory_hostname) | first }}"
 __zookeeper_owner: >-
-  {{ 'root' if ansible_check_mode and not __zookeeper_server.user_exists else zookeeper_user }}
+  {{ 'root' if ansible_check_mode and not _zookeeper_server.user_exists else zookeeper_user }}
 __zookeeper_owner_group: >-
-  {{ 'root' if ansible_check_mode and not __zookeeper_server.user_exists else zookeeper_group }}
+  {{ 'root' if ansible_check_mode and not _zookeeper_server.user_exists else zookeeper_group }}
 
 __zookeeper_method: "{{ 'archive' if zookeeper_install_method == 'auto' and zookeeper_archive else zookeeper_install_method }}"
 
@@ -27,32 +27,32 @@ __zookeeper_archive_is_url: "{{ zookeeper_archive is match('https?://') }}"
 # Only missing packages are installed; none is upgraded
 __zookeeper_missing_packages: >-
   {{ (['zookeeper', 'libslf4j-java']
-      if __zookeeper_server.method == 'package' and not __zookeeper_server.installed else [])
-     + ([] if __zookeeper_server.java else ['default-jre-headless'])
-     + ([] if __zookeeper_server.kazoo else ['python3-kazoo']) }}
+      if _zookeeper_server.method == 'package' and not _zookeeper_server.installed else [])
+     + ([] if _zookeeper_server.java else ['default-jre-headless'])
+     + ([] if _zookeeper_server.kazoo else ['python3-kazoo']) }}
 
 # Lets the first start on ZooKeeper 3.4 data write the missing snapshot
 __zookeeper_trust_empty: -Dzookeeper.snapshot.trust.empty=true
 
 # The APT cache of a new host may be empty
 __zookeeper_package_unknown: >-
-  {{ __zookeeper_server.method == 'package' and not __zookeeper_server.installed
-     and __zookeeper_server.version | length == 0 and __zookeeper_server.apt }}
+  {{ _zookeeper_server.method == 'package' and not _zookeeper_server.installed
+     and _zookeeper_server.version | length == 0 and _zookeeper_server.apt }}
 
 # Debian's package creates the user zookeeper
 __zookeeper_make_user: >-
-  {{ not __zookeeper_server.user_exists
-     and (__zookeeper_server.method != 'package' or zookeeper_user != 'zookeeper') }}
+  {{ not _zookeeper_server.user_exists
+     and (_zookeeper_server.method != 'package' or zookeeper_user != 'zookeeper') }}
 
 # Whether there is nothing to install
-__zookeeper_complete: >-
-  {{ __zookeeper_server.installed and __zookeeper_missing_packages | length == 0 and not __zookeeper_make_user }}
+_zookeeper_complete: >-
+  {{ _zookeeper_server.installed and __zookeeper_missing_packages | length == 0 and not __zookeeper_make_user }}
 
-__zookeeper_java: "{{ __zookeeper_server.java or '/usr/bin/java' }}"
+__zookeeper_java: "{{ _zookeeper_server.java or '/usr/bin/java' }}"
 __zookeeper_heap_mb: >-
-  {{ zookeeper_heap_mb | int or [4000, __zookeeper_server.memory_mb // 2] | min }}
+  {{ zookeeper_heap_mb | int or [4000, _zookeeper_server.memory_mb // 2] | min }}
 __zookeeper_exporter: /usr/local/lib/lambdafs/zookeeper_exporter.py
-__zookeeper_use_exporter: "{{ zookeeper_metrics | bool and not __zookeeper_server.prometheus_provider }}"
+__zookeeper_use_exporter: "{{ zookeeper_metrics | bool and not _zookeeper_server.prometheus_provider }}"
 __zookeeper_unit:
   path: /etc/systemd/system/zookeeper.service
   content: "{{ lookup('ansible.builtin.template', 'zookeeper.service.j2') }}"
@@ -97,12 +97,12 @@ __zookeeper_common_settings: >-
 __zookeeper_expected:
   settings: "{{ __zookeeper_common_settings }}"
   prometheus_settings: "{{ __zookeeper_metrics_settings if zookeeper_metrics | bool else {} }}"
-  server_id: "{{ __zookeeper_own.id }}"
+  server_id: "{{ _zookeeper_own.id }}"
   super_password_file: "{{ zookeeper_super_password_file }}"
   group: "{{ zookeeper_group }}"
 __zookeeper_settings: >-
   {{ __zookeeper_common_settings
-     | combine(__zookeeper_expected.prometheus_settings if __zookeeper_server.prometheus_provider else {}) }}
+     | combine(__zookeeper_expected.prometheus_settings if _zookeeper_server.prometheus_provider else {}) }}
 
 __zookeeper_plan: >-
   {{ __zookeeper_servers

@@ -23,12 +23,12 @@ def test_the_policy_that_preflight_asks_for_is_of_the_project() -> None:
 
 def test_tiers_name_the_published_images_beside_the_user_s() -> None:
     role = Roles("settings", "preflight", groups={}, lambdafs_region="us-east-1", lambdafs_zookeeper_ami="ubuntu")
-    zookeeper, manager, data_node, *_ = role.value("__preflight_tiers")
+    zookeeper, manager, data_node, *_ = role.value("_preflight_tiers")
     assert (zookeeper["image_id"], zookeeper["published_image_id"]) == ("ubuntu", "ami-0700bf4465e5fd16d")
     assert (manager["image_id"], manager["published_image_id"]) == ("", "ami-0ef872c16032b2aeb")
     assert (data_node["image_id"], data_node["published_image_id"]) == ("", "ami-02b05337b4142f447")
     abroad = Roles("settings", "preflight", groups={}, lambdafs_region="eu-west-1")
-    assert {tier.get("published_image_id", "") for tier in abroad.value("__preflight_tiers")} == {""}
+    assert {tier.get("published_image_id", "") for tier in abroad.value("_preflight_tiers")} == {""}
 
 
 def opened(protocol: str, port: int | None = None, to: int | None = None, **sources: Any) -> dict[str, Any]:
@@ -74,7 +74,7 @@ def test_a_security_group_that_is_right_is_left_alone(change: dict[str, Any], gu
         "settings",
         "values",
         "aws_network",
-        __aws_network_found={"resources": found},
+        _aws_network_found={"resources": found},
         __aws_network_known={"vpcs": [{"id": "vpc-1", "tags": {"Project": "LambdaFS", "Cluster": "ours"}}]},
         lambdafs_cluster_name="ours",
         lambdafs_security_group_name="ours",
@@ -87,14 +87,14 @@ def test_an_empty_account_needs_the_whole_network() -> None:
     role = Roles(
         "settings",
         "aws_network",
-        __aws_network_found={"resources": NO_NETWORK},
+        _aws_network_found={"resources": NO_NETWORK},
         __aws_network_known={"vpcs": []},
         __aws_network_named={"skipped": True},
         lambdafs_nat_gateway="no",
     )
     plan = role.value("__aws_network_plan")
     assert (plan["vpc"]["id"], plan["private"]["routes"]) == (role.value("__aws_network_placeholder_id"), [])
-    assert role.value("__aws_network_steady") is False
+    assert role.value("_aws_network_steady") is False
 
 
 def test_what_this_run_has_listed_is_not_asked_for_again() -> None:
@@ -114,13 +114,13 @@ def test_what_this_run_has_listed_is_not_asked_for_again() -> None:
     )
     assert (role.value("__lambdafs_has_network"), role.value("__aws_eks_own")) == (False, [])
     seen = {"subnets": subnets, "security_groups": [group]}
-    role.variables["__preflight_account"] = {"resources": {"eks_clusters": [cluster], "subnets": []}}
-    role.variables["__aws_compute_found"] = {"resources": seen}
+    role.variables["_preflight_account"] = {"resources": {"eks_clusters": [cluster], "subnets": []}}
+    role.variables["_aws_compute_found"] = {"resources": seen}
     assert role.value("__lambdafs_has_network") is True
     plan = role.value("__aws_eks_plan")
     assert (plan["control_subnets"], plan["vm_group"]) == (["subnet-2", "subnet-1"], "sg-1")
     assert 'EKS cluster eks in us-east-1 with the tags {"Cluster": "ours"}' in plan["problem"]
-    role.variables["__aws_compute_found"] = {"resources": {**seen, "subnets": subnets[:1]}}
+    role.variables["_aws_compute_found"] = {"resources": {**seen, "subnets": subnets[:1]}}
     assert role.value("__lambdafs_has_network") is False
 
 
@@ -135,7 +135,7 @@ def test_what_this_run_has_listed_is_not_asked_for_again() -> None:
     ],
 )
 def test_a_cluster_that_was_active_and_left_alone_is_not_waited_for(asked: dict[str, Any], known: bool) -> None:
-    role = Roles("settings", "values", "aws_eks", __aws_eks_asked=asked)
+    role = Roles("settings", "values", "aws_eks", _aws_eks_requested=asked)
     assert bool(role.value("__aws_eks_live")) is known
     role.variables["__aws_eks_state"] = {"clusters": [{"status": "DELETING"}]}
     assert role.value("__aws_eks_live.status") == "DELETING"
@@ -185,7 +185,7 @@ STEADY_NETWORK = {
     ],
 )
 def test_a_network_is_left_alone_where_all_its_parts_are_right(change: dict[str, Any], steady: bool) -> None:
-    assert Roles("settings", "aws_network", **STEADY_NETWORK | change).value("__aws_network_steady") is steady
+    assert Roles("settings", "aws_network", **STEADY_NETWORK | change).value("_aws_network_steady") is steady
 
 
 def test_scaling_groups_take_the_network_that_this_run_has_listed() -> None:
@@ -194,7 +194,7 @@ def test_scaling_groups_take_the_network_that_this_run_has_listed() -> None:
     given["lambdafs_private_subnet_cidrs"] = []
     role = Roles("settings", "aws_scaling", __aws_scaling_found=seen, **given)
     assert (role.value("__lambdafs_has_network"), role.value("__aws_scaling_network.subnets")) == (False, ["a"])
-    role.variables |= {"__aws_scaling_found": {}, "__aws_compute_found": {"resources": seen}}
+    role.variables |= {"__aws_scaling_found": {}, "_aws_compute_found": {"resources": seen}}
     assert (role.value("__lambdafs_has_network"), role.value("__aws_scaling_network.subnets")) == (True, ["a"])
     role.variables["lambdafs_public_subnet_cidrs"] = ["10.0.1.0/24", "10.0.2.0/24"]
     assert role.value("__lambdafs_has_network") is False

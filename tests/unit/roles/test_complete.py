@@ -46,14 +46,14 @@ DRIVER = {
     ],
 )
 def test_ndb(programs: list[str], lacking: dict[str, Any], complete: bool) -> None:
-    role = Roles("settings", "ndb_common", ndb_common_programs=programs, __ndb_common_server=NDB | lacking)
-    assert role.value("__ndb_common_complete") is complete
+    role = Roles("settings", "ndb_common", ndb_common_programs=programs, _ndb_common_server=NDB | lacking)
+    assert role.value("_ndb_common_complete") is complete
 
 
 def test_a_new_vm_of_ndb_gets_the_version_of_the_cluster() -> None:
-    hostvars = {"new": {}, "manager": {"__ndb_common_server": NDB}}
+    hostvars = {"new": {}, "manager": {"_ndb_common_server": NDB}}
     hosts = {"ndb_common_mgmd_hosts": ["manager"], "ndb_common_datanode_hosts": ["new"], "hostvars": hostvars}
-    role = Roles("settings", "ndb_common", __ndb_common_server=NDB | {"package_version": ""}, **hosts)
+    role = Roles("settings", "ndb_common", _ndb_common_server=NDB | {"package_version": ""}, **hosts)
     assert role.value("__ndb_common_wanted_version") == "8.4.7"
 
 
@@ -68,8 +68,8 @@ def test_a_new_vm_of_ndb_gets_the_version_of_the_cluster() -> None:
     ],
 )
 def test_zookeeper(lacking: dict[str, Any], complete: bool) -> None:
-    role = Roles("settings", "zookeeper", __zookeeper_server=ZOOKEEPER | lacking)
-    assert role.value("__zookeeper_complete") is complete
+    role = Roles("settings", "zookeeper", _zookeeper_server=ZOOKEEPER | lacking)
+    assert role.value("_zookeeper_complete") is complete
 
 
 @pytest.mark.parametrize(
@@ -85,5 +85,5 @@ def test_zookeeper(lacking: dict[str, Any], complete: bool) -> None:
     ],
 )
 def test_drivers(lacking: dict[str, Any], complete: bool) -> None:
-    role = Roles("settings", "driver_vm", __driver_vm_found=DRIVER | lacking)
-    assert role.value("__driver_vm_complete") is complete
+    role = Roles("settings", "driver_vm", _driver_vm_found=DRIVER | lacking)
+    assert role.value("_driver_vm_complete") is complete

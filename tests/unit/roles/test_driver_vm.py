@@ -53,7 +53,7 @@ def roles(host: str = "driver", system: str = "lambdafs", **given: Any) -> Roles
             "lambdafs_ndb_password": "secret",
             "lambdafs_state_dir": "/nonexistent/state",
             "lambdafs_hopsfs_database": "hopsfs",
-            "__driver_vm_found": FOUND,
+            "_driver_vm_found": FOUND,
             **given,
         },
     )
@@ -107,26 +107,26 @@ def test_ssh_reaches_the_other_vms_by_the_deployments_key(tmp_path: Path) -> Non
 
 
 def test_the_configuration_follows_the_inventory() -> None:
-    facts = roles().value("__driver_vm_facts")
+    facts = roles().value("_driver_vm_facts")
     assert facts["zookeeper"] == ["10.0.2.1:2181", "10.0.2.2:2181"]
     assert facts["endpoint"] == "https://balancer.example/api/v1/web/whisk.system/default/namenode"
     assert facts["ndb_connectstring"] == "10.0.3.1:1186"
     assert (facts["ndb_sql_host"], facts["ndb_password"]) == ("10.0.3.1", "secret")
     assert facts["ndb_database"] == "vanilla_hopsfs"
     assert facts["namenodes"] == []
-    assert roles(system="hopsfs").value("__driver_vm_facts.ndb_database") == "hopsfs"
+    assert roles(system="hopsfs").value("_driver_vm_facts.ndb_database") == "hopsfs"
 
 
 def test_an_address_that_is_not_known_gives_no_endpoint() -> None:
-    assert roles(driver_vm_openwhisk_api_host="").value("__driver_vm_facts.endpoint") == ""
+    assert roles(driver_vm_openwhisk_api_host="").value("_driver_vm_facts.endpoint") == ""
 
 
 def test_an_archive_has_a_directory_by_its_checksum() -> None:
     made = roles(driver_vm_lambdafs_archive="/a.tar.gz", driver_vm_lambdafs_archive_checksum=CHECKSUM)
-    assert made.value("__driver_vm_plan.links") == {"/opt/hadoop-lambdafs": "/opt/hadoop-lambdafs-0123456789ab"}
-    assert made.value("__driver_vm_plan.missing_archives") == []
-    made.variables["__driver_vm_found"] = {**FOUND, "unlinked": ["/opt/hadoop-lambdafs"]}
-    missing = made.value("__driver_vm_plan.missing_archives")
+    assert made.value("_driver_vm_plan.links") == {"/opt/hadoop-lambdafs": "/opt/hadoop-lambdafs-0123456789ab"}
+    assert made.value("_driver_vm_plan.missing_archives") == []
+    made.variables["_driver_vm_found"] = {**FOUND, "unlinked": ["/opt/hadoop-lambdafs"]}
+    missing = made.value("_driver_vm_plan.missing_archives")
     assert [item["setting"] for item in missing] == ["driver_vm_lambdafs_archive"]
 
 
@@ -140,7 +140,7 @@ def test_an_archive_has_a_directory_by_its_checksum() -> None:
 )
 def test_programs_go_where_they_are_used(host: str, system: str, programs: list[str]) -> None:
     made = roles(host, system, driver_vm_kubectl="/kubectl", driver_vm_basic_test_archive="/BasicTest.jar")
-    assert [item["setting"] for item in made.value("__driver_vm_plan.single_files")] == programs
+    assert [item["setting"] for item in made.value("_driver_vm_plan.single_files")] == programs
 
 
 @pytest.mark.parametrize(
@@ -148,7 +148,7 @@ def test_programs_go_where_they_are_used(host: str, system: str, programs: list[
     [("", True, True), ("chrony.service", True, True), ("ntp.service", True, False), ("", False, False)],
 )
 def test_a_time_service_that_runs_is_left_alone(service: str, own_clock: bool, runs: bool) -> None:
-    made = roles(__driver_vm_found={**FOUND, "time_service": service, "own_clock": own_clock})
+    made = roles(_driver_vm_found={**FOUND, "time_service": service, "own_clock": own_clock})
     assert made.value("__driver_vm_runs_chrony") is runs
 
 
@@ -231,9 +231,9 @@ def test_a_vm_that_has_all_is_looked_at_again_for_other_settings(given: dict[str
     made = roles(driver_vm_lambdafs_archive="/a.tar.gz", driver_vm_lambdafs_archive_checksum=CHECKSUM)
     has_all = {"installed": True, "java_installed": True, "missing_packages": []}
     asked = {**made.value("__driver_vm_question"), "units": {}}
-    made.variables["__driver_vm_found"] = {**FOUND, **has_all, "time_service": "ntp.service", "asked": asked}
+    made.variables["_driver_vm_found"] = {**FOUND, **has_all, "time_service": "ntp.service", "asked": asked}
     made.variables |= given
-    (task,) = yaml.safe_load((ROOT / "roles/driver_vm/tasks/look.yml").read_text(encoding="utf-8"))
+    (task,) = yaml.safe_load((ROOT / "roles/driver_vm/tasks/inspect.yml").read_text(encoding="utf-8"))
     assert made.value(task["when"]) is looks
 
 

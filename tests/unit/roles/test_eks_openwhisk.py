@@ -28,7 +28,7 @@ def role(**given: Any) -> Roles:
 def test_the_chart_takes_every_value_of_the_role() -> None:
     schema = json.loads((ROOT / "lab/charts/openwhisk/values.schema.json").read_text(encoding="utf-8"))
     found = role(
-        __eks_openwhisk_capacity={"pool_memory_mb": 266666},
+        _eks_openwhisk_capacity={"pool_memory_mb": 266666},
         __eks_openwhisk_keys={"system": "a", "guest": "b", "database": "c"},
     )
     for name in ("values", "secret_values", "first_values"):

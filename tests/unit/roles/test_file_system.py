@@ -84,7 +84,7 @@ def test_the_namenodes_of_hopsfs_are_those_of_the_scaling_group() -> None:
 )
 def test_each_database_is_made_once_and_the_account_may_use_it(given: dict[str, Any], databases: list[str]) -> None:
     sql = Roles("settings", "ndb_sql", lambdafs_cluster_name="c", **given)
-    assert sql.value("__ndb_sql_databases") == databases
+    assert sql.value("_ndb_sql_databases") == databases
     privileges = sql.value("__ndb_sql_account_privileges")
     tables = {f"{name}.*": "SELECT,INSERT,UPDATE,DELETE,DROP" for name in databases}
     assert privileges == {"*.*": "USAGE,NDB_STORED_USER", "ndbinfo.*": "SELECT", **tables}

@@ -44,6 +44,6 @@ def test_a_key_is_good_until_it_expires(listed: str, good: bool) -> None:
 )
 def test_the_release_file_tells_what_there_is(architecture: str, content: str, missing: list[str]) -> None:
     tasks = DataLoader().load_from_file(str(ROOT / "roles/ndb_common/tasks/repository.yml"), trusted_as_template=True)
-    seen = {"__ndb_common_server": {"architecture": architecture}, "__ndb_common_release": {"content": content}}
+    seen = {"_ndb_common_server": {"architecture": architecture}, "__ndb_common_release": {"content": content}}
     found = Roles("settings", "ndb_common", **seen, **tasks[1]["vars"])
     assert found.value("__ndb_common_wanted | difference(__ndb_common_found) | sort") == missing

@@ -35,9 +35,9 @@ def role(state: Path, ends_in: int = 99, account: dict[str, Any] | None = None, 
     settings: dict[str, Any] = {
         "lambdafs_state_dir": str(state),
         "groups": {"all": ["mgm", "sql"]},
-        "hostvars": {"mgm": {}, "sql": {"__ndb_sql_account": ACCOUNT | (account or {})}},
-        "__eks_openwhisk_certificate_info": {"not_after": ends.strftime("%Y%m%d%H%M%SZ")},
-        "__driver_vm_key_stat": {"stat": {"exists": True}},
+        "hostvars": {"mgm": {}, "sql": {"_ndb_sql_account": ACCOUNT | (account or {})}},
+        "_eks_openwhisk_certificate_info": {"not_after": ends.strftime("%Y%m%d%H%M%SZ")},
+        "_driver_vm_key_stat": {"stat": {"exists": True}},
     }
     return Roles("settings", "eks_openwhisk", "driver_vm", "renew", **{**settings, **given})
 
@@ -61,7 +61,7 @@ def found(roles: Roles) -> tuple[list[str], list[str]]:
         ({"renew_now": ["ndb_password"], "account": {"old_valid": True}}, ["ndb_password"], []),
         ({"account": {"age_days": 365}, "lambdafs_ndb_password": "x"}, [], []),
         ({"ends_in": 1, "eks_openwhisk_tls_certificate_file": "/x"}, [], []),
-        ({"ends_in": 1, "__eks_openwhisk_certificate_info": {"skipped": True}}, [], []),
+        ({"ends_in": 1, "_eks_openwhisk_certificate_info": {"skipped": True}}, [], []),
     ],
 )
 def test_what_is_due_and_not_the_operators_own_is_made_once(
@@ -102,13 +102,13 @@ def test_a_line_for_each_says_how_it_is(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("given", "problem"),
     [
-        ({"renew_now": "certificate", "__eks_openwhisk_certificate_info": {}}, "deployment has: ndb_password, ssh_key"),
+        ({"renew_now": "certificate", "_eks_openwhisk_certificate_info": {}}, "deployment has: ndb_password, ssh_key"),
         ({"renew_now": "ndb_password", "lambdafs_ndb_password": "x"}, "lambdafs_ndb_password is set, expected it"),
         (
             {
                 "account": {"exists": False},
-                "__eks_openwhisk_certificate_info": {},
-                "__driver_vm_key_stat": {"stat": {"exists": False}},
+                "_eks_openwhisk_certificate_info": {},
+                "_driver_vm_key_stat": {"stat": {"exists": False}},
             },
             "run site.yml first",
         ),
@@ -154,12 +154,12 @@ def test_clients_take_either_certificate_during_a_renewal(tmp_path: Path) -> Non
 def test_one_key_pair_is_made_once_and_replaced_by_a_renewal_alone(tmp_path: Path) -> None:
     state = tmp_path / "state"
     assert "failed=0" in run_part(
-        state.parent, "driver_vm", "make_key.yml", "--check", "-e", f"lambdafs_state_dir={state}"
+        state.parent, "driver_vm", "create_key.yml", "--check", "-e", f"lambdafs_state_dir={state}"
     )
-    assert "changed=1" in run_part(tmp_path, "driver_vm", "make_key.yml")
+    assert "changed=1" in run_part(tmp_path, "driver_vm", "create_key.yml")
     private, public = tmp_path / "vm_ssh_key", tmp_path / "vm_ssh_key.pub"
     first = private.read_text(encoding="ascii"), public.read_text(encoding="ascii")
-    assert "changed=0" in run_part(tmp_path, "driver_vm", "make_key.yml")
+    assert "changed=0" in run_part(tmp_path, "driver_vm", "create_key.yml")
     assert (private.read_text(encoding="ascii"), public.read_text(encoding="ascii")) == first
     run_part(tmp_path, "driver_vm", "renew_key.yml")
     assert private.read_text(encoding="ascii") != first[0]

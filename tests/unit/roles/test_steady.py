@@ -11,7 +11,7 @@ from tests.unit.roles.role_templates import Roles
 
 SETTLED = {"settled": True, "running": True, "restart_reasons": []}
 ZOOKEEPER = {
-    "__zookeeper_server": {
+    "_zookeeper_server": {
         "installed": True,
         "data": {"blank": False},
         "configuration": {"member_ids": [0, 1]},
@@ -33,7 +33,7 @@ ENSEMBLE = {
     "servers": [{"id": 0, "name": "a", "state": "leader"}, {"id": 1, "name": "b", "state": "follower"}],
 }
 DATA_NODE = {
-    "__ndb_common_server": {
+    "_ndb_common_server": {
         "units": {"ndb-datanode.service": SETTLED},
         "data_node": {"known_ids": [3, 4], "has_data": True},
     },
@@ -46,12 +46,12 @@ CLUSTER = {
 }
 MANAGER = {
     "__lambdafs_complete": True,
-    "__ndb_common_server": {"units": {"ndb-mgmd.service": SETTLED, "ndb-mgmd-shutdown.service": SETTLED}},
+    "_ndb_common_server": {"units": {"ndb-mgmd.service": SETTLED, "ndb-mgmd-shutdown.service": SETTLED}},
     "__ndb_mgmd_configuration": {"in_place": True},
     "__ndb_mgmd_written": {"changed": False},
 }
 SQL_NODE = {
-    "__ndb_common_server": {"units": {"ndb-sql.service": SETTLED}},
+    "_ndb_common_server": {"units": {"ndb-sql.service": SETTLED}},
     "__ndb_sql_running": {"query_result": [[{"SUPPORT": "YES"}], [{"Value": "2"}]]},
     "__ndb_sql_restart_pending": False,
 }
@@ -80,11 +80,11 @@ def is_steady(role: str, facts: dict[str, Any], path: str, value: Any, **given: 
     ("path", "value", "steady"),
     [
         ("", None, True),
-        ("__zookeeper_server/settled", False, False),
-        ("__zookeeper_server/restart_reasons", ["zoo.cfg"], False),
-        ("__zookeeper_server/foreign_pids", [7], False),
-        ("__zookeeper_server/exporter_settled", False, False),
-        ("__zookeeper_server/prometheus_provider", True, False),
+        ("_zookeeper_server/settled", False, False),
+        ("_zookeeper_server/restart_reasons", ["zoo.cfg"], False),
+        ("_zookeeper_server/foreign_pids", [7], False),
+        ("_zookeeper_server/exporter_settled", False, False),
+        ("_zookeeper_server/prometheus_provider", True, False),
         ("__zookeeper_configured/changed", True, False),
         ("__zookeeper_units/changed", True, False),
     ],
@@ -106,10 +106,10 @@ def test_an_ensemble_that_lacks_a_member_is_not_steady(change: dict[str, Any]) -
     ("path", "value", "steady"),
     [
         ("", None, True),
-        ("__ndb_common_server/units/ndb-datanode.service/settled", False, False),
-        ("__ndb_common_server/units/ndb-datanode.service/restart_reasons", ["the unit"], False),
+        ("_ndb_common_server/units/ndb-datanode.service/settled", False, False),
+        ("_ndb_common_server/units/ndb-datanode.service/restart_reasons", ["the unit"], False),
         ("__ndb_datanode_unit_written/changed", True, False),
-        ("__ndb_common_server/data_node/known_ids", [3], False),
+        ("_ndb_common_server/data_node/known_ids", [3], False),
     ],
 )
 def test_data_nodes(path: str, value: Any, steady: bool) -> None:
@@ -119,9 +119,9 @@ def test_data_nodes(path: str, value: Any, steady: bool) -> None:
 @pytest.mark.parametrize(
     "change",
     [
-        {"__ndb_datanode_cluster": CLUSTER | {"outdated_ids": [3]}},
-        {"__ndb_datanode_cluster": CLUSTER | {"newcomer_ids": [4]}},
-        {"__ndb_datanode_cluster": CLUSTER | {"nodes": CLUSTER["nodes"][:1]}},
+        {"_ndb_datanode_cluster": CLUSTER | {"outdated_ids": [3]}},
+        {"_ndb_datanode_cluster": CLUSTER | {"newcomer_ids": [4]}},
+        {"_ndb_datanode_cluster": CLUSTER | {"nodes": CLUSTER["nodes"][:1]}},
         {"__ndb_datanode_manager_disks": {"results": [{"known_ids": []}]}},
     ],
 )
@@ -133,7 +133,7 @@ def cluster() -> dict[str, Any]:
     """What the management servers report about two data nodes."""
     return {
         "__ndb_datanode_nodes": [{"id": 3, "name": "a"}, {"id": 4, "name": "b"}],
-        "__ndb_datanode_cluster": CLUSTER,
+        "_ndb_datanode_cluster": CLUSTER,
         "__ndb_datanode_manager_disks": {"results": [{"known_ids": [3, 4]}]},
     }
 
@@ -143,8 +143,8 @@ def cluster() -> dict[str, Any]:
     [
         ("", None, True),
         ("__lambdafs_complete", False, False),
-        ("__ndb_common_server/units/ndb-mgmd-shutdown.service/settled", False, False),
-        ("__ndb_common_server/units/ndb-mgmd.service/restart_reasons", ["the unit"], False),
+        ("_ndb_common_server/units/ndb-mgmd-shutdown.service/settled", False, False),
+        ("_ndb_common_server/units/ndb-mgmd.service/restart_reasons", ["the unit"], False),
         ("__ndb_mgmd_configuration/in_place", False, False),
         ("__ndb_mgmd_written/changed", True, False),
     ],
@@ -157,7 +157,7 @@ def test_management_servers(path: str, value: Any, steady: bool) -> None:
     ("path", "value", "steady"),
     [
         ("", None, True),
-        ("__ndb_common_server/units/ndb-sql.service/settled", False, False),
+        ("_ndb_common_server/units/ndb-sql.service/settled", False, False),
         ("__ndb_sql_running", {"skipped": True}, False),
         ("__ndb_sql_running/query_result", [[{"SUPPORT": "NO"}], []], False),
         ("__ndb_sql_restart_pending", True, False),
@@ -190,7 +190,7 @@ MOUNT = ["LABEL=ndb-data", "/data/ndb", "xfs", "defaults,noatime,nofail"]
 )
 def test_a_data_volume_that_is_mounted_is_left_alone(device: str, mount: list[str], lacks: bool) -> None:
     given = {"ndb_common_datanode_data_dir": "/data/ndb", "ndb_datanode_filesystem": "xfs"}
-    role = Roles("ndb_datanode", __ndb_common_server={"data_node": {"device": device, "mount": mount}}, **given)
+    role = Roles("ndb_datanode", _ndb_common_server={"data_node": {"device": device, "mount": mount}}, **given)
     assert role.value("__ndb_datanode_lacks_volume") is lacks
 
 
@@ -213,6 +213,6 @@ def test_an_inventory_is_read_again_unless_it_has_the_vms_that_run(listed: list[
         "preflight",
         groups={"aws_ec2": ["a"]},
         hostvars={"a": {"instance_id": "i-1", "public_ip_address": "203.0.113.1"}},
-        __preflight_account={"resources": {"instances": listed}},
+        _preflight_account={"resources": {"instances": listed}},
     )
     assert role.value("__preflight_inventory_is_current") is current

@@ -17,7 +17,7 @@ def zookeeper(name: str, home: str) -> dict[str, Any]:
     """A ZooKeeper server that runs from `home`."""
     server = {"running": True, "command": f"java -cp /etc:{home}/lib/* Main", "classpath": f"{NEW}/lib/*", "home": NEW}
     live = {"servers": [{"version": "3.8.0"}, {"version": "3.8.0"}, {"version": ""}]}
-    return {"inventory_hostname": name, "__zookeeper_server": server, "__zookeeper_live": live}
+    return {"inventory_hostname": name, "_zookeeper_server": server, "__zookeeper_live": live}
 
 
 def ndb(name: str, **units: str) -> dict[str, Any]:
@@ -31,7 +31,7 @@ def ndb(name: str, **units: str) -> dict[str, Any]:
         }
         | {"other.service": {"running": False, "command": ""}},
     }
-    return {"inventory_hostname": name, "__ndb_common_server": server}
+    return {"inventory_hostname": name, "_ndb_common_server": server}
 
 
 def role(*vms: dict[str, Any], **given: Any) -> Roles:
@@ -76,13 +76,13 @@ def openwhisk(action: str | None, origin: str = "", version: str = "1.0.1", want
     values = {"lambdafsChart": {"digest": "d", "origin": origin}}
     asked = {"skipped": True} if action is None else {"action": action, "chart": f"openwhisk-{wanted}"}
     return {
-        "__eks_openwhisk_listed_releases": {"stdout": json.dumps([{"chart": f"openwhisk-{version}"}])},
-        "__eks_openwhisk_release_values": {"stdout": json.dumps(values)},
-        "__eks_openwhisk_release": asked,
+        "_eks_openwhisk_listed_releases": {"stdout": json.dumps([{"chart": f"openwhisk-{version}"}])},
+        "_eks_openwhisk_release_values": {"stdout": json.dumps(values)},
+        "_eks_openwhisk_release": asked,
     }
 
 
-AT_B = {"__eks_openwhisk_git": {"after": "b" * 40}}
+AT_B = {"_eks_openwhisk_git": {"after": "b" * 40}}
 RESUMING = "; resuming an interrupted upgrade"
 
 
@@ -108,8 +108,8 @@ RESUMING = "; resuming an interrupted upgrade"
         (
             openwhisk("install")
             | {
-                "__eks_openwhisk_listed_releases": {"stdout": "[]"},
-                "__eks_openwhisk_release_values": {"skipped": True},
+                "_eks_openwhisk_listed_releases": {"stdout": "[]"},
+                "_eks_openwhisk_release_values": {"skipped": True},
             },
             "OpenWhisk will be installed from openwhisk-1.0.1",
         ),

@@ -13,8 +13,8 @@ from tests.unit.roles.role_templates import Roles
 def test_a_vm_is_young_for_a_quarter_of_an_hour(minutes: int, young: bool) -> None:
     started = datetime.now(UTC) - timedelta(minutes=minutes)
     for given in (started, started.isoformat(timespec="seconds")):  # the inventory's type, and a text in AWX
-        assert Roles("values", ec2_launch_time=given).value("__lambdafs_is_young") is young
+        assert Roles("values", ec2_launch_time=given).value("__lambdafs_may_be_booting") is young
 
 
 def test_a_vm_of_another_inventory_is_waited_for() -> None:
-    assert Roles("values").value("__lambdafs_is_young") is True
+    assert Roles("values").value("__lambdafs_may_be_booting") is True

@@ -138,7 +138,7 @@ def test_each_file_system_gets_its_build_of_the_benchmark_utility(
         archives.write(builds / "hadoop")
         settings = {"lambdafs_software": "bundle", "__driver_vm_bundle": read_bundle(str(builds / "hadoop"))}
         drivers = [Roles("driver_vm", **settings, driver_vm_system=system) for system in ("lambdafs", "hopsfs")]
-        return [Path(driver.value("__driver_vm_software.benchmark.source")).read_bytes() for driver in drivers]
+        return [Path(driver.value("_driver_vm_software.benchmark.source")).read_bytes() for driver in drivers]
 
     monkeypatch.setenv("LAMBDAFS_LAB_HOPSFS", str(builds / "hadoop-own"))
     monkeypatch.setenv("LAMBDAFS_LAB_JDK", str(builds / "jdk"))

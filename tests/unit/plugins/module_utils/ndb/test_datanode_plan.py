@@ -11,7 +11,7 @@ NODES = [{"id": number, "name": name} for number, name in zip(IDS, "abcd", stric
 
 def host(has_data=True, known=IDS, **facts):
     units = {"ndb-datanode.service": {"settled": True, "restart_reasons": []}}
-    return {"__ndb_common_server": {"units": units, "data_node": {"has_data": has_data, "known_ids": known}}, **facts}
+    return {"_ndb_common_server": {"units": units, "data_node": {"has_data": has_data, "known_ids": known}}, **facts}
 
 
 def plan(hosts, started=(), recorded=IDS, outdated=(), replicas=2):

@@ -11,7 +11,7 @@ LINES = [server["line"] for server in SERVERS]
 
 def host(blank=False, member_ids=(0, 1, 2), **facts):
     state = {"installed": True, "settled": False, "data": {"blank": blank}, "configuration": {"member_ids": member_ids}}
-    return {"__zookeeper_server": state, **facts}
+    return {"_zookeeper_server": state, **facts}
 
 
 def ensemble(serving, members=LINES):

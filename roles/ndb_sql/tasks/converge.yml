@@ -6,15 +6,15 @@
     enabled: true
     state: started
   when:
-    - not __ndb_sql_service.settled
-    - not ansible_check_mode or __ndb_sql_service.loaded
+    - not _ndb_sql_service.settled
+    - not ansible_check_mode or _ndb_sql_service.loaded
 
 - name: Wait for the newly started SQL nodes
   ansible.builtin.include_tasks:
     file: wait.yml
     apply:
       tags: [ndb, service]
-  when: not __ndb_sql_service.running
+  when: not _ndb_sql_service.running
 
 - name: Restart SQL nodes with changed settings, one at a time
   ansible.builtin.include_tasks:

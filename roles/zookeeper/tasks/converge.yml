@@ -1,24 +1,24 @@
 ---
 - name: Stop ZooKeeper processes that systemd did not start
   ansible.builtin.command:
-    argv: "{{ ['kill'] + __zookeeper_server.foreign_pids }}"
+    argv: "{{ ['kill'] + _zookeeper_server.foreign_pids }}"
   changed_when: true
-  when: __zookeeper_server.foreign_pids | length > 0
+  when: _zookeeper_server.foreign_pids | length > 0
 
 - name: Wait for the unmanaged ZooKeeper processes to exit
   ansible.builtin.wait_for:
     path: "/proc/{{ item }}"
     state: absent
     timeout: "{{ zookeeper_stop_timeout }}"
-  loop: "{{ __zookeeper_server.foreign_pids }}"
+  loop: "{{ _zookeeper_server.foreign_pids }}"
   when: not ansible_check_mode
 
 - name: Gather ZooKeeper server state
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
 
 - name: Query the ensemble status
   lambdafs.cluster.zookeeper_info:
-    servers: "{{ __zookeeper_questions }}"
+    servers: "{{ _zookeeper_queries }}"
     must_serve: "{{ ansible_play_hosts }}"
   register: __zookeeper_live
   run_once: true
@@ -26,7 +26,7 @@
 - name: Record whether the server is an existing member and needs a restart
   ansible.builtin.set_fact:
     __zookeeper_is_established: "{{ inventory_hostname in __zookeeper_plan.established }}"
-    __zookeeper_restart_pending: "{{ __zookeeper_serves and __zookeeper_server.restart_reasons | length > 0 }}"
+    __zookeeper_restart_pending: "{{ __zookeeper_serves and _zookeeper_server.restart_reasons | length > 0 }}"
 
 - name: Enable ZooKeeper, and start it on existing members
   ansible.builtin.systemd_service:
@@ -35,11 +35,11 @@
     enabled: true
     state: >-
       {{ omit if not __zookeeper_is_established
-         else 'restarted' if __zookeeper_server.restart_reasons | length > 0 and not __zookeeper_serves
+         else 'restarted' if _zookeeper_server.restart_reasons | length > 0 and not __zookeeper_serves
          else 'started' }}
   when:
-    - not __zookeeper_server.settled or __zookeeper_server.restart_reasons | length > 0 and not __zookeeper_serves
-    - not ansible_check_mode or __zookeeper_server.unit_loaded
+    - not _zookeeper_server.settled or _zookeeper_server.restart_reasons | length > 0 and not __zookeeper_serves
+    - not ansible_check_mode or _zookeeper_server.unit_loaded
 
 - name: Wait for the existing members to form a quorum
   ansible.builtin.include_tasks:
@@ -47,7 +47,7 @@
     apply:
       tags: [zookeeper, service]
   vars:
-    __zookeeper_condition: quorum
+    _zookeeper_condition: quorum
   run_once: true
   when: not __zookeeper_live.quorum and ansible_play_hosts | map('extract', hostvars, '__zookeeper_is_established') is any
 
@@ -63,7 +63,7 @@
 
 - name: Start new ZooKeeper servers
   ansible.builtin.include_tasks:
-    file: newcomer.yml
+    file: new_member.yml
     apply:
       tags: [zookeeper, service]
   when: not __zookeeper_is_established and not __zookeeper_serves
@@ -77,7 +77,7 @@
     apply:
       tags: [zookeeper, service]
   vars:
-    __zookeeper_condition: serving
+    _zookeeper_condition: serving
   run_once: true
   when: not __zookeeper_live.met
 

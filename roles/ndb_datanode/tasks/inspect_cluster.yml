@@ -11,7 +11,7 @@
 
 - name: Query the NDB cluster status
   lambdafs.cluster.ndb_cluster_info:
-    connectstring: "{{ __ndb_common_connectstring }}"
+    connectstring: "{{ _ndb_common_connectstring }}"
     generations: true
-  register: __ndb_datanode_cluster
+  register: _ndb_datanode_cluster
   run_once: true

@@ -3,7 +3,7 @@
 - name: Gather memory and CPU count of the data node hosts
   lambdafs.cluster.ndb_server_info:
     programs: [ndbmtd]
-  register: __ndb_mgmd_looked
+  register: __ndb_mgmd_inspected
   delegate_to: "{{ item }}"
   loop: "{{ ndb_common_datanode_hosts | difference(__ndb_mgmd_seen) }}"
   run_once: true

@@ -2,7 +2,7 @@
 - name: Locate Hadoop and Java
   ansible.builtin.import_role:
     name: lambdafs.cluster.driver_vm
-    tasks_from: look.yml
+    tasks_from: inspect.yml
 
 - name: Inspect the NameNode service
-  ansible.builtin.import_tasks: look_unit.yml
+  ansible.builtin.import_tasks: inspect_unit.yml

@@ -8,9 +8,9 @@
   register: __eks_openwhisk_balancer
   retries: "{{ (eks_openwhisk_load_balancer_timeout | int / 5) | round(0, 'ceil') | int }}"
   delay: 5
-  until: ansible_check_mode or (eks_openwhisk_api_host or __eks_openwhisk_found_host) | length > 0
+  until: ansible_check_mode or (eks_openwhisk_api_host or _eks_openwhisk_found_host) | length > 0
   when: __eks_openwhisk_has_cluster and not __eks_openwhisk_service_is_known
 
 - name: Record the host name of the OpenWhisk API
   ansible.builtin.set_fact:
-    lambdafs_openwhisk_api_host: "{{ eks_openwhisk_api_host or __eks_openwhisk_found_host }}" # noqa: var-naming[no-role-prefix]
+    lambdafs_openwhisk_api_host: "{{ eks_openwhisk_api_host or _eks_openwhisk_found_host }}" # noqa: var-naming[no-role-prefix]

@@ -16,8 +16,8 @@
           there is no quorum and only some of the new servers hold data, expected data on
           all or none: start with one server in zookeeper_hosts that holds data, and add the others afterwards
       - ok: >-
-          {{ not __zookeeper_live.quorum or __zookeeper_server.data.blank or __zookeeper_server.configuration.members | length > 0
-             or __zookeeper_own.id in __zookeeper_live.member_ids }}
+          {{ not __zookeeper_live.quorum or _zookeeper_server.data.blank or _zookeeper_server.configuration.members | length > 0
+             or _zookeeper_own.id in __zookeeper_live.member_ids }}
         message: >-
           {{ zookeeper_data_dir }} holds data of another ensemble, expected none on a server that joins:
           move {{ zookeeper_data_dir }}/version-2 and {{ zookeeper_data_log_dir }}/version-2 away
@@ -26,7 +26,7 @@
   lambdafs.cluster.zookeeper_config:
     path: "{{ zookeeper_conf_dir }}/zoo.cfg"
     settings: "{{ __zookeeper_settings }}"
-    server_id: "{{ __zookeeper_own.id }}"
+    server_id: "{{ _zookeeper_own.id }}"
     data_log_dir: "{{ zookeeper_data_log_dir }}"
     super_password_file: "{{ zookeeper_super_password_file }}"
     owner: "{{ __zookeeper_owner }}"
@@ -38,6 +38,6 @@
   ansible.builtin.systemd_service:
     name: zookeeper.service
     state: >-
-      {{ 'restarted' if __zookeeper_server.running
-         and (__zookeeper_first_list is changed or __zookeeper_server.restart_reasons | length > 0) else 'started' }}
-  when: not ansible_check_mode or __zookeeper_server.unit_loaded
+      {{ 'restarted' if _zookeeper_server.running
+         and (__zookeeper_first_list is changed or _zookeeper_server.restart_reasons | length > 0) else 'started' }}
+  when: not ansible_check_mode or _zookeeper_server.unit_loaded

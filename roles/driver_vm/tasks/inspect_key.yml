@@ -4,4 +4,4 @@
   ansible.builtin.stat:
     path: "{{ driver_vm_ssh_key }}"
     get_checksum: false
-  register: __driver_vm_key_stat
+  register: _driver_vm_key_stat

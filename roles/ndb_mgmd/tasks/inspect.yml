@@ -1,6 +1,6 @@
 ---
 - name: Gather the state of the management server's binary and units
-  ansible.builtin.import_tasks: look_unit.yml
+  ansible.builtin.import_tasks: inspect_unit.yml
 
 - name: Gather the state of the data node hosts
-  ansible.builtin.import_tasks: look_data_nodes.yml
+  ansible.builtin.import_tasks: inspect_data_nodes.yml

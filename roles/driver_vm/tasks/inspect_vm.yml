@@ -15,4 +15,4 @@
     files: "{{ __driver_vm_question.files }}"
     packages: "{{ __driver_vm_question.packages }}"
     units: {chrony.service: []}
-  register: __driver_vm_found
+  register: _driver_vm_found

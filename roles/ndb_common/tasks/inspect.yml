@@ -8,8 +8,8 @@
     archive_home: "{{ __ndb_common_archive_home if ndb_common_archive | length > 0 else '' }}"
     user: "{{ ndb_common_user }}"
     keyring: "{{ __ndb_common_keyring }}"
-    units: "{{ __ndb_common_units | default({}) }}"
-    files: "{{ __ndb_common_files | default([]) | map(attribute='path') }}"
-    data_node: "{{ __ndb_common_data_node | default(omit) }}"
+    units: "{{ _ndb_common_units | default({}) }}"
+    files: "{{ _ndb_common_files | default([]) | map(attribute='path') }}"
+    data_node: "{{ _ndb_common_data_node | default(omit) }}"
     restart_asked_ago: "{{ now().timestamp() - ndb_common_restart_asked | int if ndb_common_restart_asked | int else 0 }}"
-  register: __ndb_common_server
+  register: _ndb_common_server
