@@ -62,6 +62,18 @@ def test_the_defaults_deploy(site, platform):
     assert_deployments(site, platform, 20)
 
 
+def test_the_shell_creates_lists_and_deletes_a_file(site):
+    def dfs(arguments):
+        command = ["ansible", "driver_lambdafs", "--args", f"bash -lc 'hdfs dfs {arguments}'"]
+        return run(command, site.checkout, site.environment).succeeded().output
+
+    dfs("-mkdir -p /tutorial/data")
+    dfs("-touchz /tutorial/data/first")
+    assert "/tutorial/data/first" in dfs("-ls /tutorial/data")
+    dfs("-rm -r /tutorial")
+    assert "/tutorial" not in dfs("-ls /")
+
+
 @pytest.mark.parametrize("name", included("paper"))
 def test_an_experiment_of_the_paper_size_passes_its_check(site, name):
     checked = site.play(EXPERIMENT, "-e", f"experiment_file={name}", "--check").succeeded()
