@@ -1,0 +1,52 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: _aws
+short_description: Internal filters for AWS resources
+description: These filters are internal to the collection's roles and may change in any release.
+author: lambdafs.cluster developers (@lambdafs)
+"""
+
+from collections.abc import Callable
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._iam_role_plan import iam_role_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._network_plan import network_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._pending_sizing import pending_sizing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._policies import policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._power_plan import instances_of, still_running
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._resources import select_group
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._security_group_plan import security_group_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._sizing import still_valid
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tag_drift import tag_drift
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._teardown_plan import teardown_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tier_plan import tier_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import vm_tiers
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._volume_plan import volume_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._inventory_freshness import inventory_is_current
+
+
+class FilterModule:
+    """Registers the filters."""
+
+    def filters(self) -> dict[str, Callable[..., Any]]:
+        return {
+            "_iam_policies": policies,
+            "_iam_role_plan": iam_role_plan,
+            "_instances_of": instances_of,
+            "_inventory_is_current": inventory_is_current,
+            "_network_plan": network_plan,
+            "_own_group": select_group,
+            "_pending_sizing": pending_sizing,
+            "_remembered_settings": still_valid,
+            "_security_group_plan": security_group_plan,
+            "_still_running": still_running,
+            "_tag_drift": tag_drift,
+            "_teardown_plan": teardown_plan,
+            "_tier_plan": tier_plan,
+            "_vm_tiers": vm_tiers,
+            "_volume_plan": volume_plan,
+        }

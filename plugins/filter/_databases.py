@@ -1,0 +1,39 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: _databases
+short_description: Internal filters for NDB and ZooKeeper
+description: These filters are internal to the collection's roles and may change in any release.
+author: lambdafs.cluster developers (@lambdafs)
+"""
+
+from collections.abc import Callable
+from importlib import import_module
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import stopped_resize_refusals
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._verification import node_problems, schema_problems
+
+
+def _mysql_module(name: str) -> str:
+    """The full name of a MySQL module. Ansible 12 has only community.mysql, which later versions deprecate."""
+    try:
+        import_module("ansible_collections.ansible.mysql")
+    except ImportError:
+        return f"community.mysql.{name}"
+    return f"ansible.mysql.{name}"
+
+
+class FilterModule:
+    """Registers the filters."""
+
+    def filters(self) -> dict[str, Callable[..., Any]]:
+        return {
+            "_mysql_module": _mysql_module,
+            "_ndb_node_problems": node_problems,
+            "_ndb_schema_problems": schema_problems,
+            "_ndb_stopped_resize_problems": stopped_resize_refusals,
+        }

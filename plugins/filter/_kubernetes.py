@@ -1,0 +1,40 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: _kubernetes
+short_description: Internal filters for EKS and OpenWhisk
+description: These filters are internal to the collection's roles and may change in any release.
+author: lambdafs.cluster developers (@lambdafs)
+"""
+
+from collections.abc import Callable
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._cluster_plan import eks_cluster_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._ingress_plan import eks_ingress_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._storage_class_plan import storage_class_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.health import _small_node_groups
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._balancer import scheme_problem, source_ranges
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._certificate import certificate_is_current
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._client_files import client_files
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import invoker_nodes
+
+
+class FilterModule:
+    """Registers the filters."""
+
+    def filters(self) -> dict[str, Callable[..., Any]]:
+        return {
+            "_certificate_is_current": certificate_is_current,
+            "_eks_cluster_plan": eks_cluster_plan,
+            "_eks_ingress_plan": eks_ingress_plan,
+            "_invoker_nodes": invoker_nodes,
+            "_openwhisk_client_files": client_files,
+            "_scheme_problem": scheme_problem,
+            "_small_node_groups": _small_node_groups,
+            "_source_ranges": source_ranges,
+            "_storage_class_plan": storage_class_plan,
+        }
