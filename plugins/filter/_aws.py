@@ -24,7 +24,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._sizing impor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tag_drift import tag_drift
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._teardown_plan import teardown_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tier_plan import tier_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import vm_tiers
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tier_settings import vm_tiers
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import components
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._volume_plan import volume_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._inventory_freshness import inventory_is_current
 
@@ -34,6 +35,7 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {
+            "_components": components,
             "_iam_policies": policies,
             "_iam_role_plan": iam_role_plan,
             "_instances_of": instances_of,

@@ -8,7 +8,7 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import FIXED, SCALED
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL, COMPONENTS, FIXED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.instance_plan import Instance
 
 UNKNOWN = "unknown"
@@ -16,11 +16,8 @@ UNKNOWN = "unknown"
 
 _RUNNING = ("pending", "running")
 _NAMES = {tier.component: re.compile(tier.vm_name.format(index=r"\d+", type=r"\d+")) for tier in FIXED}
-_PLAYBOOK_TAGS = {
-    tier.component: next((tag for tag in ("zookeeper", "ndb") if tier.setting.startswith(tag)), "driver")
-    for tier in FIXED + SCALED
-}
-_DATA_NODE = next(tier.component for tier in FIXED if tier.setting == "ndb_datanode")
+_PLAYBOOK_TAGS = {tier.component: tier.tag for tier in ALL}
+_DATA_NODE = COMPONENTS["ndb_datanode"]
 
 
 def _component(instance: Instance) -> str:

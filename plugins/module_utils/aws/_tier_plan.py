@@ -7,13 +7,12 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import (
-    FIXED,
-    SCALED,
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tier_settings import (
     Settings,
     number,
     settings_of,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
 
 _NODE_GROUPS = ("core", "invoker")
 
@@ -31,7 +30,7 @@ def tier_plan(settings: Settings, context: Mapping[str, Any]) -> dict[str, Any]:
 
 def _tiers(settings: Settings, context: Mapping[str, Any]) -> list[dict[str, Any]]:
     tiers = []
-    for tier in FIXED + SCALED:
+    for tier in ALL:
         own = settings_of(tier.setting, settings)
         # An Auto Scaling group without a count keeps its size, so it needs no new instances
         count = number(own["count"])
@@ -65,13 +64,13 @@ def _data_nodes(count: int, amis: Sequence[str], memory_mib: int) -> list[dict[s
 
 def _billed(settings: Settings, context: Mapping[str, Any]) -> list[dict[str, Any]]:
     billed = []
-    for tier in FIXED + SCALED:
+    for tier in ALL:
         own = settings_of(tier.setting, settings)
         image_gib = number(context["images"].get(tier.images[0], {}).get("root_volume_gib"))
         billed.append(
             {
                 "name": tier.title,
-                "count": len(context["groups"].get(tier.images[0], [])) if own["count"] == "" else number(own["count"]),
+                "count": len(context["groups"].get(tier.group, [])) if own["count"] == "" else number(own["count"]),
                 "instance_type": own["instance_type"],
                 "volume_gib": max(number(own["root_volume_gib"]), image_gib) + number(own.get("data_volume_gib")),
                 "public_address": 1,

@@ -1,106 +1,75 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The tiers of a deployment's VMs, and their settings. Makes no AWS calls."""
+"""The table of a deployment's tiers. Every other list of tiers is derived from it, or tested against it."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, NamedTuple
-
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.text import as_list
-
-Settings = Mapping[str, Any]
+from typing import NamedTuple
 
 
 class Tier(NamedTuple):
-    """VMs with one job. Their settings are named lambdafs_<setting>_*, and their tag Component is `component`."""
+    """EC2 instances with one job.
 
-    setting: str
+    Attributes:
+        group: its inventory group.
+        title: its name in reports.
+        component: the value of the tag Component of its instances.
+        tag: the playbook tag that selects it, also in stop.yml and start.yml: zookeeper, ndb or driver.
+        vm_name: the format of its instances' names; empty for an Auto Scaling group.
+        shrink: when instances may be removed: free, confirmed, never_below_quorum or never.
+        types: the number of AMIs between which its instances are split.
+        prefix: replaces the group in the names of its settings.
+    """
+
+    group: str
     title: str
     component: str
-    images: tuple[str, ...]
-    """The keys of its images in `preflight_images`. For an Auto Scaling group also its inventory group."""
+    tag: str
     vm_name: str = ""
     shrink: str = "free"
+    types: int = 1
+    prefix: str = ""
+
+    @property
+    def setting(self) -> str:
+        """Its settings are named lambdafs_<setting>_*."""
+        return self.prefix or self.group
+
+    @property
+    def images(self) -> list[str]:
+        """The keys of its AMIs in `preflight_images`."""
+        return [f"{self.group}_type{index + 1}" for index in range(self.types)] if self.types > 1 else [self.group]
 
 
-FIXED = (
-    Tier("zookeeper", "ZooKeeper", "ZooKeeperVM", ("zookeeper",), "lambdafs-zookeeper-{index}", "never_below_quorum"),
-    Tier("ndb_mgmd", "NDB manager", "NDB_MGM_VM", ("ndb_mgmd",), "ndb-manager-node-{index}", "confirmed"),
-    Tier(
-        "ndb_datanode",
-        "NDB data nodes",
-        "NDB_DataNodeVM",
-        ("ndb_datanode_type1", "ndb_datanode_type2"),
-        "ndb-datanode-type{type}-{index}",
-        "never",
-    ),
-    Tier("ndb_sql", "NDB SQL nodes", "NDB_SQL_VM", ("ndb_sql",), "ndb-sql-node-{index}"),
-    Tier(
-        "driver_lambdafs",
-        "λFS driver",
-        "PrimaryLambdaFSClientVM",
-        ("driver_lambdafs",),
-        "lambda-fs-client-driver-{index}",
-    ),
-    Tier(
-        "driver_hopsfs", "HopsFS driver", "PrimaryHopsFSClientVM", ("driver_hopsfs",), "hops-fs-client-driver-{index}"
-    ),
+ALL = (
+    Tier("zookeeper", "ZooKeeper", "ZooKeeperVM", "zookeeper", "lambdafs-zookeeper-{index}", "never_below_quorum"),
+    Tier("ndb_mgmd", "NDB manager", "NDB_MGM_VM", "ndb", "ndb-manager-node-{index}", "confirmed"),
+    Tier("ndb_datanode", "NDB data nodes", "NDB_DataNodeVM", "ndb", "ndb-datanode-type{type}-{index}", "never", 2),
+    Tier("ndb_sql", "NDB SQL nodes", "NDB_SQL_VM", "ndb", "ndb-sql-node-{index}"),
+    Tier("driver_lambdafs", "λFS driver", "PrimaryLambdaFSClientVM", "driver", "lambda-fs-client-driver-{index}"),
+    Tier("driver_hopsfs", "HopsFS driver", "PrimaryHopsFSClientVM", "driver", "hops-fs-client-driver-{index}"),
+    Tier("client_lambdafs", "λFS clients", "LambdaFSClientVM", "driver", prefix="client"),
+    Tier("client_hopsfs", "HopsFS clients", "HopsFSClientVM", "driver", prefix="hopsfs_client"),
+    Tier("namenode_hopsfs", "HopsFS NameNodes", "HopsFSNameNodeVM", "driver", prefix="hopsfs_namenode"),
 )
+FIXED = tuple(tier for tier in ALL if tier.vm_name)
 """The tiers whose instances the role aws_compute creates."""
-
-SCALED = (
-    Tier("client", "λFS clients", "LambdaFSClientVM", ("client_lambdafs",)),
-    Tier("hopsfs_client", "HopsFS clients", "HopsFSClientVM", ("client_hopsfs",)),
-    Tier("hopsfs_namenode", "HopsFS NameNodes", "HopsFSNameNodeVM", ("namenode_hopsfs",)),
-)
+SCALED = tuple(tier for tier in ALL if not tier.vm_name)
 """The tiers that are Auto Scaling groups."""
-
-# In upstream's configuration file, false means "do not create a driver", never "terminate it"
-_UPSTREAM_SWITCHES = {"driver_lambdafs": "create_lambda_fs_client_vm", "driver_hopsfs": "create_hops_fs_client_vm"}
-_NUMBERS = ("count", "root_volume_gib", "data_volume_gib")
-
-
-def vm_tiers(settings: Settings, images: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Return the FIXED tiers as instance_plan() takes them.
-
-    Args:
-        settings: the tiers' variables by name. Numbers and lists may be strings.
-        images: the images that the preflight has selected; empty in playbooks that create no VM.
-    """
-    return [_vm_tier(tier, settings, images) for tier in FIXED]
+COMPONENTS = {tier.group: tier.component for tier in ALL}
+TITLES = {tier.component: tier.title for tier in ALL}
+OTHER_TITLE = "other VMs"
 
 
-def _vm_tier(tier: Tier, settings: Settings, images: Mapping[str, Any]) -> dict[str, Any]:
-    own = settings_of(tier.setting, settings)
-    return {
-        "name": tier.setting,
-        "component": tier.component,
-        "vm_name": tier.vm_name,
-        "types": len(tier.images),
-        "images": [images[key] for key in tier.images if key in images],
-        "instance_type": own["instance_type"],
-        "private_ips": as_list(own["private_ips"]),
-        **{name: _number_setting(f"lambdafs_{tier.setting}_{name}", settings) for name in _NUMBERS},
-        "performance": {kind: settings_of(f"{kind}_volume", settings) for kind in ("root", "data")},
-        "shrink": "confirmed" if _UPSTREAM_SWITCHES.get(tier.setting) in settings else tier.shrink,
-    }
+def title_of(tags: Mapping[str, str]) -> str:
+    """Return the title of the tier of a resource with these tags."""
+    return TITLES.get(tags.get("Component", ""), OTHER_TITLE)
 
 
-def _number_setting(name: str, settings: Settings) -> int:
-    """Return a setting as an integer. Playbooks such as status.yml read it without validating the settings."""
-    try:
-        return number(settings[name])
-    except (TypeError, ValueError, OverflowError):
-        raise ValueError(f"{name} is {settings[name]!r}, expected a number without a unit: correct it") from None
-
-
-def settings_of(part: str, settings: Settings) -> dict[str, Any]:
-    """Return the settings lambdafs_<part>_* by the rest of their names."""
-    prefix = f"lambdafs_{part}_"
-    return {name.removeprefix(prefix): settings[name] for name in settings if name.startswith(prefix)}
-
-
-def number(value: Any) -> int:
-    """Return a setting as an integer; 0 if it is empty."""
-    return int(float(value or 0))
+def components(tag: str, scaled: bool = True) -> list[str]:
+    """Return the components of the tiers that a playbook tag selects, with or without the Auto Scaling groups."""
+    found = [tier.component for tier in (ALL if scaled else FIXED) if tier.tag == tag]
+    if not found:
+        raise ValueError(f"no tier has the tag {tag!r}, expected one of {', '.join(sorted({one.tag for one in ALL}))}")
+    return found

@@ -7,10 +7,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import OTHER_TITLE, TITLES, title_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices, price_of, shipped_prices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import recorded_disk_size
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.status.report import OTHER_TIER, TIERS, tier_of
 
 Resource = Mapping[str, Any]
 Resources = Mapping[str, Sequence[Resource]]
@@ -113,14 +113,14 @@ def charges_of(resources: Resources) -> list[Charge]:
     # Elastic IPs are billed separately, whichever resource uses them
     kept = {address.get("public_ip", "") for address in resources.get("elastic_ips", [])}
     charges = [charge for vm in instances for charge in vm_charges(vm, kept)]
-    charges += volume_charges(resources, {vm["id"]: tier_of(vm) for vm in instances})
+    charges += volume_charges(resources, {vm["id"]: title_of(vm["tags"]) for vm in instances})
     charges += [Charge(NETWORK, "public_address", len(resources.get("elastic_ips", [])))]
     charges += [Charge(NETWORK, "nat_gateway", len(resources.get("nat_gateways", [])))]
     charges += [Charge(EKS, "eks_cluster", len(resources.get("eks_clusters", [])))]
     for group in resources.get("eks_nodegroups", []):
         charges += node_charges(group)
     charges += [Charge(EKS, "load_balancer", len(resources.get("load_balancers", [])))]
-    order = [*TIERS.values(), OTHER_TIER]
+    order = [*TITLES.values(), OTHER_TITLE]
     return sorted(charges, key=lambda charge: order.index(charge.tier) if charge.tier in order else len(order))
 
 
@@ -130,8 +130,8 @@ def vm_charges(vm: Resource, kept: set[str]) -> list[Charge]:
         return []
     address = vm.get("public_ip_address", "")
     return [
-        Charge(tier_of(vm), "instances", 1, vm["instance_type"]),
-        Charge(tier_of(vm), "public_address", int(bool(address) and address not in kept)),
+        Charge(title_of(vm["tags"]), "instances", 1, vm["instance_type"]),
+        Charge(title_of(vm["tags"]), "public_address", int(bool(address) and address not in kept)),
     ]
 
 
@@ -143,7 +143,7 @@ def volume_charges(resources: Resources, tiers: Mapping[str, str]) -> list[Charg
     charges = []
     for name, volume in volumes.items():
         machine = next((place["instance_id"] for place in volume.get("attachments", []) if "instance_id" in place), "")
-        tier = EKS if name in claimed else tiers.get(machine) or tier_of(volume)
+        tier = EKS if name in claimed else tiers.get(machine) or title_of(volume["tags"])
         kind = volume.get("volume_type", "")
         charges.append(Charge(tier, "volumes", volume["size"], kind))
         if kind == "gp3" and volume.get("iops", 0) > FREE_IOPS:

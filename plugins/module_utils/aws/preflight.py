@@ -15,6 +15,8 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import SCALED
+
 Answer = Mapping[str, Any]
 
 CREDENTIALS_ADVICE = (
@@ -28,11 +30,7 @@ ELASTIC_IP_QUOTA = "L-0263D0A3"
 EKS_TAG = "eks:cluster-name"
 FAMILY = re.compile(r"([a-z]+)[0-9]")
 # For each tier in an Auto Scaling group, the prefix of its settings after lambdafs_
-SCALING_SETTINGS = {
-    "client_lambdafs": "client",
-    "client_hopsfs": "hopsfs_client",
-    "namenode_hopsfs": "hopsfs_namenode",
-}
+SCALING_SETTINGS = {tier.group: tier.setting for tier in SCALED}
 # Families whose first letter is a standard one, and that have quotas of their own
 OTHER_FAMILIES = ("dl", "inf", "mac", "trn", "hpc")
 # The value of an AMI setting that selects official Ubuntu

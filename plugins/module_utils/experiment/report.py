@@ -13,6 +13,7 @@ from pathlib import Path
 from statistics import fmean
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import aws_planned_costs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS
@@ -34,7 +35,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.result
     successes,
 )
 
-_NDB = ("ndb_mgmd", "ndb_datanode", "ndb_sql")
+_NDB = tuple(tier.group for tier in ALL if tier.tag == "ndb")
 # What serves a file system; drivers and clients are its load
 SERVERS: Mapping[str, Sequence[str]] = {LAMBDAFS: ("zookeeper", *_NDB), HOPSFS: (*_NDB, "namenode_hopsfs")}
 # US$ an hour for a vCPU and a GB of a serverless NameNode, as in plots/cost.py of the benchmark utility

@@ -16,6 +16,7 @@ from collections.abc import Callable, Iterable, Mapping
 from itertools import combinations
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import FIXED, SCALED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.rules import eks_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import MAX_DATA_NODES, REPLICAS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.text import UNLIKE_TEXT
@@ -23,8 +24,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.text imp
 Settings = Mapping[str, Any]
 Rule = Callable[[Settings], list[str]]
 
-TIERS = ("zookeeper", "ndb_mgmd", "ndb_datanode", "ndb_sql", "driver_lambdafs", "driver_hopsfs")
-SCALING_GROUPS = ("client", "hopsfs_client", "hopsfs_namenode")
+TIERS = tuple(tier.setting for tier in FIXED)
+SCALING_GROUPS = tuple(tier.setting for tier in SCALED)
 
 # Variables that look like settings but are set by the collection itself
 INVENTORY_VARIABLES = frozenset({"lambdafs_cluster", "lambdafs_component", "lambdafs_index"})

@@ -12,6 +12,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import (
     download_problem,
     file_names,
@@ -19,13 +20,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle i
     sha256_of,
 )
 
-_COMPONENTS = {
-    "driver_lambdafs": "PrimaryLambdaFSClientVM",
-    "client_lambdafs": "LambdaFSClientVM",
-    "driver_hopsfs": "PrimaryHopsFSClientVM",
-    "client_hopsfs": "HopsFSClientVM",
-    "namenode_hopsfs": "HopsFSNameNodeVM",
-}
+_COMPONENTS = {tier.group: tier.component for tier in ALL if tier.group.endswith(("_lambdafs", "_hopsfs"))}
 _TITLES = {"lambdafs": "λFS", "hopsfs": "HopsFS"}
 # The names of official images. Any other image may have the software, which the role checks on the VM
 _UBUNTU = re.compile(r"ubuntu(-[\w-]+)?/images/")

@@ -10,7 +10,12 @@ from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import FIXED, SCALED
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import (
+    COMPONENTS,
+    OTHER_TITLE,
+    TITLES,
+    title_of,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import endpoint_warning, support_warning
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE, FIRST_ID, MGMD, SQL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import is_leaving, launched_by
@@ -19,14 +24,14 @@ Report = dict[str, Any]
 Resource = Mapping[str, Any]
 Resources = Mapping[str, list[Resource]]
 
-TIERS: Mapping[str, str] = {tier.component: tier.title for tier in FIXED + SCALED}
-OTHER_TIER = "other VMs"
+TIERS: Mapping[str, str] = TITLES
+OTHER_TIER = OTHER_TITLE
 SOON_DAYS = 30
 # The VM tags that the collection sets, and the prefix of the tags that AWS sets
 OWN_TAGS = frozenset({"Name", "Project", "Cluster", "Component", "Index", "SshHostKey"})
 AWS_TAGS = "aws:"
-ZOOKEEPER_COMPONENT = "ZooKeeperVM"
-NDB_COMPONENTS: Mapping[str, str] = {MGMD: "NDB_MGM_VM", DATANODE: "NDB_DataNodeVM", SQL: "NDB_SQL_VM"}
+ZOOKEEPER_COMPONENT = COMPONENTS["zookeeper"]
+NDB_COMPONENTS: Mapping[str, str] = {kind: COMPONENTS[f"ndb_{kind}"] for kind in (MGMD, DATANODE, SQL)}
 
 
 def status_report(
@@ -137,7 +142,7 @@ def tier_reports(instances: Iterable[Resource]) -> list[Report]:
 
 def tier_of(resource: Resource) -> str:
     """Return the tier of a resource, from its tags."""
-    return TIERS.get(resource["tags"].get("Component", ""), OTHER_TIER)
+    return title_of(resource["tags"])
 
 
 def by_index(instance: Resource) -> tuple[int, str]:

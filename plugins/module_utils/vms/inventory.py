@@ -8,6 +8,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import FIXED
+
 Instance = Mapping[str, Any]
 Host = Mapping[str, Any]
 Tier = Mapping[str, Any]
@@ -22,8 +24,7 @@ IDENTITY = ("cluster_name", "project", "region")
 # Tags that select specific tiers; problems in other tiers are ignored for them
 TIERS_OF_TAG: Mapping[str, frozenset[str]] = {
     "preflight": frozenset(),
-    "zookeeper": frozenset({"zookeeper"}),
-    "ndb": frozenset({"ndb_mgmd", "ndb_datanode", "ndb_sql"}),
+    **{tag: frozenset(tier.setting for tier in FIXED if tier.tag == tag) for tag in ("zookeeper", "ndb")},
 }
 
 
