@@ -33,26 +33,64 @@ action_groups:
 # Former names of module_utils: plugin_routing is for modules, import_redirection for Python on the control node
 plugin_routing:
   module_utils:
+    aws.address_reservations:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.address_reservations
+    aws.auth:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.auth
+    aws.deployment_calls:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.calls
+    aws.deployment_holders:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.holders
+    aws.deployment_kinds:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds
+    aws.deployment_listing:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing
+    aws.deployment_plan:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan
+    aws.deployment_removal:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.removal
+    aws.deployment_services:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services
+    aws.host_keys:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.host_keys
+    aws.instance_plan:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan
+    aws.kept_answers:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache
+    aws.oidc_provider:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_provider
+    aws.preflight:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight
+    aws.preflight_api:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight_api
+    aws.rights:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions
+    aws.roles:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.roles
+    aws.server_certificate:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.server_certificate
+    aws.subnet_plan:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.subnet_plan
     aws_auth:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.auth
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.auth
     aws_deployment_calls:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_calls
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.calls
     aws_deployment_holders:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_holders
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.holders
     aws_deployment_kinds:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds
     aws_deployment_listing:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing
     aws_deployment_plan:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_plan
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan
     aws_deployment_removal:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_removal
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.removal
     aws_deployment_services:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_services
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services
     aws_preflight:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight
     aws_preflight_api:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight_api
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight_api
     benchmark_config:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config
     benchmark_manifest:
@@ -60,9 +98,9 @@ plugin_routing:
     benchmark_plan:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan
     ec2_address_reservations:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.address_reservations
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.address_reservations
     ec2_host_keys:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.host_keys
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.host_keys
     eks_access_check:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_check
     eks_access_entry:
@@ -112,17 +150,21 @@ plugin_routing:
     hopsfs_namespace:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_namespace
     iam_oidc_provider:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.oidc_provider
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_provider
     iam_server_certificate:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.server_certificate
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.server_certificate
     instance_plan:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.instance_plan
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan
     lambdafs_invocation:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_invocation
     lambdafs_links:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_links
     lambdafs_probe:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_probe
+    ndb.config_standing:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_retained
+    ndb.schema.standing:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.migration_state
     ndb_cluster_view:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view
     ndb_config_apply:
@@ -172,7 +214,7 @@ plugin_routing:
     ndb_schema_split:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.split
     ndb_schema_standing:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.standing
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.migration_state
     ndb_server:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.server
     ndb_sql_connection:
@@ -191,12 +233,16 @@ plugin_routing:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_host_keys
     ssh_keys:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys
+    state.folder:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory
     status_page:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.status.page
     status_report:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.status.report
     subnet_plan:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.subnet_plan
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.subnet_plan
+    transient_unit_module:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit
     vm_known_hosts:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.vms.known_hosts
     vm_state:
@@ -242,26 +288,64 @@ plugin_routing:
     zookeeper_write:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.write
 import_redirection:
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.address_reservations:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.address_reservations
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.auth:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.auth
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_calls:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.calls
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_holders:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.holders
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_plan:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_removal:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.removal
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_services:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.host_keys:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.host_keys
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.instance_plan:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.kept_answers:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.oidc_provider:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_provider
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight_api:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight_api
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.rights:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.roles:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.roles
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.server_certificate:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.server_certificate
+  ansible_collections.lambdafs.cluster.plugins.module_utils.aws.subnet_plan:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.subnet_plan
   ansible_collections.lambdafs.cluster.plugins.module_utils.aws_auth:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.auth
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.auth
   ansible_collections.lambdafs.cluster.plugins.module_utils.aws_deployment_calls:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_calls
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.calls
   ansible_collections.lambdafs.cluster.plugins.module_utils.aws_deployment_holders:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_holders
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.holders
   ansible_collections.lambdafs.cluster.plugins.module_utils.aws_deployment_kinds:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds
   ansible_collections.lambdafs.cluster.plugins.module_utils.aws_deployment_listing:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing
   ansible_collections.lambdafs.cluster.plugins.module_utils.aws_deployment_plan:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_plan
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan
   ansible_collections.lambdafs.cluster.plugins.module_utils.aws_deployment_removal:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_removal
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.removal
   ansible_collections.lambdafs.cluster.plugins.module_utils.aws_deployment_services:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_services
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services
   ansible_collections.lambdafs.cluster.plugins.module_utils.aws_preflight:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight
   ansible_collections.lambdafs.cluster.plugins.module_utils.aws_preflight_api:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight_api
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight_api
   ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark_config:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config
   ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark_manifest:
@@ -269,9 +353,9 @@ import_redirection:
   ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark_plan:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan
   ansible_collections.lambdafs.cluster.plugins.module_utils.ec2_address_reservations:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.address_reservations
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.address_reservations
   ansible_collections.lambdafs.cluster.plugins.module_utils.ec2_host_keys:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.host_keys
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.host_keys
   ansible_collections.lambdafs.cluster.plugins.module_utils.eks_access_check:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_check
   ansible_collections.lambdafs.cluster.plugins.module_utils.eks_access_entry:
@@ -321,17 +405,21 @@ import_redirection:
   ansible_collections.lambdafs.cluster.plugins.module_utils.hopsfs_namespace:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_namespace
   ansible_collections.lambdafs.cluster.plugins.module_utils.iam_oidc_provider:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.oidc_provider
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_provider
   ansible_collections.lambdafs.cluster.plugins.module_utils.iam_server_certificate:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.server_certificate
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.server_certificate
   ansible_collections.lambdafs.cluster.plugins.module_utils.instance_plan:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.instance_plan
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan
   ansible_collections.lambdafs.cluster.plugins.module_utils.lambdafs_invocation:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_invocation
   ansible_collections.lambdafs.cluster.plugins.module_utils.lambdafs_links:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_links
   ansible_collections.lambdafs.cluster.plugins.module_utils.lambdafs_probe:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_probe
+  ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_standing:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_retained
+  ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.standing:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.migration_state
   ansible_collections.lambdafs.cluster.plugins.module_utils.ndb_cluster_view:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view
   ansible_collections.lambdafs.cluster.plugins.module_utils.ndb_config_apply:
@@ -381,7 +469,7 @@ import_redirection:
   ansible_collections.lambdafs.cluster.plugins.module_utils.ndb_schema_split:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.split
   ansible_collections.lambdafs.cluster.plugins.module_utils.ndb_schema_standing:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.standing
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.migration_state
   ansible_collections.lambdafs.cluster.plugins.module_utils.ndb_server:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.server
   ansible_collections.lambdafs.cluster.plugins.module_utils.ndb_sql_connection:
@@ -400,12 +488,16 @@ import_redirection:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_host_keys
   ansible_collections.lambdafs.cluster.plugins.module_utils.ssh_keys:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys
+  ansible_collections.lambdafs.cluster.plugins.module_utils.state.folder:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory
   ansible_collections.lambdafs.cluster.plugins.module_utils.status_page:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.status.page
   ansible_collections.lambdafs.cluster.plugins.module_utils.status_report:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.status.report
   ansible_collections.lambdafs.cluster.plugins.module_utils.subnet_plan:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.subnet_plan
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.subnet_plan
+  ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit_module:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit
   ansible_collections.lambdafs.cluster.plugins.module_utils.vm_known_hosts:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.vms.known_hosts
   ansible_collections.lambdafs.cluster.plugins.module_utils.vm_state:

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._sizing_record import record_sizing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._record import record_sizing
 from ansible_collections.lambdafs.cluster.plugins.modules.deployment_sizing import ARGUMENT_SPEC
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction
 

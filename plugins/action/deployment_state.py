@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state import folder as state_folder
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state import directory as state_folder
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state import lock as state_lock
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.parameters import OUTLIVES_TEARDOWN, ParameterStore
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.sync import TooLong, digest, plan

@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible.utils.display import Display
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._ssh_access import admit
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_access import admit
 from ansible_collections.lambdafs.cluster.plugins.modules.ec2_ssh_access import ARGUMENT_SPEC
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction
 

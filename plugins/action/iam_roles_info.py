@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.roles import roles_info
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.roles import roles_info
 from ansible_collections.lambdafs.cluster.plugins.modules.iam_roles_info import ARGUMENT_SPEC
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction
 

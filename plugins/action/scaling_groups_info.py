@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import OWNER_SPEC
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import OWNER_SPEC
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.groups import listing
 from ansible_collections.lambdafs.cluster.plugins.modules.scaling_groups_info import OPTIONS
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction

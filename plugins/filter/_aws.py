@@ -13,20 +13,25 @@ author: lambdafs.cluster developers (@lambdafs)
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._iam_role_plan import iam_role_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._network_plan import network_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._pending_sizing import pending_sizing
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._policies import policies
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._power_plan import instances_of, still_running
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._resources import select_group
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._security_group_plan import security_group_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._sizing import still_valid
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tag_drift import tag_drift
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._teardown_plan import teardown_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tier_plan import tier_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tier_settings import vm_tiers
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import components
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._volume_plan import volume_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._tier_plan import tier_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._power_plan import (
+    instances_of,
+    still_running,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tag_drift import tag_drift
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tier_settings import vm_tiers
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._volume_plan import volume_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import select_group
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._role_plan import iam_role_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._plan import network_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._security_group_plan import (
+    security_group_plan,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._pending import pending_sizing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import still_valid
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._summary import teardown_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._inventory_freshness import inventory_is_current
 
 

@@ -20,7 +20,7 @@ from typing import Any
 from ansible import constants, context
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import VaultLib, VaultSecret
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._operation_tags import HIDDEN
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_tags import HIDDEN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.control_node import missing_requirements
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._renewal_plan import renewal_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status._answers import status_answers, status_schema

@@ -40,7 +40,7 @@ _value:
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.auth import aws_auth_data
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.auth import aws_auth_data
 
 
 class FilterModule:

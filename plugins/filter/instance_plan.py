@@ -57,7 +57,7 @@ _value:
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.instance_plan import instance_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import instance_plan
 
 
 class FilterModule:

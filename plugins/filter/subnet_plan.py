@@ -56,7 +56,7 @@ _value:
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.subnet_plan import subnet_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.subnet_plan import subnet_plan
 
 
 class FilterModule:

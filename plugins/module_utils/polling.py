@@ -26,3 +26,11 @@ def poll(read: Callable[[], T], done: Callable[[T], bool], timeout: float, inter
             return found
         threading.Event().wait(min(pause, left))
         pause = min(pause * 1.5, interval)
+
+
+def poll_problems(
+    read: Callable[[], T], problems: Callable[[T], list[str]], timeout: float, interval: float
+) -> tuple[T, list[str]]:
+    """Call `read` until its result has no problems, or until the timeout; return the last result and its problems."""
+    found = poll(read, lambda one: not problems(one), timeout, interval)
+    return found, problems(found)

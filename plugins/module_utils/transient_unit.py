@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import parse_properties
@@ -24,6 +24,17 @@ FAILED = "failed"
 
 PROPERTIES = ("LoadState", "ActiveState", "SubState", "Result", "ExecMainStatus", "MainPID", "ActiveEnterTimestamp")
 _BUSY = ("active", "activating", "deactivating", "reloading")
+ARGUMENTS: dict[str, Any] = {
+    "name": {"type": "str", "required": True},
+    "state": {"type": "str", "choices": ["started", "finished", "stopped"], "required": True},
+    "argv": {"type": "list", "elements": "str"},
+    "user": {"type": "str", "default": "root"},
+    "directory": {"type": "path", "default": "/"},
+    "environment": {"type": "dict", "default": {}},
+    "output": {"type": "path", "default": "/dev/null"},
+    "seconds": {"type": "int", "default": 3600},
+    "timeout": {"type": "int", "default": 3600},
+}
 
 
 class UnitError(Exception):
@@ -173,3 +184,39 @@ def wait(name: str, timeout: float, run: Run) -> Unit:
             f"progress with journalctl -u {name}"
         )
     return unit
+
+
+def program_of(values: Mapping[str, Any]) -> Program:
+    """The program from the module's arguments."""
+    return Program(
+        argv=tuple(values["argv"]),
+        user=values["user"],
+        directory=values["directory"],
+        output=values["output"],
+        seconds=values["seconds"],
+        environment={key: str(value) for key, value in values["environment"].items()},
+    )
+
+
+def apply(values: Mapping[str, Any], check_mode: bool, run: Run) -> tuple[Unit, Unit]:
+    """Bring a unit to the requested state.
+
+    Args:
+        values: the module's arguments.
+        check_mode: whether to only predict the outcome.
+        run: runs a command.
+
+    Returns:
+        The unit before and after.
+
+    Raises:
+        UnitError: a unit with this name is still running, or does not stop.
+    """
+    name = values["name"]
+    before = look(name, run)
+    if values["state"] == "started":
+        require_not_running(before)
+        return before, Unit(name, RUNNING) if check_mode else start(name, program_of(values), run)
+    if values["state"] == "finished":
+        return before, before if check_mode else wait(name, values["timeout"], run)
+    return before, Unit(name, ABSENT) if check_mode else stop(name, run)

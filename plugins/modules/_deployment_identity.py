@@ -87,7 +87,7 @@ was_seen:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import OWNER_SPEC
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import OWNER_SPEC
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity_check import check_identity
 
 ARGUMENT_SPEC = {

@@ -55,8 +55,8 @@ RETURN = r""" # """
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._operation_record import record_operations
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._own_group import GROUP_SPEC
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_record import record_operations
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import GROUP_SPEC
 
 ARGUMENT_SPEC = {
     **GROUP_SPEC,

@@ -42,7 +42,7 @@ deferred:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._volume_modification import modify_volumes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._volume_modification import modify_volumes
 
 
 def main() -> None:

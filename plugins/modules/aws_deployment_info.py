@@ -125,18 +125,18 @@ total:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._instance_stores import with_instance_stores
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._instance_stores import with_instance_stores
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     EKS_SPEC,
     KIND_NAMES,
     OWNER_SPEC,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import (
     connect,
     list_resources,
     owner_of,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_services import with_support
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import with_support
 
 
 def main() -> None:

@@ -138,10 +138,10 @@ untagged_addresses:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import EKS_SPEC, OWNER_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing import owner_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_plan import STAGES
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_removal import teardown
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import EKS_SPEC, OWNER_SPEC
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import owner_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan import STAGES
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.removal import teardown
 
 
 def main() -> None:

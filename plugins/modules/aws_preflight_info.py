@@ -214,10 +214,10 @@ from ansible.module_utils.common.warnings import warn
 from ansible_collections.amazon.aws.plugins.module_utils.botocore import get_aws_connection_info
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, Refusal
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import OWNER_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.kept_answers import keep, recall
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight import Tier
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight_api import Report, Wanted, examine
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import Tier
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight_api import Report, Wanted, examine
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import OWNER_SPEC
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import keep, recall
 
 ARGUMENT_SPEC = {
     **OWNER_SPEC,

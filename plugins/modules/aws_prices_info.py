@@ -73,7 +73,6 @@ except ImportError:
     pass  # AnsibleAWSModule reports it
 
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.kept_answers import keep, recall
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import (
     ENDPOINT_REGION,
     OTHER_QUESTIONS,
@@ -83,6 +82,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import
     is_answered,
     volume_question,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import keep, recall
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
 
 

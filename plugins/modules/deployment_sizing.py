@@ -62,9 +62,9 @@ RETURN = r""" # """
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._own_group import GROUP_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._sizing import STAGES
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._sizing_record import record_sizing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import GROUP_SPEC
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._record import record_sizing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import STAGES
 
 ARGUMENT_SPEC = {
     **GROUP_SPEC,

@@ -70,7 +70,7 @@ reserved:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.address_reservations import run
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.address_reservations import run
 
 
 def main() -> None:

@@ -62,8 +62,8 @@ path:
 """
 
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import OWNER_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.host_keys import run
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.host_keys import run
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import OWNER_SPEC
 
 
 def main() -> None:

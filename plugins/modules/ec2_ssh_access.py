@@ -48,8 +48,8 @@ EXAMPLES = r"""
 RETURN = r""" # """
 
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._own_group import GROUP_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._ssh_access import admit
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import GROUP_SPEC
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_access import admit
 
 ARGUMENT_SPEC = {
     **GROUP_SPEC,

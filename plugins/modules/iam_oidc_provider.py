@@ -59,7 +59,7 @@ provider:
   type: dict
 """
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.oidc_provider import ensure_provider
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_provider import ensure_provider
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run
 
 ARGUMENT_SPEC = {

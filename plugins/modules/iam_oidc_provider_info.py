@@ -61,7 +61,7 @@ providers:
       type: dict
 """
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.oidc_provider import list_providers
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_provider import list_providers
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run_info
 
 ARGUMENT_SPEC = {"urls": {"type": "list", "elements": "str", "default": []}}

@@ -78,7 +78,7 @@ roles:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.roles import roles_info
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.roles import roles_info
 
 ARGUMENT_SPEC = {
     "names": {"type": "list", "elements": "str", "required": True},

@@ -86,7 +86,7 @@ certificate:
       elements: str
 """
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.server_certificate import ensure_certificate
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.server_certificate import ensure_certificate
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run
 
 ARGUMENT_SPEC = {

@@ -103,8 +103,7 @@ unit:
 from dataclasses import asdict
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit import UnitError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit_module import ARGUMENTS, apply
+from ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit import ARGUMENTS, UnitError, apply
 
 
 def main() -> None:

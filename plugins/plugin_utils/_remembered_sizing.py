@@ -9,10 +9,10 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._live_sizing import KINDS, live_sizing
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._sizing import Sizing, decode, sizing_tags
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import Owner, Resource
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing import list_resources
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner, Resource
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._live import KINDS, live_sizing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import Sizing, decode, sizing_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import hadoop_files
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_file

@@ -13,12 +13,12 @@ from ansible import constants
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, Refusal
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import Charge, charges_of, costs_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     KINDS_BY_NAME,
     Owner,
     Resources,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing import list_kind
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_kind
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import table
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.next_commands import next_commands

@@ -16,7 +16,7 @@ except ImportError:
     pass  # AnsibleAWSModule reports it
 
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import (
     CREDENTIALS_ADVICE,
     disabled_region_problem,
     unknown_region_problem,

@@ -20,7 +20,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management im
     look_at_all,
     needs_restart,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll_problems
 
 CONDITIONS = ("answering", "started", "stopped", "connected")
 _INTERVAL = 1.0
@@ -92,13 +92,8 @@ def complaints(cluster: Cluster, condition: str, node_ids: Collection[int]) -> l
 def wait_for(
     ask: Callable[[], Cluster], condition: str, node_ids: Collection[int], timeout: float
 ) -> tuple[Cluster, list[str]]:
-    """Poll until the condition is met or `timeout` seconds have passed; 0 queries once.
-
-    Returns:
-        The last response, and the remaining problems.
-    """
-    cluster = poll(ask, lambda found: not complaints(found, condition, node_ids), timeout, _INTERVAL)
-    return cluster, complaints(cluster, condition, node_ids)
+    """Poll until `condition` is met; return the last response and its problems. A timeout of 0 queries once."""
+    return poll_problems(ask, lambda found: complaints(found, condition, node_ids), timeout, _INTERVAL)
 
 
 @dataclass(frozen=True)

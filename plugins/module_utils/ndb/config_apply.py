@@ -31,7 +31,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_earlie
     earlier_text,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file import ConfiguredNode
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_standing import standing, unfitting
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_retained import standing, unfitting
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk import disk_of, in_gib
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import (
     Address,

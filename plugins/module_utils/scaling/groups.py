@@ -12,7 +12,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorH
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     KINDS_BY_NAME,
     OWNER_SPEC,
     Owner,
@@ -21,7 +21,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_ki
     items_of,
     to_resource,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import (
     THREADS,
     Clients,
     connect,

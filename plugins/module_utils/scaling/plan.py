@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.instance_plan import root_volume
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import root_volume
 
 Resource = Mapping[str, Any]
 Tier = Mapping[str, Any]

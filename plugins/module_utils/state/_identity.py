@@ -10,7 +10,7 @@ from collections.abc import Collection
 from dataclasses import asdict, dataclass, fields
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state import folder
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.sync import IDENTITY_FILE
 
 FALLBACK_REGION = "us-east-1"
@@ -69,7 +69,7 @@ def write_record(directory: Path, identity: Identity) -> None:
         IdentityError: the directory is not writable.
     """
     try:
-        folder.write(directory, IDENTITY_FILE, f"{json.dumps(asdict(identity), indent=2)}\n".encode("ascii"))
+        write(directory, IDENTITY_FILE, f"{json.dumps(asdict(identity), indent=2)}\n".encode("ascii"))
     except OSError as error:
         raise IdentityError(
             f"Could not write to {directory} ({error.strerror}); expected a writable state directory: correct its "

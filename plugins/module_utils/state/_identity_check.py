@@ -12,8 +12,8 @@ from typing import Any
 from ansible_collections.amazon.aws.plugins.module_utils.botocore import get_aws_connection_info
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, Refusal
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import Owner
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing import list_resources
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity import (
     FALLBACK_REGION,
     Identity,

@@ -12,9 +12,9 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._operation_tags import HIDDEN, read_record
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._sizing import decode
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.instance_plan import Instance, tier_instances
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import Instance, tier_instances
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_tags import HIDDEN, read_record
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import decode
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import size_before_stop
 
 SAFETY_BACKUP = "before-restore-"

@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import fourletter
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.members import Member, voters
 
@@ -189,23 +189,8 @@ def complaints(servers: Sequence[Server], condition: str, must_serve: Collection
 def wait_for(
     look: Callable[[], list[Server]], condition: str, must_serve: Collection[str], timeout: float
 ) -> tuple[list[Server], list[str]]:
-    """Poll until the condition is met or `timeout` seconds have passed; 0 queries once.
-
-    Args:
-        look: queries the servers.
-        condition: see `complaints`.
-        must_serve: see `complaints`.
-        timeout: seconds.
-
-    Returns:
-        The last reports, and the remaining problems.
-    """
-
-    def met(servers: list[Server]) -> bool:
-        return not complaints(servers, condition, must_serve)
-
-    servers = poll(look, met, timeout, _INTERVAL)
-    return servers, complaints(servers, condition, must_serve)
+    """Poll until `condition` is met; return the last reports and their problems. A timeout of 0 queries once."""
+    return poll_problems(look, lambda found: complaints(found, condition, must_serve), timeout, _INTERVAL)
 
 
 def as_summary(servers: Sequence[Server]) -> dict[str, Any]:

@@ -17,10 +17,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalo
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.compare import drift_lines
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.info import SchemaReport, read_report
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.lock import LockLost
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.migration_state import UnknownDatabase
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.plan import make_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.scripts import Scripts, read_scripts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.split import ScriptError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.standing import UnknownDatabase
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     PYMYSQL_ERROR,
     Login,

@@ -20,13 +20,13 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.format
     ADD_DEFAULT,
     lacks_default,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.scripts import Migration, Scripts
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.shape import Table
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.standing import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.migration_state import (
     Standing,
     find_standing,
     own_shapes,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.scripts import Migration, Scripts
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.shape import Table
 
 
 @dataclass(frozen=True)

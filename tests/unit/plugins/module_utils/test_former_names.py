@@ -1,4 +1,4 @@
-"""Names that module_utils had in a release lead to where the code is now."""
+"""The released paths of module_utils redirect to the current files."""
 
 from __future__ import annotations
 
@@ -30,11 +30,14 @@ for former, now in json.load(sys.stdin).items():
 MODULE = f"""#!/usr/bin/python
 from ansible.module_utils.basic import AnsibleModule
 from {MODULE_UTILS} import ndb_nodes
+from {MODULE_UTILS}.aws import subnet_plan
+from {MODULE_UTILS}.aws.auth import place_of
 from {MODULE_UTILS}.ndb_schema_split import split_statements
 from {MODULE_UTILS}.zookeeper_members import parse_member
 
 module = AnsibleModule(argument_spec={{}})
-module.exit_json(found=[ndb_nodes.__name__, split_statements.__module__, parse_member.__module__])
+functions = (place_of, split_statements, parse_member)
+module.exit_json(found=[ndb_nodes.__name__, subnet_plan.__name__, *(one.__module__ for one in functions)])
 """
 
 
@@ -89,5 +92,5 @@ def test_a_module_finds_them(tmp_path: Path) -> None:
         env=environment(),
     )
     assert ended.returncode == 0, ended.stdout + ended.stderr
-    for name in ("ndb.nodes", "ndb.schema.split", "zookeeper.members"):
+    for name in ("aws.iam.auth", "aws.network.subnet_plan", "ndb.nodes", "ndb.schema.split", "zookeeper.members"):
         assert f"{MODULE_UTILS}.{name}" in ended.stdout

@@ -1,10 +1,11 @@
-"""What module_utils offered in a release is there, and is called as it was."""
+"""Every released name of module_utils exists and accepts its released parameters."""
 
 from __future__ import annotations
 
 import re
 from importlib import import_module
 from inspect import signature
+from operator import attrgetter
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -22,13 +23,13 @@ def released(file):
 
 @pytest.mark.parametrize("file", RELEASED)
 def test_names_and_parameters_stay(file):
-    for name, call in re.findall(r"(\w+)(\(.*?\))?", RELEASED[file]):
-        found = getattr(released(file), name)
+    for name, call in re.findall(r"([\w.]+)(\(.*?\))?", RELEASED[file]):
+        found = attrgetter(name)(released(file))
         if call:
             former = re.findall(r"\w+", call)
             now = [one for one in signature(found).parameters.values() if one.kind != one.VAR_POSITIONAL]
             assert [one.name for one in now[: len(former)]] == former, name
-            signature(found).bind(**dict.fromkeys(former))  # what came since is optional
+            signature(found).bind(**dict.fromkeys(former))  # newer parameters are optional
 
 
 def test_a_cluster_that_is_gone_is_no_change_and_a_refusal_is_returned():

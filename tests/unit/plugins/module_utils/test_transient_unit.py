@@ -7,7 +7,6 @@ from typing import Any
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils import transient_unit as units
-from ansible_collections.lambdafs.cluster.plugins.module_utils import transient_unit_module as module
 
 SINCE = "Sun 2026-11-29 10:00:00 UTC"
 STARTED = f"ExecMainStatus=0\nActiveEnterTimestamp={SINCE}\n"
@@ -105,7 +104,7 @@ def test_waiting_has_a_bound() -> None:
 
 
 def arguments(state: str, **changes: Any) -> dict[str, Any]:
-    values = {name: spec.get("default") for name, spec in module.ARGUMENTS.items()}
+    values = {name: spec.get("default") for name, spec in units.ARGUMENTS.items()}
     return {**values, "name": "u", "state": state, "argv": ["/bin/true"], **changes}
 
 
@@ -120,17 +119,17 @@ def arguments(state: str, **changes: Any) -> dict[str, Any]:
 )
 def test_check_mode_tells_the_outcome_and_does_nothing(state: str, shown: str, after: str) -> None:
     systemd = Systemd(shown)
-    before, found = module.apply(arguments(state), True, systemd)
+    before, found = units.apply(arguments(state), True, systemd)
     assert (before.state, found.state, systemd.told) == (shown, after, [])
 
 
 def test_check_mode_refuses_as_the_run_would() -> None:
     with pytest.raises(units.UnitError, match="expected it not to be running"):
-        module.apply(arguments("started"), True, Systemd("running"))
+        units.apply(arguments("started"), True, Systemd("running"))
 
 
 def test_stopping_what_is_not_there_changes_nothing() -> None:
     systemd = Systemd("absent")
-    before, after = module.apply(arguments("stopped"), False, systemd)
+    before, after = units.apply(arguments("stopped"), False, systemd)
     assert before == after
     assert systemd.told == []

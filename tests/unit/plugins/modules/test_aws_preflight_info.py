@@ -4,8 +4,8 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight import Image
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight_api import Report
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import Image
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight_api import Report
 from ansible_collections.lambdafs.cluster.plugins.modules import aws_preflight_info
 
 OK = Report(account_id="1", zones=["a", "b"], images={"zookeeper": Image(id="ami-1")})

@@ -4,7 +4,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import Owner
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.failure_report import billed_lines, failure_report
 
 OWNER = Owner("one", "LambdaFS", "us-east-1")

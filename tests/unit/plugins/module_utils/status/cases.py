@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import KIND_NAMES
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import KIND_NAMES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.report import status_report
 
 EMPTY: dict[str, list[dict[str, Any]]] = {kind: [] for kind in KIND_NAMES}

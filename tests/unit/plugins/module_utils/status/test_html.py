@@ -6,7 +6,7 @@ from time import process_time
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.host_keys import TAG as HOST_KEY
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.host_keys import TAG as HOST_KEY
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.html import status_html
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._operation_tags import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_tags import (
     HIDDEN,
     read_record,
     tags_to_finish,

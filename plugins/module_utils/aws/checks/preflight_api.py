@@ -1,0 +1,379 @@
+# Copyright: (c) lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""The AWS calls of the preflight checks. All of them are read-only.
+
+Every failed call becomes one line of the report. The responses are evaluated in ``preflight``.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import HOME_REGIONS, Account, Refusal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._ebs_key import (
+    AWS_MANAGED_KEY,
+    LAUNCH_ACTIONS,
+    KeyAccess,
+    KeyUsers,
+    key_access_problem,
+    key_state_problem,
+    key_warning,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import (
+    ELASTIC_IP_QUOTA,
+    SCALING_SETTINGS,
+    STANDARD_VCPU_QUOTA,
+    UBUNTU,
+    Answer,
+    Image,
+    Tier,
+    architectures_of,
+    choose_images,
+    choose_zones,
+    elastic_ip_problem,
+    free_plan_problem,
+    has_cluster_tag,
+    instance_type_problems,
+    key_pair_problem,
+    memory_problems,
+    paid_instance_types,
+    standard_vcpus_asked,
+    standard_vcpus_running,
+    subnets_without_eks_problem,
+    vcpu_problem,
+    withdrawn_images_warning,
+    zones_by_type,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
+    KINDS_BY_NAME,
+    Owner,
+    Resources,
+    to_resources,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import with_tags
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._simulator import Simulator
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions import (
+    Simulation,
+    rights_problem,
+    rights_warning,
+    simulations,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import endpoint_warning
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_check import (
+    ask,
+    library_problem,
+    make_token,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight import (
+    access_problem,
+    access_warning,
+    authentication_problem,
+    version_problem,
+    version_warning,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.inventory import LIVE
+
+__all__ = ["HOME_REGIONS", "Account", "Refusal", "Report", "Wanted", "examine"]
+
+# Canonical's account in each partition
+UBUNTU_OWNERS = {"aws": "099720109477", "aws-cn": "837727238323", "aws-us-gov": "513442679011"}
+
+
+@dataclass(frozen=True)
+class Wanted:
+    """What the account must provide."""
+
+    cluster_name: str
+    tiers: Sequence[Tier]
+    zones: Sequence[str] = ()
+    zone_count: int = 2
+    ubuntu_release: str = ""
+    key_name: str = ""
+    public_key: str = ""
+    elastic_ips: int = 0
+    eks_cluster: str = ""
+    eks_version: str = ""
+    eks_authentication_mode: str = ""
+    policy: Answer = field(default_factory=dict)
+    project: str = "LambdaFS"
+    eks_public_cidrs: Sequence[str] = ()
+
+
+@dataclass
+class Report:
+    """What was found: ``problems`` stop the deployment, ``warnings`` do not.
+
+    ``resources`` are the deployment's resources that the checks found, by kind. ``grows`` is true if the deployment
+    needs more vCPUs than it currently runs.
+    """
+
+    problems: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+    account_id: str = ""
+    zones: list[str] = field(default_factory=list)
+    images: dict[str, Image] = field(default_factory=dict)
+    instance_types: dict[str, dict[str, int]] = field(default_factory=dict)
+    resources: Resources = field(default_factory=dict)
+    grows: bool = True
+
+    def add(self, problem: str | None) -> None:
+        """Record a problem, if there is one."""
+        if problem:
+            self.problems.append(problem)
+
+    def warn(self, warning: str | None) -> None:
+        """Record a warning, if there is one."""
+        if warning:
+            self.warnings.append(warning)
+
+    def note(self, wanted: Wanted, kind: str, items: Sequence[Answer]) -> None:
+        """Record the items of a kind that belong to the deployment, if there are any."""
+        if own := to_resources(KINDS_BY_NAME[kind], items, Owner(wanted.cluster_name, wanted.project)):
+            self.resources[kind] = own
+
+
+def examine(account: Account, wanted: Wanted, offers: Mapping[str, Any] | None = None) -> Report:
+    """Compare what the account provides with what is wanted. Never raises for an AWS response.
+
+    Args:
+        account: the account to query.
+        wanted: what it must provide.
+        offers: the ``offers`` of an earlier run, by account ID. They are used only for a deployment that does not grow
+            and has no problem. Otherwise, AWS is queried.
+    """
+    try:
+        account_id = account.identify()
+    except Refusal as refusal:
+        return Report(problems=[str(refusal)])
+    if account_id in (offers := offers or {}):
+        account.offers = dict(offers[account_id])
+        report = _report(account, wanted, account_id)
+        if not report.problems and not report.grows:
+            return report
+        account.offers = {}
+    return _report(account, wanted, account_id)
+
+
+def _report(account: Account, wanted: Wanted, account_id: str) -> Report:
+    report = Report(account_id=account_id)
+    for step in (_examine_rights, _examine_zones, _examine_vms, _examine_ebs_key, _examine_key_pair, _examine_eks):
+        try:
+            step(account, wanted, report)
+        except Refusal as refusal:
+            report.add(str(refusal))
+    return report
+
+
+def _examine_rights(account: Account, wanted: Wanted, report: Report) -> None:
+    """Permissions that IAM cannot simulate do not stop the run, since the real calls will report them."""
+    questions = simulations(wanted.policy, report.account_id, account.region, bool(wanted.eks_cluster))
+    if not questions:
+        return
+    try:
+        simulator = Simulator(account)
+        denied, unsure, boundary = simulator.missing_with_boundary(questions, wanted.project)
+    except Refusal as refusal:
+        report.warnings.append(f"permissions were not checked: {refusal}")
+        return
+    report.add(rights_problem(simulator.principal, denied, boundary))
+    report.warn(rights_warning(simulator.principal, denied, unsure))
+
+
+def _examine_ebs_key(account: Account, wanted: Wanted, report: Report) -> None:
+    """Part of the permission check. A deployment that launches nothing does not use the key."""
+    if not wanted.policy or not report.grows:
+        return
+    try:
+        key = account.read("ec2", "get_ebs_default_kms_key_id", "KmsKeyId")[0]
+    except Refusal as refusal:
+        report.warn(f"the region's default EBS key was not checked: {refusal}")
+        return
+    if key.endswith(AWS_MANAGED_KEY):
+        return
+    with_groups = any(tier.count and (tier.managed or tier.name in SCALING_SETTINGS) for tier in wanted.tiers)
+    users = KeyUsers(account.partition, report.account_id, account.caller, with_groups, bool(wanted.eks_cluster))
+    try:
+        metadata = account.read("kms", "describe_key", "KeyMetadata", KeyId=key)[0]
+        if problem := key_state_problem(metadata):
+            report.add(problem)
+        elif metadata["KeyManager"] != "AWS":
+            if locked_out := _locked_out(account, wanted, metadata["Arn"], users):
+                report.add(key_access_problem(key, users, locked_out))
+            else:
+                report.warn(key_warning(key, users))
+    except Refusal as refusal:
+        report.warn(key_warning(key, users, str(refusal)))
+
+
+def _locked_out(account: Account, wanted: Wanted, key: str, users: KeyUsers) -> list[str]:
+    policy = account.read("kms", "get_key_policy", "Policy", KeyId=key, PolicyName="default")[0]
+    access = KeyAccess(json.loads(policy), account.read("kms", "list_grants", "Grants", KeyId=key))
+    simulator = Simulator(account)
+    questions = simulations(wanted.policy, users.account_id, account.region, users.with_eks)
+    context = {name: value for question in questions for name, value in question.context.items()}
+    context["kms:ViaService"] = f"ec2.{account.region}.amazonaws.com"
+    denied, _unsure = simulator.missing([Simulation(key, [*LAUNCH_ACTIONS], context)])
+    return access.locked_out(users, simulator.principal, denied)
+
+
+def _examine_zones(account: Account, wanted: Wanted, report: Report) -> None:
+    offered = zones_by_type(wanted.tiers, _offerings(account, wanted))
+    # Local Zones and Wavelength Zones do not support NAT gateways
+    filters = _filters({"zone-type": ["availability-zone"]})
+    zones = account.read("ec2", "describe_availability_zones", "AvailabilityZones", Filters=filters)
+    report.zones, problems = choose_zones(wanted.zones, zones, wanted.zone_count, bool(wanted.eks_cluster), offered)
+    report.problems += problems
+
+
+def _types_filter(wanted: Wanted) -> list[dict[str, Any]]:
+    return _filters({"instance-type": sorted({tier.instance_type for tier in wanted.tiers})})
+
+
+def _offerings(account: Account, wanted: Wanted) -> list[Answer]:
+    return account.read(
+        "ec2",
+        "describe_instance_type_offerings",
+        "InstanceTypeOfferings",
+        LocationType="availability-zone",
+        Filters=_types_filter(wanted),
+    )
+
+
+def _examine_vms(account: Account, wanted: Wanted, report: Report) -> None:
+    types = account.read("ec2", "describe_instance_types", "InstanceTypes", Filters=_types_filter(wanted))
+    report.instance_types = {
+        item["InstanceType"]: {"memory_mib": item["MemoryInfo"]["SizeInMiB"], "vcpus": item["VCpuInfo"]["DefaultVCpus"]}
+        for item in types
+    }
+    _examine_quotas(account, wanted, types, report)
+    _examine_plan(account, wanted, types, report)
+    report.problems += instance_type_problems(wanted.tiers, types, _offerings(account, wanted), report.zones)
+    report.problems += memory_problems(wanted.tiers, types)
+    named = _named_images(account, wanted)
+    ubuntu = _ubuntu_images(account, wanted, named)
+    in_use = {instance.get("image_id", "") for instance in report.resources.get("instances", [])}
+    report.images, problems = choose_images(
+        wanted.tiers, named, ubuntu, architectures_of(types), wanted.ubuntu_release, in_use
+    )
+    report.problems += problems
+    report.warn(withdrawn_images_warning(wanted.tiers, named, wanted.ubuntu_release))
+
+
+def _examine_quotas(account: Account, wanted: Wanted, types: list[Answer], report: Report) -> None:
+    """Resources that already run need no quota. An unreadable quota does not stop the run."""
+    vcpus = standard_vcpus_asked(wanted.tiers, types)
+    try:
+        if vcpus:
+            instances = _instances(account)
+            report.note(wanted, "instances", instances)
+            running = [instance for instance in instances if instance["State"]["Name"] in LIVE]
+            others = standard_vcpus_running(running, wanted.cluster_name, wanted.eks_cluster)
+            report.grows = others + vcpus > standard_vcpus_running(running)
+            if report.grows:
+                report.add(vcpu_problem(_quota(account, STANDARD_VCPU_QUOTA), others, vcpus, account.region))
+        if wanted.elastic_ips:
+            addresses = account.read("ec2", "describe_addresses", "Addresses")
+            report.note(wanted, "elastic_ips", addresses)
+            if sum(has_cluster_tag(address, wanted.cluster_name) for address in addresses) < wanted.elastic_ips:
+                quota = _quota(account, ELASTIC_IP_QUOTA)
+                report.add(
+                    elastic_ip_problem(quota, addresses, wanted.cluster_name, wanted.elastic_ips, account.region)
+                )
+    except Refusal as refusal:
+        report.warnings.append(f"the vCPU and Elastic IP quotas were not checked: {refusal}")
+
+
+def _examine_plan(account: Account, wanted: Wanted, types: list[Answer], report: Report) -> None:
+    """A deployment that has an instance of a paid type needs no check. A plan that cannot be read is a warning."""
+    paid = paid_instance_types(wanted.tiers, types)
+    launched = {instance["instance_type"] for instance in report.resources.get("instances", [])}
+    if not paid or not report.grows or launched.intersection(paid) or account.partition != "aws":
+        return
+    try:
+        # Accounts from before the plans were introduced answer ResourceNotFoundException
+        plan = account.find("freetier", "get_account_plan_state", "accountPlanType")
+    except Refusal as refusal:
+        report.warn(f"the account's plan was not checked, and the Free plan refuses {', '.join(paid)}: {refusal}")
+    else:
+        report.add(free_plan_problem(plan, wanted.tiers, paid))
+
+
+def _instances(account: Account) -> list[Answer]:
+    states = _filters({"instance-state-name": [*LIVE, "stopping", "stopped", "shutting-down"]})
+    reservations = account.read("ec2", "describe_instances", "Reservations", Filters=states)
+    return [instance for reservation in reservations for instance in reservation["Instances"]]
+
+
+def _examine_key_pair(account: Account, wanted: Wanted, report: Report) -> None:
+    if wanted.key_name:
+        filters = _filters({"key-name": [wanted.key_name]})
+        pairs = account.read("ec2", "describe_key_pairs", "KeyPairs", IncludePublicKey=True, Filters=filters)
+        report.note(wanted, "key_pairs", pairs)
+        report.add(key_pair_problem(wanted.key_name, wanted.public_key, pairs))
+
+
+def _examine_eks(account: Account, wanted: Wanted, report: Report) -> None:
+    if not wanted.eks_cluster:
+        return
+    report.add(library_problem())
+    found = account.find("eks", "describe_cluster", "cluster", name=wanted.eks_cluster)
+    if found is None:
+        report.add(authentication_problem(wanted.eks_authentication_mode))
+        own = _filters({"tag:Cluster": [wanted.cluster_name]})
+        report.add(subnets_without_eks_problem(account.read("ec2", "describe_subnets", "Subnets", Filters=own)))
+    else:
+        report.note(wanted, "eks_clusters", [with_tags(dict(found), {})])
+    versions = account.read("eks", "describe_cluster_versions", "clusterVersions", includeAll=True)
+    if found is None or found["version"] != wanted.eks_version:
+        report.add(version_problem(wanted.eks_version, versions, account.region))
+    report.warn(version_warning(wanted.eks_version, versions))
+    report.warn(endpoint_warning(wanted.eks_cluster, wanted.eks_public_cidrs))
+    if (
+        found is not None
+        and found["status"] == "ACTIVE"
+        and found.get("tags", {}).get("Cluster") == wanted.cluster_name
+    ):
+        _examine_access(account, found, report)
+
+
+def _examine_access(account: Account, cluster: Answer, report: Report) -> None:
+    access = ask(cluster, make_token(account.client("sts"), cluster["name"]))
+    report.warn(access_warning(cluster["name"], access))
+    if access.status and not access.allowed:
+        try:
+            entries = account.read("eks", "list_access_entries", "accessEntries", clusterName=cluster["name"])
+        except Refusal:
+            entries = []  # the cluster is in CONFIG_MAP mode, or the caller may not list the entries
+        report.add(access_problem(cluster["name"], account.caller, access, entries))
+
+
+def _named_images(account: Account, wanted: Wanted) -> list[Answer]:
+    """Query by filter, so that an ID that does not exist is omitted instead of causing an error."""
+    ids = sorted({image for tier in wanted.tiers for image in tier.named_images})
+    filters = _filters({"image-id": ids})
+    return account.read("ec2", "describe_images", "Images", IncludeDeprecated=True, Filters=filters) if ids else []
+
+
+def _ubuntu_images(account: Account, wanted: Wanted, named: list[Answer]) -> list[Answer]:
+    """Query Ubuntu images only if a tier specifies no AMI or its published AMI is unavailable."""
+    there = {answer["ImageId"] for answer in named}
+    if all(tier.managed or tier.image_id not in ("", UBUNTU) or there & {*tier.named_images} for tier in wanted.tiers):
+        return []
+    owner = UBUNTU_OWNERS.get(account.partition, UBUNTU_OWNERS["aws"])
+    name = f"ubuntu/images/hvm-ssd*/ubuntu-*-{wanted.ubuntu_release or '*.04'}-*-server-*"
+    filters = _filters({"name": [name]})
+    # The build that the deployment runs may be deprecated by now
+    return account.read("ec2", "describe_images", "Images", Owners=[owner], IncludeDeprecated=True, Filters=filters)
+
+
+def _quota(account: Account, code: str) -> float:
+    quota = account.read("service-quotas", "get_service_quota", "Quota", ServiceCode="ec2", QuotaCode=code)
+    return float(quota[0]["Value"])
+
+
+def _filters(wanted: dict[str, list[str]]) -> list[dict[str, Any]]:
+    return [{"Name": name, "Values": values} for name, values in wanted.items()]

@@ -1,0 +1,139 @@
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Lists a cluster's AWS resources, with one paginated call per kind and several kinds in parallel."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from concurrent.futures import ThreadPoolExecutor
+from threading import Lock
+from types import SimpleNamespace
+from typing import Any
+
+from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorHandler
+from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
+from ansible_collections.amazon.aws.plugins.module_utils.tagging import ansible_dict_to_tag_filter_dict
+from ansible_collections.amazon.aws.plugins.module_utils.transformation import ansible_dict_to_boto3_filter_list
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
+    KINDS_BY_NAME,
+    Kind,
+    Owner,
+    Resource,
+    Resources,
+    belongs_to,
+    items_of,
+    to_resources,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import LISTERS, is_foreign
+
+Clients = Mapping[str, Any]
+THREADS = 8
+
+
+def connect(module: AnsibleAWSModule, kinds: Iterable[str]) -> Clients:
+    """Return one boto3 client for each service that lists the kinds."""
+    rows = [KINDS_BY_NAME[name] for name in kinds]
+    services = sorted({*(row.service for row in rows), *(one for row in rows if row.mark for one in ("ec2", "eks"))})
+    return {service: module.client(service) for service in services}
+
+
+def owner_of(module: AnsibleAWSModule) -> Owner:
+    """Return the owner of the resources that a module manages."""
+    params = module.params
+    return Owner(params["cluster_name"], params["project"], module.region or "", params["eks_cluster_name"])
+
+
+def read_pages(client: Any, operation: str, arguments: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return all pages of a listing, or its only response if the operation is not paginated.
+
+    Raises botocore's ClientError when AWS refuses.
+    """
+    if client.can_paginate(operation):
+        return list(client.get_paginator(operation).paginate(**arguments))
+    return [getattr(client, operation)(**arguments)]
+
+
+def list_items(clients: Clients, kind: Kind, filters: Mapping[str, str]) -> list[dict[str, Any]]:
+    """Return the items of one kind that match the filters, in the format of the API.
+
+    Raises AnsibleAWSError, which names the kind, when it cannot be listed.
+    """
+    listing = AWSErrorHandler.common_error_handler(f"list the {kind.plural} with {dict(filters)}")
+    arguments = {kind.filter_parameter: ansible_dict_to_boto3_filter_list(filters)}
+    pages = listing(AWSRetry.jittered_backoff()(read_pages))(clients[kind.service], kind.operation, arguments)
+    return [item for page in pages for item in items_of(page, kind.path)]
+
+
+def list_kind(clients: Clients, kind: Kind, owner: Owner) -> list[Resource]:
+    """Return the owner's resources of one kind.
+
+    Raises AnsibleAWSError, which names the kind, when it cannot be listed.
+    """
+    tags = owner.tags_of(kind)
+    if kind.mark and (not tags or is_foreign(clients["eks"], owner)):
+        return []
+    if kind.name in LISTERS:
+        listing = AWSErrorHandler.common_error_handler(f"list the {kind.plural} of cluster {owner['Cluster']}")
+        items = listing(AWSRetry.jittered_backoff()(LISTERS[kind.name]))(clients[kind.service], owner)
+    else:
+        items = list_items(clients, kind, ansible_dict_to_tag_filter_dict(tags))
+    found = to_resources(kind, items, tags)
+    if kind.mark and found:
+        subnets = list_kind(clients, KINDS_BY_NAME["subnets"], owner)
+        return [one for one in found if _is_created_for(one, owner, subnets)]
+    return found
+
+
+def _is_created_for(resource: Resource, owner: Owner, subnets: list[Resource]) -> bool:
+    """Whether Kubernetes created a resource for this deployment, and not for an earlier EKS cluster of the same name.
+
+    Volumes have the deployment's tags, and network resources are in its subnets. A log group has only its name.
+    """
+    if "volume_id" in resource:
+        return belongs_to(resource, owner)
+    if used := resource.get("subnets") or resource.get("subnet_id"):
+        return any(subnet["id"] in used for subnet in subnets)
+    return "vpc_id" not in resource or any(subnet["vpc_id"] == resource["vpc_id"] for subnet in subnets)
+
+
+class AskedOnce:
+    """A caching client. Each request is sent once, even if several kinds need it, such as EKS clusters or subnets."""
+
+    def __init__(self, client: Any) -> None:
+        self._client = client
+        self._asking: dict[str, Lock] = {}
+        self._answers: dict[str, Any] = {}
+
+    def __getattr__(self, operation: str) -> Callable[..., Any]:
+        return self._once(operation, getattr(self._client, operation))
+
+    def can_paginate(self, operation: str) -> bool:
+        """Whether an operation is paginated."""
+        return bool(self._client.can_paginate(operation))
+
+    def get_paginator(self, operation: str) -> Any:
+        """Return a caching paginator."""
+        pages = self._client.get_paginator(operation)
+        return SimpleNamespace(paginate=self._once(f"pages of {operation}", lambda **given: [*pages.paginate(**given)]))
+
+    def _once(self, name: str, call: Callable[..., Any]) -> Callable[..., Any]:
+        def ask(**arguments: Any) -> Any:
+            question = repr((name, arguments))
+            with self._asking.setdefault(question, Lock()):
+                if question not in self._answers:
+                    self._answers[question] = call(**arguments)
+            return self._answers[question]
+
+        return ask
+
+
+def list_resources(clients: Clients, kinds: Iterable[str], owner: Owner) -> Resources:
+    """Return the owner's resources by kind.
+
+    Raises AnsibleAWSError when a kind cannot be listed.
+    """
+    names = list(kinds)
+    clients = {service: AskedOnce(client) for service, client in clients.items()}
+    with ThreadPoolExecutor(max_workers=THREADS) as pool:
+        found = pool.map(lambda name: list_kind(clients, KINDS_BY_NAME[name], owner), names)
+        return dict(zip(names, found, strict=True))

@@ -1,0 +1,90 @@
+# Copyright: (c) lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""The calls to the IAM policy simulator. ``rights`` builds the requests and evaluates the results."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, Refusal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions import (
+    ANY_RESOURCE,
+    Answer,
+    Simulation,
+    are_allowed,
+    missing_rights,
+    request,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight import principal_of
+
+_BOUNDARY_KEY = "iam:PermissionsBoundary"
+# How the simulator rejects some combinations of actions. AWS does not document which
+_MIXED_ACTIONS = "require different authorization information"
+
+
+class Simulator:
+    """Simulates requests of the caller. Every method raises Refusal if an IAM call fails."""
+
+    def __init__(self, account: Account) -> None:
+        """Look up the caller's user or role."""
+        self._account = account
+        self.principal = principal_of(account.caller)
+        if self.principal != account.caller:
+            # A session ARN lacks the role's path, which the simulator needs
+            self.principal = account.read("iam", "get_role", "Role", RoleName=self.principal.split("/")[-1])[0]["Arn"]
+
+    def missing(self, questions: Sequence[Simulation]) -> tuple[list[str], list[str]]:
+        """The actions that are denied, and those that the simulator cannot evaluate. It never denies the root user."""
+        if self.principal.endswith(":root"):
+            return [], []
+        # IAM throttles the simulator, so all ARNs are tried in one request first
+        named = [question for question in questions if question.resource != ANY_RESOURCE]
+        if len(named) > 1 and are_allowed(named, self._request(*named) or []):
+            questions = [question for question in questions if question not in named]
+        return missing_rights(result for question in questions for result in self._results(question))
+
+    def missing_with_boundary(self, questions: Sequence[Simulation], project: str) -> tuple[list[str], list[str], str]:
+        """Like missing, with the permissions boundary that new roles will get: none, unless it exists.
+
+        Returns:
+            Also the ARN of the boundary, if actions are denied only because it does not exist. Otherwise empty.
+        """
+        boundary = next((one.context[_BOUNDARY_KEY] for one in questions if _BOUNDARY_KEY in one.context), "")
+        if not boundary or self._exists(boundary, project):
+            return *self.missing(questions), ""
+        none = {_BOUNDARY_KEY: f"arn:{self._account.partition}:iam::aws:policy/none"}
+        denied, unsure = self.missing([replace(one, context=one.context | none) for one in questions])
+        if not denied and not unsure:
+            return [], [], ""
+        # What the boundary alone would allow is denied, whatever other condition keys the simulator lacks
+        still_denied, still_unsure = self.missing(questions)
+        bounded = [action for action in denied + unsure if action not in still_denied + still_unsure]
+        return still_denied + bounded, still_unsure, boundary if bounded else ""
+
+    def _exists(self, policy: str, project: str) -> bool:
+        """A caller that may not list policies creates roles without a boundary, as if there were none."""
+        try:
+            found = self._account.read("iam", "list_policies", "Policies", Scope="Local", PathPrefix=f"/{project}/")
+        except Refusal:
+            return False
+        return any(one["Arn"] == policy for one in found)
+
+    def _results(self, question: Simulation) -> list[Answer]:
+        """Halve the list of actions until the simulator accepts it."""
+        results = self._request(question)
+        if results is not None:
+            return results
+        halves = (question.actions[::2], question.actions[1::2])
+        return [result for half in halves for result in self._results(replace(question, actions=half))]
+
+    def _request(self, *questions: Simulation) -> list[Answer] | None:
+        """The results of one request, or None if the simulator rejects its combination of actions."""
+        arguments = request(self.principal, *questions)
+        try:
+            return self._account.read("iam", "simulate_principal_policy", "EvaluationResults", **arguments)
+        except Refusal as refusal:
+            if _MIXED_ACTIONS in str(refusal) and len(arguments["ActionNames"]) > 1:
+                return None
+            raise

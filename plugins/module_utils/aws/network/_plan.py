@@ -1,0 +1,143 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Compares a deployment's VPC, gateways and route tables with the settings. Makes no AWS calls."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from ipaddress import IPv4Network
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import (
+    PLACEHOLDER_ID,
+    Resource,
+    has_tags,
+    subnet_ids,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._route_table_plan import route_table_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._subnet_conflicts import subnet_conflicts
+
+
+def network_plan(
+    resources: Mapping[str, Sequence[Resource]],
+    vpcs: Sequence[Resource],
+    wanted: Mapping[str, Any],
+    created: Mapping[str, Resource],
+) -> dict[str, Any]:
+    """Return the IDs of the network's parts, and which parts need no change.
+
+    Args:
+        resources: the deployment's resources at the start of the run, from aws_deployment_info.
+        vpcs: the VPCs that were found by ID, by the deployment's tags or by name.
+        wanted: `cluster_name`, `region`, `tags`, `vpc_id`, `vpc_name`, `vpc_cidr`, `public_cidrs`, `private_cidrs`
+            and `nat_gateway`; and `vpc_subnets`, all subnets of the VPC, if one of the deployment's is missing.
+        created: the results of this run's tasks for the `vpc`, `internet_gateway`, `subnets` and `nat_gateway`.
+    """
+    vpc = _vpc(vpcs, wanted, created["vpc"])
+    subnets = [
+        *resources["subnets"],
+        *(
+            {**(result.get("subnet") or {}), "cidr_block": result["item"]["cidr"]}
+            for result in created["subnets"].get("results", [])
+        ),
+    ]
+    public_ids, private_ids = (subnet_ids(wanted[key], subnets) for key in ("public_cidrs", "private_cidrs"))
+    attached = [
+        gateway["id"]
+        for gateway in resources["internet_gateways"]
+        if has_tags(gateway, wanted["tags"]) and [one["vpc_id"] for one in gateway["attachments"]] == [vpc["id"]]
+    ]
+    available = [
+        gateway["id"]
+        for gateway in resources["nat_gateways"]
+        if has_tags(gateway, wanted["tags"])
+        and gateway["state"] == "available"
+        and gateway["subnet_id"] in public_ids[:1]
+    ]
+    internet_id = attached[0] if attached else created["internet_gateway"].get("gateway_id") or PLACEHOLDER_ID
+    nat_id = available[0] if available else created["nat_gateway"].get("nat_gateway_id", PLACEHOLDER_ID)
+    public = _route_table(resources, wanted, "public", public_ids, {"gateway_id": internet_id})
+    nat = {"nat_gateway_id": nat_id} if wanted["nat_gateway"] else {}
+    private = _route_table(resources, wanted, "private", private_ids, nat)
+    overlaps = [
+        problem
+        for one in vpcs
+        if one["id"] == vpc["id"]
+        for problem in subnet_conflicts(one, resources["subnets"], wanted["vpc_subnets"], wanted)
+    ]
+    nat_is_complete = not wanted["nat_gateway"] or bool(resources["elastic_ips"] and available)
+    return {
+        "vpc": vpc,
+        "internet_gateway": {"id": internet_id, "is_current": bool(attached)},
+        "nat_gateway": {"id": nat_id, "is_current": bool(available)},
+        "public": public,
+        "private": private,
+        "problems": vpc["problems"] or [*overlaps, *public["problems"], *private["problems"]],
+        # Without the private route table, which a later play handles
+        "is_current": vpc["is_current"] and bool(attached) and nat_is_complete and public["is_current"],
+    }
+
+
+def _vpc(vpcs: Sequence[Resource], wanted: Mapping[str, Any], created: Resource) -> dict[str, Any]:
+    """Select the VPC. An external VPC is one that the deployment uses but does not own, and never changes."""
+    owner = {key: wanted["tags"][key] for key in ("Cluster", "Project")}
+    own = [vpc for vpc in vpcs if has_tags(vpc, owner)]
+    if wanted["vpc_id"]:
+        ids = [wanted["vpc_id"]]
+    else:
+        ids = [vpc["id"] for vpc in vpcs if has_tags(vpc, owner) or "Cluster" not in vpc.get("tags", {})]
+    external = next((vpc for vpc in vpcs if vpc["id"] in ids and not has_tags(vpc, owner)), None)
+    return {
+        "id": ids[0] if ids else (created.get("vpc") or {}).get("id", PLACEHOLDER_ID),
+        "exists": bool(ids),
+        "is_external": external is not None,
+        "is_current": external is not None or sum(_vpc_matches(vpc, wanted) for vpc in own) == 1,
+        "problems": _selection_problems(vpcs, ids, wanted) or (_cidr_problems(external, wanted) if external else []),
+    }
+
+
+def _vpc_matches(vpc: Resource, wanted: Mapping[str, Any]) -> bool:
+    return (
+        has_tags(vpc, {**wanted["tags"], "Name": wanted["vpc_name"]})
+        and bool(vpc["enable_dns_support"] and vpc["enable_dns_hostnames"])
+        and any(
+            block["cidr_block"] == wanted["vpc_cidr"] and block["cidr_block_state"]["state"] == "associated"
+            for block in vpc["cidr_block_association_set"]
+        )
+    )
+
+
+def _selection_problems(vpcs: Sequence[Resource], ids: Sequence[str], wanted: Mapping[str, Any]) -> list[str]:
+    if len(ids) > 1:
+        return [
+            f"Found {len(ids)} VPCs for cluster {wanted['cluster_name']}, named {wanted['vpc_name']} or with its tags: "
+            f"{', '.join(ids)}; expected at most one. Set lambdafs_vpc_id to the one to use."
+        ]
+    if wanted["vpc_id"] and len(vpcs) != 1:
+        return [
+            f"Found no VPC {wanted['vpc_id']} in {wanted['region']}; expected lambdafs_vpc_id to be the ID of an "
+            "existing VPC. Correct it, or leave it empty to create a VPC."
+        ]
+    return []
+
+
+def _cidr_problems(vpc: Resource, wanted: Mapping[str, Any]) -> list[str]:
+    blocks = [block["cidr_block"] for block in vpc.get("cidr_block_association_set", [])]
+    return [
+        f"Found subnet {cidr} in the settings, but VPC {vpc['id']} spans {', '.join(blocks)}. Set lambdafs_vpc_cidr, "
+        "or lambdafs_public_subnet_cidrs and lambdafs_private_subnet_cidrs, to unused ranges of that VPC."
+        for cidr in (*wanted["public_cidrs"], *wanted["private_cidrs"])
+        if not any(IPv4Network(cidr).subnet_of(IPv4Network(block)) for block in blocks)
+    ]
+
+
+def _route_table(
+    resources: Mapping[str, Sequence[Resource]],
+    wanted: Mapping[str, Any],
+    side: str,
+    subnets: Sequence[str],
+    gateway: Mapping[str, str],
+) -> dict[str, Any]:
+    tags = {**wanted["tags"], "Name": f"{wanted['cluster_name']}-{side}"}
+    nat_gateways = [one["id"] for one in resources["nat_gateways"]]
+    return route_table_plan(resources["route_tables"], tags, subnets, gateway, nat_gateways)

@@ -1,0 +1,278 @@
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Deletes a cluster's AWS resources stage by stage, and finds out what blocks the remaining ones."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+with suppress(ImportError):  # AnsibleAWSModule reports the missing library
+    from botocore.exceptions import ClientError
+
+from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorHandler
+from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
+    KINDS_BY_NAME,
+    Owner,
+    Resource,
+    belongs_to,
+    to_resource,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import (
+    THREADS,
+    Clients,
+    connect,
+    list_items,
+    list_kind,
+    list_resources,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.calls import Call, removal_phases
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.holders import QUERIES, Holder, holds
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan import (
+    STAGES,
+    Step,
+    describe,
+    lines_of,
+    plan_removal,
+    summarize,
+    untagged_addresses,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+
+BUSY_CODES = frozenset(
+    {
+        "DeleteConflict",
+        "DependencyViolation",
+        "InvalidIPAddress.InUse",
+        "InvalidNetworkInterface.InUse",
+        "OperationAbortedException",
+        "ResourceInUse",
+        "ResourceInUseException",
+        "ScalingActivityInProgress",
+        "VolumeInUse",
+    }
+)
+# EC2's message, under a generic error code, for a network interface that is attached or being detached
+BUSY_WORDS = "is currently in use"
+GONE_CODES = frozenset(
+    {"Gateway.NotAttached", "LoadBalancerNotFound", "NatGatewayNotFound", "NoSuchEntity", "ResourceNotFoundException"}
+)
+_DENIED_CODES = frozenset({"AccessDenied", "AccessDeniedException", "AuthFailure", "UnauthorizedOperation"})
+# The end of the ARN in EC2's denial of a call whose association has ended
+_UNRESOLVED = ":*/*"
+# States in which a resource cannot be deleted, by kind
+UNSETTLED = {
+    "eks_clusters": ("CREATING", "PENDING", "UPDATING"),
+    "eks_nodegroups": ("CREATING", "UPDATING"),
+    "nat_gateways": ("pending",),
+}
+POLL_INTERVAL = 5.0
+
+
+@dataclass(frozen=True)
+class Removal:
+    """How a cluster is removed.
+
+    clients: boto3 clients by service.
+    owner: identifies the resources that may be deleted.
+    wait_timeout: seconds to wait for the deletion of instances, gateways and groups.
+    release_timeout: seconds to wait for a resource in use to be released.
+    """
+
+    clients: Clients
+    owner: Owner
+    wait_timeout: float
+    release_timeout: float
+
+
+@dataclass(frozen=True)
+class Left:
+    """A resource that could not be removed, and why."""
+
+    kind: str
+    resource: Resource
+    reason: str
+
+    def as_dict(self) -> dict[str, str]:
+        """Return it as a module returns it."""
+        return {
+            "kind": self.kind,
+            "id": self.resource["id"],
+            "name": self.resource["name"],
+            "reason": self.reason,
+            "text": f"{describe(self.kind, self.resource)}: {self.reason}",
+        }
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """The outcome of a call. `final` means that a retry is useless, and `reason` is empty on success."""
+
+    final: bool
+    reason: str
+
+
+def remove_stages(removal: Removal, stages: Iterable[str]) -> list[Left]:
+    """Run the stages and return the remaining resources. An incomplete stage does not stop the next one.
+
+    Raises AnsibleAWSError when AWS cannot be reached or listed.
+    """
+    return [left for stage in STAGES if stage in set(stages) for left in remove_stage(removal, stage)]
+
+
+def remove_stage(removal: Removal, stage: str) -> list[Left]:
+    """Delete the current resources of one stage, all kinds in parallel."""
+    listed = list_resources(removal.clients, {*STAGES[stage], "vpcs"}, removal.owner)
+    steps = [step for step in plan_removal(listed, [stage]) if not step.goes_with]
+    with ThreadPoolExecutor(max_workers=THREADS) as pool:
+        found = pool.map(lambda kind: remove_kind(removal, kind, resources_of(steps, kind)), STAGES[stage])
+        return [left for lefts in found for left in lefts]
+
+
+def resources_of(steps: Iterable[Step], kind: str) -> list[Resource]:
+    """Return the resources of one kind among steps."""
+    return [step.resource for step in steps if step.kind == kind]
+
+
+def remove_kind(removal: Removal, kind: str, resources: Sequence[Resource]) -> list[Left]:
+    """Delete resources of one kind, wait until AWS no longer lists them, and return the remaining ones."""
+    if not resources:
+        return []
+    left: dict[str, Left] = {}
+    for phase in removal_phases(kind, settled(removal, kind, resources)):
+        calls = [call for call in phase if not any(resource["id"] in left for resource in call.resources)]
+        with ThreadPoolExecutor(max_workers=THREADS) as pool:
+            outcomes = list(pool.map(lambda call: make_call(removal, kind, call), calls))
+        left |= {
+            resource["id"]: Left(kind, resource, outcome.reason)
+            for call, outcome in zip(calls, outcomes, strict=True)
+            if outcome.reason
+            for resource in call.resources
+        }
+    expected = {resource["id"] for resource in resources} - left.keys()
+    return [*left.values(), *wait_until_gone(removal, kind, expected)]
+
+
+def settled(removal: Removal, kind: str, resources: Sequence[Resource]) -> list[Resource]:
+    """Return the resources once none is being created or updated, because AWS may reject a deletion until then."""
+    if kind not in UNSETTLED:
+        return list(resources)
+    return poll(
+        read=lambda: list_kind(removal.clients, KINDS_BY_NAME[kind], removal.owner),
+        done=lambda found: all(resource["state"] not in UNSETTLED[kind] for resource in found),
+        timeout=removal.wait_timeout,
+        interval=POLL_INTERVAL,
+    )
+
+
+def make_call(removal: Removal, kind: str, call: Call) -> Outcome:
+    """Make a call, and retry while the resource is in use but about to be released."""
+    describing = AWSErrorHandler.common_error_handler(f"call {call.operation} with {dict(call.arguments)}")
+    attempt: Callable[[], Outcome] = partial(describing(try_call), removal, kind, call)
+    return poll(
+        read=attempt,
+        done=lambda outcome: outcome.final,
+        timeout=removal.release_timeout,
+        interval=POLL_INTERVAL,
+    )
+
+
+def try_call(removal: Removal, kind: str, call: Call) -> Outcome:
+    """Make a call once. A resource that is already gone counts as a success.
+
+    Raises botocore's BotoCoreError when AWS cannot be reached.
+    """
+    client = removal.clients[KINDS_BY_NAME[kind].service]
+    try:
+        AWSRetry.jittered_backoff()(getattr(client, call.operation))(**call.arguments)
+    except ClientError as error:
+        return refused(removal, kind, call, error.response["Error"])
+    return Outcome(final=True, reason="")
+
+
+def refused(removal: Removal, kind: str, call: Call, error: Mapping[str, Any]) -> Outcome:
+    """Classify an AWS error response and describe its cause."""
+    code, message = error["Code"], error.get("Message", "no message")
+    if code.endswith(".NotFound") or code in GONE_CODES or "group name not found" in message.lower():
+        return Outcome(final=True, reason="")
+    # A resource or association that is gone has no tags, so a policy that tests them denies the call
+    if code in _DENIED_CODES and not _still_needed(removal, kind, call):
+        return Outcome(final=True, reason="")
+    holders = [holder for resource in call.resources for holder in find_holders(removal, kind, resource)]
+    held = f", blocked by {'; '.join(holder.text for holder in holders)}" if holders else ""
+    # A holder that is ours is deleted in the same stage, which releases the resource
+    lasting = [holder for holder in holders if holder.lasting and not leaves(removal.owner, holder)]
+    final = not (code in BUSY_CODES or BUSY_WORDS in message or _UNRESOLVED in message) or bool(lasting)
+    return Outcome(final, f"{call.operation}: {code}: {message}{held}")
+
+
+def _still_needed(removal: Removal, kind: str, call: Call) -> bool:
+    ids = {resource["id"] for resource in call.resources}
+    listed = [one for one in list_kind(removal.clients, KINDS_BY_NAME[kind], removal.owner) if one["id"] in ids]
+    planned = [(one.operation, one.arguments) for phase in removal_phases(kind, listed) for one in phase]
+    # The arguments of a call for several resources change as soon as one of them is gone
+    return bool(planned) if len(ids) > 1 else (call.operation, call.arguments) in planned
+
+
+def leaves(owner: Owner, holder: Holder) -> bool:
+    """Whether a holder is one of our security groups, or one that Kubernetes created for us."""
+    marks = (owner, owner.tags_of(KINDS_BY_NAME["kubernetes_security_groups"]))
+    return holder.kind == "security_groups" and any(belongs_to(holder.resource, tags) for tags in marks)
+
+
+def find_holders(removal: Removal, kind: str, held: Resource) -> list[Holder]:
+    """Return what keeps a resource in use, whoever owns it."""
+    candidates = [
+        Holder(query.kind, to_resource(KINDS_BY_NAME[query.kind], item))
+        for query in QUERIES.get(kind, ())
+        for item in list_items(removal.clients, KINDS_BY_NAME[query.kind], {query.filter: held["id"]})
+    ]
+    return [holder for holder in candidates if holds(holder, held)]
+
+
+def wait_until_gone(removal: Removal, kind: str, ids: Iterable[str]) -> list[Left]:
+    """Wait until AWS no longer lists the resources, and return those that are still listed at the timeout."""
+    expected = set(ids)
+    if not expected:
+        return []
+    remaining = poll(
+        read=lambda: [
+            resource
+            for resource in list_kind(removal.clients, KINDS_BY_NAME[kind], removal.owner)
+            if resource["id"] in expected
+        ],
+        done=lambda resources: not resources,
+        timeout=removal.wait_timeout,
+        interval=POLL_INTERVAL,
+    )
+    reason = f"still exists {removal.wait_timeout:.0f} s after its deletion was requested"
+    return [Left(kind, resource, reason) for resource in remaining]
+
+
+def teardown(module: AnsibleAWSModule, owner: Owner) -> dict[str, Any]:
+    """Delete a cluster according to the module's parameters, or in check mode report what would be deleted.
+
+    Returns the module's result. Raises AnsibleAWSError when AWS cannot be reached or listed.
+    """
+    stages = module.params["stages"] or list(STAGES)
+    clients = connect(module, KINDS_BY_NAME)
+    before = list_resources(clients, {*(kind for stage in stages for kind in STAGES[stage]), "vpcs"}, owner)
+    steps = plan_removal(before, stages)
+    result: dict[str, Any] = {
+        "changed": any(not step.goes_with for step in steps),
+        "plan": [step.as_dict() for step in steps],
+        "stages": summarize(steps),
+        "untagged_addresses": untagged_addresses(before),
+        "diff": {"before": lines_of((step.kind, step.resource) for step in steps), "after": ""},
+    }
+    if not module.check_mode:
+        removal = Removal(clients, owner, module.params["wait_timeout"], module.params["release_timeout"])
+        left = remove_stages(removal, stages)
+        result["left"] = [item.as_dict() for item in left]
+        result["diff"]["after"] = lines_of((item.kind, item.resource) for item in left)
+    return result

@@ -1,0 +1,47 @@
+from __future__ import annotations
+
+import os
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.host_keys import run
+
+KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHc0"
+
+
+class Module:
+    """Stand-in for AnsibleAWSModule that is told of the VMs; EC2 has empty consoles, and no other answer."""
+
+    check_mode = False
+    atomic_move = staticmethod(os.replace)
+
+    def __init__(self, folder: Path, instances: list[dict[str, Any]]) -> None:
+        self.tmpdir = str(folder)
+        self.params = {"path": str(folder / "known_hosts"), "instances": instances, "timeout": 0}
+
+    def client(self, _service: str) -> Any:
+        return SimpleNamespace(get_console_output=lambda **_asked: {})
+
+    def fail_json(self, msg: str) -> None:
+        raise SystemExit(msg)
+
+
+def test_vms_that_were_listed_are_not_asked_for_again(tmp_path: Path) -> None:
+    vms = [
+        {"id": f"i-{index}", "state": state, "tags": {"SshHostKey": KEY}}
+        for index, state in enumerate(("running", "terminated"))
+    ]
+    module: Any = Module(tmp_path, vms)
+    first, second = run(module), run(module)
+    assert (first["changed"], first["learnt"], second["changed"]) == (True, [], False)
+    assert (tmp_path / "known_hosts").read_text(encoding="ascii") == f"i-0 {KEY}\n"
+
+
+def test_a_vm_that_tells_no_key_is_named_and_the_others_are_pinned(tmp_path: Path) -> None:
+    told = {"id": "i-0", "state": "running", "tags": {"SshHostKey": KEY}}
+    module: Any = Module(tmp_path, [told, {"id": "i-1", "state": "pending", "tags": {}}])
+    with pytest.raises(SystemExit, match="console output of i-1 within"):
+        run(module)
+    assert (tmp_path / "known_hosts").read_text(encoding="ascii") == f"i-0 {KEY}\n"

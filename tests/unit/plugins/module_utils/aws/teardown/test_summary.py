@@ -1,0 +1,28 @@
+"""The overview of a teardown and the order of its stages."""
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._summary import teardown_plan
+
+IDENTITY = {"text": "cluster ours", "directory": "/state", "was_seen": True}
+
+
+def test_an_empty_deployment_has_no_batches_and_names_the_record():
+    found = teardown_plan({"plan": [], "stages": [], "untagged_addresses": []}, IDENTITY, 60)
+    assert (found["batches"], found["has_eks"]) == ([], False)
+    assert ("cluster ours" in found["overview"][0], "/state" in found["overview"][1]) == (True, True)
+
+
+def test_slow_stages_are_a_batch_of_their_own():
+    machines, network = {"name": "machines", "text": "1 EKS cluster"}, {"name": "network", "text": "1 VPC"}
+    resources = [{"kind": "eks_clusters", "text": "EKS cluster eks"}, {"kind": "vpcs", "text": "VPC vpc-1"}]
+    given = {"plan": resources, "stages": [machines, network], "untagged_addresses": ["eipalloc-1"]}
+    found = teardown_plan(given, IDENTITY, "60")
+    assert (found["batches"], found["has_eks"]) == ([[machines], [network]], True)
+    assert found["overview"] == [
+        "2 resources have the tags of cluster ours",
+        "  EKS cluster eks",
+        "  VPC vpc-1",
+        "Stages (each waits up to 60 s until AWS no longer lists its resources)",
+        "  machines: 1 EKS cluster",
+        "  network: 1 VPC",
+        "Not deleted, because it lacks the tags: Elastic IP eipalloc-1",
+    ]
