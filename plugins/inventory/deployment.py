@@ -50,8 +50,8 @@ from ansible.template import Templar
 from ansible.utils.vars import combine_vars, load_extra_vars
 from ansible.vars.plugins import get_vars_from_inventory_sources
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._sizing import SIZE, remembered, still_valid
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import Owner
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import SIZE, remembered, still_valid
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._nodes import NODE_COMPONENTS
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._remembered_sizing import read_sizing
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.inventory_errors import query_problem, unreadable_file

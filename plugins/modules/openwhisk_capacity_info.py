@@ -102,7 +102,7 @@ import time
 from ansible_collections.amazon.aws.plugins.module_utils.botocore import get_aws_connection_info
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, Refusal
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.kept_answers import recall
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import recall
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import (
     Nodes,
     Room,

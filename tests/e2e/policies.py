@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._policies import policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import policies
 
 from lab.moto_fixes.identities import OPERATOR
 from tests.e2e.site import CHECKOUT

@@ -9,11 +9,12 @@ from typing import Any
 
 import boto3
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws import deployment_removal, preflight_api
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._policies import policies
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import KINDS_BY_NAME, Owner
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing import list_kind
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.preflight import Tier
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks import preflight_api
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import Tier
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import KINDS_BY_NAME, Owner
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_kind
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown import removal as deployment_removal
 
 from lab.api import LIMITED_KEY
 from tests.e2e.api_only import CLUSTER, await_settled, changed, play

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.host_keys import TAG
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.host_keys import TAG
 
 from tests.e2e.holdings import holdings
 from tests.e2e.lab_under_test import wait_for

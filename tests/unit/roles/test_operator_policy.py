@@ -13,8 +13,8 @@ from typing import Any
 
 import botocore.session
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._policies import policies
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.rights import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions import (
     rights_problem,
     rights_warning,
     simulations,
