@@ -26,7 +26,7 @@ def redirects() -> dict[str, str]:
 
 
 class FormerNames(MetaPathFinder, Loader):
-    """Is asked for what nobody else finds."""
+    """The last finder on sys.meta_path; it resolves only redirected names."""
 
     def find_spec(
         self, fullname: str, path: Sequence[str] | None, target: ModuleType | None = None

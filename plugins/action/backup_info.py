@@ -38,7 +38,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
     _supports_check_mode = True
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Return what the module's documentation says."""
+        """Return the module's documented result."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         _validation, given = self.validate_argument_spec(_SPEC)
         found = with_store(given["store"], self._loader.get_basedir(), partial(_inspect, given))

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.lambdafs.cluster.plugins.module_utils.state import directory as state_folder
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state import directory as state_directory
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state import lock as state_lock
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.parameters import OUTLIVES_TEARDOWN, ParameterStore
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.sync import TooLong, digest, plan
@@ -52,9 +52,9 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         is_shared = given["store"] == "parameter_store"
         try:
             if given["lock"] and not self._task.check_mode:
-                refusal = _lock(directory, given["path"] if is_shared else "", given["region"])
-                if refusal:
-                    return result | {"failed": True, "msg": refusal}
+                problem = _lock(directory, given["path"] if is_shared else "", given["region"])
+                if problem:
+                    return result | {"failed": True, "msg": problem}
             if not is_shared:
                 return result | {"changed": False}
             client = boto3.client("ssm", region_name=given["region"])
@@ -79,8 +79,8 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
 
     def _sync(self, store: ParameterStore, directory: Path) -> dict[str, Any]:
         """Fetch and send the files that differ. Check mode also fetches, because the run reads the files."""
-        folder, stored, agreed = state_folder.read(directory), store.read(), state_folder.agreed(directory)
-        found = plan(folder, stored, agreed)
+        local, stored, agreed = state_directory.read(directory), store.read(), state_directory.agreed(directory)
+        found = plan(local, stored, agreed)
         if found.torn:
             return {
                 "failed": True,
@@ -89,14 +89,14 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 "file or the parameter",
             }
         for name in found.fetch:
-            state_folder.write(directory, name, stored[name])
+            state_directory.write(directory, name, stored[name])
         kept = dict(stored)
         for name in [] if self._task.check_mode else found.send:
-            store.write(name, folder[name], is_new=name not in stored)
-            kept[name] = folder[name]
+            store.write(name, local[name], is_new=name not in stored)
+            kept[name] = local[name]
         digests = {name: digest(content) for name, content in kept.items()}
         if digests != agreed:
-            state_folder.agree(directory, digests)
+            state_directory.agree(directory, digests)
         return {"changed": bool(found.send), "sent": found.send, "fetched": found.fetch}
 
 
@@ -120,7 +120,7 @@ def _lock(directory: Path, path: str, region: str) -> str:
     )
     if keeper.stdout is None or keeper.stderr is None:
         raise AssertionError("both are pipes")
-    said = keeper.stdout.readline().strip()
-    if not said:
+    output = keeper.stdout.readline().strip()
+    if not output:
         return f"Could not take the deployment's lock: {' '.join(keeper.stderr.read().split()[-50:])}"
-    return "" if said == state_lock.HELD else _refusal(said)
+    return "" if output == state_lock.HELD else _refusal(output)

@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible.utils.display import Display
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_access import admit
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_access import allow_ssh
 from ansible_collections.lambdafs.cluster.plugins.modules.ec2_ssh_access import ARGUMENT_SPEC
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction
 
@@ -18,4 +18,4 @@ class ActionModule(AwsAction):
     argument_spec = ARGUMENT_SPEC
 
     def perform(self, task: Any) -> dict[str, Any]:
-        return admit(task, Display().warning)
+        return allow_ssh(task, Display().warning)

@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_entry import list_entries
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import spelled
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import snake_cased
 from ansible_collections.lambdafs.cluster.plugins.modules.eks_access_entry_info import ARGUMENT_SPEC
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction
 
@@ -18,4 +18,4 @@ class ActionModule(AwsAction):
     argument_spec = ARGUMENT_SPEC
 
     def perform(self, task: Any) -> dict[str, Any]:
-        return {"changed": False, "access_entries": [*map(spelled, list_entries(task.client("eks"), task.params))]}
+        return {"changed": False, "access_entries": [*map(snake_cased, list_entries(task.client("eks"), task.params))]}

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import spelled
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import snake_cased
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import list_nodegroups
 from ansible_collections.lambdafs.cluster.plugins.modules.eks_nodegroup_info import ARGUMENT_SPEC
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction
@@ -18,4 +18,4 @@ class ActionModule(AwsAction):
     argument_spec = ARGUMENT_SPEC
 
     def perform(self, task: Any) -> dict[str, Any]:
-        return {"changed": False, "nodegroups": [*map(spelled, list_nodegroups(task.client("eks"), task.params))]}
+        return {"changed": False, "nodegroups": [*map(snake_cased, list_nodegroups(task.client("eks"), task.params))]}

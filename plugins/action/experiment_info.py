@@ -26,14 +26,14 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.result
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
-    """Read an experiment's file, and its folder."""
+    """Read an experiment's file and its results directory."""
 
     TRANSFERS_FILES = False
     _requires_connection = False
     _supports_check_mode = True
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Return what the module's documentation says."""
+        """Return the module's documented result."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         _validation, given = self.validate_argument_spec(
             {
@@ -56,9 +56,9 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             return result | {"failed": True, "msg": msg}
         except ExperimentError as error:
             return result | {"failed": True, "msg": "\n".join(error.problems)}
-        folder = Path(given["folder"]) / definition["name"]
-        earlier = has_earlier_format(folder)
-        results = [] if earlier else read_results(folder)
+        directory = Path(given["folder"]) / definition["name"]
+        earlier = has_earlier_format(directory)
+        results = [] if earlier else read_results(directory)
         plan = plan_of(definition, results)
         present = {system: int(count) for system, count in given["clients"].items()}
         remaining = estimate(plan, results, present)
@@ -68,7 +68,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "changed": False,
             "file": str(file),
             "definition": definition,
-            "folder": str(folder),
+            "folder": str(directory),
             "earlier_format": earlier,
             "plan": plan,
             "estimate": remaining | {"client_usd": client_usd},

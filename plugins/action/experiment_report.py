@@ -25,7 +25,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
     _supports_check_mode = True
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Return what the module's documentation says."""
+        """Return the module's documented result."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         _validation, given = self.validate_argument_spec(
             {
@@ -34,9 +34,9 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 "prices": {"type": "dict", "default": {}},
             }
         )
-        folders = [Path(folder) for folder in given["folders"]]
+        directories = [Path(directory) for directory in given["folders"]]
         try:
-            rows, manifest = report_of(folders, given["prices"])
+            rows, manifest = report_of(directories, given["prices"])
         except ExperimentError as error:
             return result | {"failed": True, "msg": "\n".join(error.problems)}
         contents = {
@@ -44,7 +44,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "manifest.json": (json.dumps(manifest, indent=2, ensure_ascii=False) + "\n").encode(),
             **{f"figure.{kind}": image for kind, image in images_of(rows).items()},
         }
-        if runs := workload_runs(folders, rows):
+        if runs := workload_runs(directories, rows):
             contents |= {f"{name}.csv": table.encode() for name, table in workload_tables(runs).items()}
             contents |= workload_images(runs)
         files = {Path(given["path"]) / name: content for name, content in contents.items()}

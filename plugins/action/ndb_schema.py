@@ -14,7 +14,7 @@ SCRIPTS = Path(__file__).resolve().parents[2] / "sql_scripts"
 KINDS = (".sql", ".sql.template")
 
 
-def read_folder(folder: Path) -> list[dict[str, str]]:
+def read_directory(folder: Path) -> list[dict[str, str]]:
     """Names and contents of the scripts in a directory, sorted by name.
 
     Raises:
@@ -45,8 +45,8 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         """
         result: dict[str, Any] = super().run(tmp, task_vars)
         given = dict(self._task.args)
-        folder = given.pop("scripts", None)
-        given["files"] = read_folder(Path(folder).expanduser() if folder else SCRIPTS)
+        directory = given.pop("scripts", None)
+        given["files"] = read_directory(Path(directory).expanduser() if directory else SCRIPTS)
         name = f"lambdafs.cluster.{self._task.action.rpartition('.')[2]}"
         result.update(self._execute_module(module_name=name, module_args=given, task_vars=task_vars))
         return result

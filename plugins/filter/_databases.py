@@ -14,7 +14,7 @@ from collections.abc import Callable
 from importlib import import_module
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import stopped_resize_refusals
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import stopped_resize_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._verification import node_problems, schema_problems
 
 
@@ -35,5 +35,5 @@ class FilterModule:
             "_mysql_module": _mysql_module,
             "_ndb_node_problems": node_problems,
             "_ndb_schema_problems": schema_problems,
-            "_ndb_stopped_resize_problems": stopped_resize_refusals,
+            "_ndb_stopped_resize_problems": stopped_resize_problems,
         }

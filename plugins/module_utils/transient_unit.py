@@ -116,7 +116,7 @@ def describe(name: str, text: str) -> Unit:
     )
 
 
-def look(name: str, run: Run) -> Unit:
+def query(name: str, run: Run) -> Unit:
     """Query systemd for a unit."""
     return describe(name, run(["systemctl", "show", f"--property={','.join(PROPERTIES)}", "--", f"{name}.service"]))
 
@@ -140,10 +140,10 @@ def start(name: str, program: Program, run: Run) -> Unit:
     Raises:
         UnitError: a unit with this name is still running.
     """
-    require_not_running(look(name, run))
+    require_not_running(query(name, run))
     stop(name, run)
     run(start_command(name, program))
-    return look(name, run)
+    return query(name, run)
 
 
 def stop(name: str, run: Run) -> Unit:
@@ -152,13 +152,13 @@ def stop(name: str, run: Run) -> Unit:
     Raises:
         UnitError: the unit still exists.
     """
-    unit = look(name, run)
+    unit = query(name, run)
     if unit.state in (RUNNING, SUCCEEDED):
         run(["systemctl", "stop", "--", f"{name}.service"])
-        unit = look(name, run)
+        unit = query(name, run)
     if unit.state == FAILED:
         run(["systemctl", "reset-failed", "--", f"{name}.service"])
-        unit = look(name, run)
+        unit = query(name, run)
     if unit.state != ABSENT:
         raise UnitError(
             f"{name} is {unit.state} after it was stopped, expected it to be gone: see journalctl -u {name}"
@@ -177,7 +177,7 @@ def wait(name: str, timeout: float, run: Run) -> Unit:
     Raises:
         UnitError: it is still running after the timeout.
     """
-    unit = poll(lambda: look(name, run), lambda found: found.state != RUNNING, timeout, interval=2)
+    unit = poll(lambda: query(name, run), lambda found: found.state != RUNNING, timeout, interval=2)
     if unit.state == RUNNING:
         raise UnitError(
             f"{name} is still running after {timeout:g} s, expected it to finish: raise the timeout, or check its "
@@ -213,10 +213,14 @@ def apply(values: Mapping[str, Any], check_mode: bool, run: Run) -> tuple[Unit, 
         UnitError: a unit with this name is still running, or does not stop.
     """
     name = values["name"]
-    before = look(name, run)
+    before = query(name, run)
     if values["state"] == "started":
         require_not_running(before)
         return before, Unit(name, RUNNING) if check_mode else start(name, program_of(values), run)
     if values["state"] == "finished":
         return before, before if check_mode else wait(name, values["timeout"], run)
     return before, Unit(name, ABSENT) if check_mode else stop(name, run)
+
+
+# Released names
+look = query

@@ -80,8 +80,8 @@ def main() -> None:
     )
     try:
         module.exit_json(**roll_back(module))
-    except Refused as refusal:
-        module.fail_json(msg=f"could not restore the previous configuration: {refusal}")
+    except Refused as failure:
+        module.fail_json(msg=f"could not restore the previous configuration: {failure}")
 
 
 if __name__ == "__main__":

@@ -213,11 +213,11 @@ from pathlib import Path
 from ansible.module_utils.common.warnings import warn
 from ansible_collections.amazon.aws.plugins.module_utils.botocore import get_aws_connection_info
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, Refusal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import Tier
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight_api import Report, Wanted, examine
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import OWNER_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import keep, recall
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import load, store
 
 ARGUMENT_SPEC = {
     **OWNER_SPEC,
@@ -273,13 +273,13 @@ def examine_account(module: AnsibleAWSModule) -> Report:
     )
     try:
         account = Account(region or "", endpoint_url, connection)
-    except Refusal as refusal:
-        return Report(problems=[str(refusal)])
-    kept = recall(params["offers_file"], account.region, time.time(), "offers")
+    except AwsCallError as failure:
+        return Report(problems=[str(failure)])
+    kept = load(params["offers_file"], account.region, time.time(), "offers")
     report = examine(account, wanted, kept["offers"])
     offers = {report.account_id: account.offers}
     if params["offers_file"] and not report.problems and offers != kept["offers"]:
-        keep(module, Path(params["offers_file"]), {**kept, "offers": offers})
+        store(module, Path(params["offers_file"]), {**kept, "offers": offers})
     return report
 
 

@@ -75,14 +75,14 @@ except ImportError:
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import (
     ENDPOINT_REGION,
-    OTHER_QUESTIONS,
-    Question,
-    asked_prices,
-    instance_question,
+    OTHER_QUERIES,
+    PriceQuery,
+    instance_query,
     is_answered,
-    volume_question,
+    query_prices,
+    volume_query,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import keep, recall
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import load, store
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
 
 
@@ -96,33 +96,33 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    questions = [
-        *map(instance_question, sorted(set(module.params["instance_types"]))),
-        *map(volume_question, module.params["volume_types"]),
-        *OTHER_QUESTIONS,
+    queries = [
+        *map(instance_query, sorted(set(module.params["instance_types"]))),
+        *map(volume_query, module.params["volume_types"]),
+        *OTHER_QUERIES,
     ]
     try:
-        prices, problem = prices_of(module, questions), ""
+        prices, problem = prices_of(module, queries), ""
     except (BotoCoreError, ClientError) as error:
         prices, problem = {}, " ".join(str(error).split())
     module.exit_json(changed=False, prices=prices, problem=problem)
 
 
-def prices_of(module: AnsibleAWSModule, questions: list[Question]) -> dict[str, Any]:
+def prices_of(module: AnsibleAWSModule, questions: list[PriceQuery]) -> dict[str, Any]:
     """Return the cached prices, and request and cache the missing ones.
 
     Raises botocore's ClientError or BotoCoreError if the price list cannot be queried.
     """
     region, path = module.region or "", module.params["path"]
-    kept = recall(path, region, time.time(), "prices")
-    open_questions = [question for question in questions if not is_answered(question, kept["prices"])]
-    if not open_questions:
+    kept = load(path, region, time.time(), "prices")
+    open_queries = [query for query in questions if not is_answered(query, kept["prices"])]
+    if not open_queries:
         return dict(kept["prices"])
     config = Config(connect_timeout=5, read_timeout=15, retries={"total_max_attempts": 2})
     client = module.client("pricing", region=ENDPOINT_REGION, config=config)
-    prices: dict[str, Any] = merged(kept["prices"], asked_prices(client, region, open_questions))
+    prices: dict[str, Any] = merged(kept["prices"], query_prices(client, region, open_queries))
     if path and Path(path).parent.is_dir():
-        keep(module, Path(path), {**kept, "prices": prices})
+        store(module, Path(path), {**kept, "prices": prices})
     return prices
 
 

@@ -49,7 +49,7 @@ RETURN = r""" # """
 
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import GROUP_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_access import admit
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_access import allow_ssh
 
 ARGUMENT_SPEC = {
     **GROUP_SPEC,
@@ -61,7 +61,7 @@ ARGUMENT_SPEC = {
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    module.exit_json(**admit(module, module.warn))
+    module.exit_json(**allow_ssh(module, module.warn))
 
 
 if __name__ == "__main__":

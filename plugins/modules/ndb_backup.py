@@ -130,7 +130,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.backup import
     require_whole,
     take,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import ask_cluster, complaints
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import query_cluster, unmet_conditions
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import (
     ManagementError,
     parse_connectstring,
@@ -153,19 +153,19 @@ def _by_node(sizes: Mapping[str, Any]) -> dict[int, int]:
 
 def _work(module: AnsibleModule, progress: Callable[[str], None]) -> dict[str, Any]:
     values = module.params
-    look = partial(ask_cluster, parse_connectstring(values["connectstring"]), _ANSWER_SECONDS)
+    read = partial(query_cluster, parse_connectstring(values["connectstring"]), _ANSWER_SECONDS)
     if values["state"] == "aborted":
         if not module.check_mode:
-            abort(look(), values["id"], _ANSWER_SECONDS)
+            abort(read(), values["id"], _ANSWER_SECONDS)
         return {"changed": True}
     if module.check_mode:
-        require_whole(look())
+        require_whole(read())
         return {"changed": True}
     free = None if values["free_bytes"] is None else _by_node(values["free_bytes"])
     checkpoints = _by_node(values["checkpoint_bytes"])
     server = SqlServer(login_of(values))
-    backup = take(server, look, values["id"], values["checksums"], values["timeout"], free, progress, checkpoints)
-    notes = [f"{line}; the backup is complete without it" for line in complaints(look(), "started", [])]
+    backup = take(server, read, values["id"], values["checksums"], values["timeout"], free, progress, checkpoints)
+    notes = [f"{line}; the backup is complete without it" for line in unmet_conditions(read(), "started", [])]
     unsaved = read_local_objects(server, backup.databases)
     if unsaved:
         notes.append(f"The backup contains NDB tables only, and not {', '.join(unsaved)}: save these with mysqldump")

@@ -110,7 +110,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_usage i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import PartError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_saving import SavedPart
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.backup import abort
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import ask_cluster
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import query_cluster
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import (
     ManagementError,
     parse_connectstring,
@@ -120,7 +120,7 @@ _ANSWER_SECONDS = 10.0
 
 
 def _abort(connectstring: str, backup_id: int) -> None:
-    abort(ask_cluster(parse_connectstring(connectstring), _ANSWER_SECONDS), backup_id, _ANSWER_SECONDS)
+    abort(query_cluster(parse_connectstring(connectstring), _ANSWER_SECONDS), backup_id, _ANSWER_SECONDS)
 
 
 def _work(module: AnsibleModule, progress: Callable[[str], None]) -> dict[str, Any]:

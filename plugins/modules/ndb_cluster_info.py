@@ -140,8 +140,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view 
     Cluster,
     Configurations,
     as_summary,
-    ask_cluster,
-    ask_configurations,
+    query_cluster,
+    query_configurations,
     wait_for,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import (
@@ -174,7 +174,7 @@ def _query(addresses: Sequence[Address], values: Mapping[str, Any], timeout: flo
 
     def attempt() -> _Answer:
         cluster, unmet = wait_for(
-            lambda: ask_cluster(addresses, values["answer_timeout"]),
+            lambda: query_cluster(addresses, values["answer_timeout"]),
             values["wait_for"] or "answering",
             values["node_ids"],
             deadline - time.monotonic(),
@@ -182,7 +182,7 @@ def _query(addresses: Sequence[Address], values: Mapping[str, Any], timeout: flo
         configurations, failure = Configurations(), ""
         if values["generations"] and cluster.view:
             try:
-                configurations = ask_configurations(cluster.view, values["answer_timeout"])
+                configurations = query_configurations(cluster.view, values["answer_timeout"])
             except (OSError, ValueError, ManagementError) as error:
                 failure = f"could not get the data nodes' configuration from {cluster.view.address}: {error}"
         return _Answer(cluster, configurations, unmet, failure)

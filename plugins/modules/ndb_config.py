@@ -283,8 +283,8 @@ def main() -> None:
     )
     try:
         result = configure(module)
-    except Refused as refusal:
-        module.fail_json(msg=str(refusal))
+    except Refused as failure:
+        module.fail_json(msg=str(failure))
     for sentence in result.pop("unfit"):
         module.warn(sentence)
     module.exit_json(**result)

@@ -79,9 +79,9 @@ from collections.abc import Callable
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import (
     Cluster,
-    ask_cluster,
-    complaints,
     node_groups,
+    query_cluster,
+    unmet_conditions,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import (
     Management,
@@ -104,8 +104,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connectio
     SqlError,
     SqlServer,
     login_of,
-    patiently,
     require_pymysql,
+    retry,
     sql_module,
 )
 
@@ -113,14 +113,14 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connectio
 NOT_REORGANIZED = 1511
 
 
-def make_groups(cluster: Cluster, groups: list[list[int]], timeout: float) -> dict[str, list[int]]:
+def create_groups(cluster: Cluster, groups: list[list[int]], timeout: float) -> dict[str, list[int]]:
     """Create the node groups, and return the node IDs by group number."""
-    made: dict[str, list[int]] = {}
+    created: dict[str, list[int]] = {}
     if groups and cluster.view:
         with Management(cluster.view.address, timeout) as server:
             for ids in groups:
-                made[str(server.create_node_group(ids))] = ids
-    return made
+                created[str(server.create_node_group(ids))] = ids
+    return created
 
 
 def group_count(cluster: Cluster) -> int:
@@ -140,31 +140,31 @@ def grow(module: AnsibleModule) -> None:
     """Create node groups, redistribute the tables, and exit the module."""
     values = module.params
     addresses = parse_connectstring(values["connectstring"])
-    cluster = ask_cluster(addresses, values["answer_timeout"])
-    missing = complaints(cluster, "answering", [])
+    cluster = query_cluster(addresses, values["answer_timeout"])
+    missing = unmet_conditions(cluster, "answering", [])
     if missing:
         raise NotReady(missing[0])
     groups = new_groups(cluster.nodes, values["replicas"])
     server = SqlServer(login_of(values))
 
     def read() -> list[Place]:
-        return parse_places(patiently(lambda: server.query(SPREAD_QUERY), values["patience"]))
+        return parse_places(retry(lambda: server.query(SPREAD_QUERY), values["patience"]))
 
     if module.check_mode:
         plan(module, cluster, groups, read)
-    made = make_groups(cluster, groups, values["answer_timeout"])
+    created = create_groups(cluster, groups, values["answer_timeout"])
 
     def execute(statement: str) -> bool:
         try:
-            patiently(lambda: server.execute(statement), values["patience"])
+            retry(lambda: server.execute(statement), values["patience"])
         except SqlError as error:
             if error.number != NOT_REORGANIZED:
                 raise
             return False
         return True
 
-    moved, left = move_all(read, execute, group_count(cluster) + len(made))
-    module.exit_json(changed=bool(made or moved), **as_result(made, moved, left))
+    moved, left = move_all(read, execute, group_count(cluster) + len(created))
+    module.exit_json(changed=bool(created or moved), **as_result(created, moved, left))
 
 
 def main() -> None:

@@ -83,7 +83,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._restore_chec
     largest_checkpoints,
     replacement_problems,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import ask_cluster, complaints
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import query_cluster, unmet_conditions
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import parse_connectstring
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     SqlError,
@@ -106,8 +106,8 @@ _ANSWER_SECONDS = 10.0
 
 def _inspect(values: Mapping[str, Any]) -> tuple[list[str], dict[str, Any]]:
     """The problems, and the result."""
-    cluster = ask_cluster(parse_connectstring(values["connectstring"]), _ANSWER_SECONDS)
-    down = complaints(cluster, "started", [])
+    cluster = query_cluster(parse_connectstring(values["connectstring"]), _ANSWER_SECONDS)
+    down = unmet_conditions(cluster, "started", [])
     if down:
         return [f"{'; '.join(down)}: start the data nodes with playbooks/start.yml"], {}
     server, backup = SqlServer(login_of(values)), values["backup"]

@@ -145,7 +145,7 @@ def _work(module: AnsibleModule, progress: Callable[[str], None]) -> dict[str, A
     elif state == "staged":
         parts.stage(progress)
     elif state == "rehearsed":
-        parts.rehearse(values["program"], values["connectstring"], progress)
+        parts.dry_run(values["program"], values["connectstring"], progress)
         return {"changed": False}
     else:
         command = restore_command(values["program"], values["connectstring"], values["databases"], values["prefix"])

@@ -105,11 +105,11 @@ def main() -> None:
         module.fail_json(msg=f"salt has {len(values['salt'])} characters, expected {_SALT_LENGTH}: correct it")
     server = SqlServer(login_of(values))
     change = ""
-    told: dict[str, bool] = {}
+    reported: dict[str, bool] = {}
     try:
         found = passwords.read(server, values["name"], values["host"])
         if found and values["password"]:
-            told["is_current"] = passwords.is_current(found, values["password"], values["salt"])
+            reported["is_current"] = passwords.is_current(found, values["password"], values["salt"])
         if found:
             change = passwords.statement(found, values["password"], values["salt"], values["discard_old"])
         if change and not module.check_mode:
@@ -124,7 +124,7 @@ def main() -> None:
         exists=found is not None,
         old_valid=bool(found and found.old_valid),
         age_days=found.age_days if found else 0,
-        **told,
+        **reported,
         diff={"prepared": f"{values['name']}@{values['host']}: {does}\n"} if change else {},
     )
 

@@ -98,7 +98,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connectio
     require_pymysql,
     sql_module,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import Maker, Table, read_content, read_tables
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import (
+    Table,
+    TableCreator,
+    read_content,
+    read_tables,
+)
 
 
 def _verify(server: SqlServer, values: Mapping[str, Any], progress: Callable[[str], None]) -> dict[str, Any]:
@@ -124,19 +129,19 @@ def _work(module: AnsibleModule, progress: Callable[[str], None]) -> dict[str, A
     values, state = module.params, module.params["state"]
     tables = [Table(table["database"], table["name"], table["create"]) for table in values["tables"]]
     server = SqlServer(login_of(values))
-    maker = Maker(server, values["prefix"], values["patience"], module.check_mode, progress)
+    creator = TableCreator(server, values["prefix"], values["patience"], module.check_mode, progress)
     if state == "absent":
-        maker.remove(values["databases"])
+        creator.remove(values["databases"])
     elif state == "bare":
-        maker.make_bare(values["databases"], tables, values["note"])
+        creator.create_without_keys(values["databases"], tables, values["note"])
     elif state == "whole":
-        maker.make_whole(tables)
+        creator.finish(tables)
     elif state == "finished":
-        maker.remove_mark()
+        creator.remove_mark()
     elif not values["prefix"]:
-        maker.add_keys(tables)
+        creator.add_keys(tables)
     compared = _verify(server, values, progress) if state == "verified" and not module.check_mode else {}
-    return {"changed": maker.changed, **compared}
+    return {"changed": creator.changed, **compared}
 
 
 def main() -> None:

@@ -42,7 +42,7 @@ units:
 from dataclasses import asdict
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit import look
+from ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit import query
 
 
 def main() -> None:
@@ -51,7 +51,7 @@ def main() -> None:
         argument_spec={"names": {"type": "list", "elements": "str", "required": True}}, supports_check_mode=True
     )
     units = [
-        look(name, lambda command: str(module.run_command(command, check_rc=True)[1]))
+        query(name, lambda command: str(module.run_command(command, check_rc=True)[1]))
         for name in module.params["names"]
     ]
     module.exit_json(changed=False, units=[asdict(unit) for unit in units])

@@ -74,7 +74,7 @@ changed_paths:
 """
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import NO_LOG, MixedSecretsModule, hide
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import bring
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import ensure
 
 
 def main() -> None:
@@ -103,7 +103,7 @@ def main() -> None:
     differences = {}
     for wanted in module.params["files"]:
         try:
-            found = bring(module, wanted)
+            found = ensure(module, wanted)
         except OSError as error:
             module.fail_json(msg=f"{wanted['path']} cannot be written: {error.strerror}")
         except ValueError as error:

@@ -106,9 +106,9 @@ def main() -> None:
         files = plan(module.params)
     except (IdentityChanged, ValueError, KeyError) as error:
         module.fail_json(msg=str(error))
-    made = apply(module, module.params, files)
-    changed = [file for file in files if str(file.path) in made]
-    module.exit_json(changed=bool(made), files=made, diff=[file.diff for file in changed])
+    changes = apply(module, module.params, files)
+    changed = [file for file in files if str(file.path) in changes]
+    module.exit_json(changed=bool(changes), files=changes, diff=[file.diff for file in changed])
 
 
 if __name__ == "__main__":

@@ -124,7 +124,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.view im
     CONDITIONS,
     Address,
     as_summary,
-    ask_ensemble,
+    query_ensemble,
     wait_for,
 )
 
@@ -154,7 +154,7 @@ def main() -> None:
         Address(server["name"] or server["host"], server["host"], server["port"]) for server in module.params["servers"]
     ]
     servers, left = wait_for(
-        lambda: ask_ensemble(addresses, module.params["answer_timeout"]),
+        lambda: query_ensemble(addresses, module.params["answer_timeout"]),
         condition or "serving",
         must_serve if must_serve is not None else [address.name for address in addresses],
         module.params["timeout"] if may_wait else 0,

@@ -11,7 +11,7 @@ from typing import Any
 
 from ansible import constants
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, Refusal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import Charge, charges_of, costs_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     KINDS_BY_NAME,
@@ -88,7 +88,7 @@ def failure_report(
     owner = Owner(*(str(deployment[key]) for key in ("cluster_name", "project", "region", "eks_cluster_name")))
     try:
         lines = billed_lines(_list_billed(owner), owner, prices)
-    except (AnsibleAWSError, BotoCoreError, ClientError, Refusal) as error:
+    except (AnsibleAWSError, BotoCoreError, ClientError, AwsCallError) as error:
         if not passed_preflight:
             return []
         lines = [

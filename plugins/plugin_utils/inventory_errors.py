@@ -15,14 +15,14 @@ def query_problem(finder: Any, region: str, error: Exception) -> str:
     """Why the plugin amazon.aws.aws_ec2 failed. Region and credentials are diagnosed as the preflight does it."""
     # Imported here, so that the inventory plugin can report a missing amazon.aws
     from ansible_collections.amazon.aws.plugins.plugin_utils.botocore import get_aws_connection_info
-    from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, Refusal
+    from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
 
     with suppress(Exception):  # a diagnosis that fails must not hide the error
         _region, endpoint_url, connection = get_aws_connection_info(finder)
         try:
             Account(region, endpoint_url, connection).identify()
-        except Refusal as refusal:
-            return str(refusal)
+        except AwsCallError as failure:
+            return str(failure)
     return (
         f"{' '.join(str(error).split())}; expected the instances in {region}: check the permission "
         "ec2:DescribeInstances, the network and the options in the inventory file"

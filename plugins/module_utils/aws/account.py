@@ -28,7 +28,7 @@ OFFERS = ("describe_availability_zones", "describe_instance_type_offerings", "de
 HOME_REGIONS = {"aws": "us-east-1", "aws-cn": "cn-north-1", "aws-us-gov": "us-gov-west-1"}
 
 
-class Refusal(Exception):
+class AwsCallError(Exception):
     """A failed call. The text is the message to report."""
 
 
@@ -44,18 +44,18 @@ class Account:
             connection: the third value returned by amazon.aws's get_aws_connection_info.
 
         Raises:
-            Refusal: the region is unknown, or there are no credentials.
+            AwsCallError: the region is unknown, or there are no credentials.
         """
         options = dict(connection)
         try:
             self._session: Any = boto3.session.Session(profile_name=options.pop("profile_name", None))
             given = options.get("aws_access_key_id") or self._session.get_credentials()
         except BotoCoreError as error:
-            raise Refusal(
+            raise AwsCallError(
                 f"AWS credentials cannot be read ({error}); expected a key or a role; {CREDENTIALS_ADVICE}"
             ) from error
         if not given:
-            raise Refusal(f"no AWS credentials were found; expected a key or a role; {CREDENTIALS_ADVICE}")
+            raise AwsCallError(f"no AWS credentials were found; expected a key or a role; {CREDENTIALS_ADVICE}")
         defaults = Config(connect_timeout=10, read_timeout=30, retries={"total_max_attempts": 3})
         options["config"] = defaults.merge(options.pop("aws_config", Config()))
         self.partition = self._partition_of(region)
@@ -74,14 +74,14 @@ class Account:
             for name in self._session.get_available_regions("ec2", partition_name=partition)
         }
         if region not in regions:
-            raise Refusal(unknown_region_problem(region, sorted(regions), botocore.__version__))
+            raise AwsCallError(unknown_region_problem(region, sorted(regions), botocore.__version__))
         return regions[region]
 
     def identify(self) -> str:
         """Return the account ID, and store the caller's ARN.
 
         Raises:
-            Refusal: AWS rejects the credentials, or the region is not enabled for the account.
+            AwsCallError: AWS rejects the credentials, or the region is not enabled for the account.
         """
         try:
             identity = self._client("sts", self.region).get_caller_identity()
@@ -91,11 +91,11 @@ class Account:
             home = HOME_REGIONS.get(self.partition, self.region)
             if home != self.region:
                 self._refuse_disabled_region(home)
-            raise Refusal(
+            raise AwsCallError(
                 f"AWS rejected the credentials ({_words(error)}); expected valid credentials; {CREDENTIALS_ADVICE}"
             ) from error
         except BotoCoreError as error:
-            raise Refusal(
+            raise AwsCallError(
                 f"could not reach AWS ({_words(error)}); expected a response; check the network, proxy and "
                 "AWS_ENDPOINT_URL"
             ) from error
@@ -108,12 +108,12 @@ class Account:
             return  # the credentials are rejected there too, which the caller reports
         problem = disabled_region_problem(self.region, regions)
         if problem:
-            raise Refusal(problem)
+            raise AwsCallError(problem)
 
     def _pages(self, service: str, operation: str, key: str, request: dict[str, Any]) -> list[Any]:
         client = self._client(service, self.region)
         if not hasattr(client, operation):
-            raise Refusal(
+            raise AwsCallError(
                 f"botocore {botocore.__version__} does not support {service}:{operation}; expected a newer version; "
                 "upgrade botocore"
             )
@@ -126,21 +126,21 @@ class Account:
         """Return the items under ``key`` from all pages of a response. Responses are cached.
 
         Raises:
-            Refusal: the call failed. Throttled calls are retried first.
+            AwsCallError: the call failed. Throttled calls are retried first.
         """
         if self.offers.get(operation, {}).get("request") == request:
             return list(self.offers[operation]["items"])
-        question = repr((service, operation, key, request))
+        query = repr((service, operation, key, request))
         pages = AWSRetry.jittered_backoff(retries=5, delay=1, max_delay=10)(self._pages)
         try:
-            if question not in self._answers:
-                self._answers[question] = list(pages(service, operation, key, request))
+            if query not in self._answers:
+                self._answers[query] = list(pages(service, operation, key, request))
             if operation in OFFERS:
-                self.offers[operation] = {"request": request, "items": self._answers[question]}
-            return self._answers[question]
+                self.offers[operation] = {"request": request, "items": self._answers[query]}
+            return self._answers[query]
         except (ClientError, BotoCoreError) as error:
             call = "".join(part.title() for part in operation.split("_"))
-            raise Refusal(
+            raise AwsCallError(
                 f"{service}:{call} failed ({_words(error)}); expected it to succeed; allow this action for these "
                 "credentials"
             ) from error
@@ -149,12 +149,12 @@ class Account:
         """Return the value under ``key`` in a response, or None if the resource does not exist.
 
         Raises:
-            Refusal: as for read.
+            AwsCallError: as for read.
         """
         try:
             found = self.read(service, operation, key, **request)[0]
-        except Refusal as refusal:
-            error = refusal.__cause__
+        except AwsCallError as failure:
+            error = failure.__cause__
             if isinstance(error, ClientError) and error.response["Error"]["Code"] == "ResourceNotFoundException":
                 return None
             raise
@@ -175,3 +175,7 @@ def _words(error: Exception) -> str:
     details = getattr(error, "response", {}).get("Error", {})
     text = f"{details['Code']}: {details.get('Message', '')}" if "Code" in details else str(error)
     return " ".join(text.split())
+
+
+# Released names
+Refusal = AwsCallError

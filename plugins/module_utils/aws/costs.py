@@ -83,8 +83,8 @@ def aws_planned_costs(tiers: Iterable[Mapping[str, Any]], region: str, prices: P
 def costs_of(charges: Iterable[Charge], region: str, prices: Prices | None) -> dict[str, Any]:
     """Return the total and per-tier sums of the charges, and the items without a known price."""
     shipped = shipped_prices()
-    asked = {kind: price for kind, price in (prices or {}).items() if price}
-    known = merged(shipped["regions"].get(region, {}), asked)
+    requested = {kind: price for kind, price in (prices or {}).items() if price}
+    known = merged(shipped["regions"].get(region, {}), requested)
     tiers: dict[str, float] = {}
     unknown: dict[str, None] = {}
     for charge in charges:
@@ -103,7 +103,7 @@ def costs_of(charges: Iterable[Charge], region: str, prices: Prices | None) -> d
         "per_hour": round(sum(tiers.values()), 4),
         "tiers": [{"name": name, "per_hour": round(cost, 4)} for name, cost in tiers.items()],
         "unknown": list(unknown),
-        "source": "AWS's price list" if asked else f"the collection's price list of {shipped['date']}",
+        "source": "AWS's price list" if requested else f"the collection's price list of {shipped['date']}",
     }
 
 

@@ -30,7 +30,7 @@ MULTIPLE = re.compile(r"([0-9]*)xlarge")
 
 
 @dataclass(frozen=True)
-class Question:
+class PriceQuery:
     """A query for one price.
 
     kind: key in the prices of a region.
@@ -47,7 +47,7 @@ class Question:
     usage: str
 
 
-def instance_question(instance_type: str) -> Question:
+def instance_query(instance_type: str) -> PriceQuery:
     """Return the query for an on-demand Linux instance type."""
     attributes = {
         "instanceType": instance_type,
@@ -56,20 +56,20 @@ def instance_question(instance_type: str) -> Question:
         "tenancy": "Shared",
         "capacitystatus": "Used",
     }
-    return Question("instances", instance_type, "AmazonEC2", attributes, "BoxUsage(?::.+)?")
+    return PriceQuery("instances", instance_type, "AmazonEC2", attributes, "BoxUsage(?::.+)?")
 
 
-def volume_question(volume_type: str) -> Question:
+def volume_query(volume_type: str) -> PriceQuery:
     """Return the query for an EBS volume type."""
     attributes = {"productFamily": "Storage", "volumeApiName": volume_type}
-    return Question("volumes", volume_type, "AmazonEC2", attributes, r"EBS:VolumeUsage(?:\..+)?")
+    return PriceQuery("volumes", volume_type, "AmazonEC2", attributes, r"EBS:VolumeUsage(?:\..+)?")
 
 
-OTHER_QUESTIONS = (
-    Question("nat_gateway", "", "AmazonEC2", {"productFamily": "NAT Gateway"}, "NatGateway-Hours"),
-    Question("public_address", "", "AmazonVPC", {"group": "VPCPublicIPv4Address"}, "PublicIPv4:InUseAddress"),
-    Question("eks_cluster", "", "AmazonEKS", {}, "AmazonEKS-Hours:perCluster"),
-    Question("load_balancer", "", "AWSELB", {"productFamily": "Load Balancer"}, "LoadBalancerUsage"),
+OTHER_QUERIES = (
+    PriceQuery("nat_gateway", "", "AmazonEC2", {"productFamily": "NAT Gateway"}, "NatGateway-Hours"),
+    PriceQuery("public_address", "", "AmazonVPC", {"group": "VPCPublicIPv4Address"}, "PublicIPv4:InUseAddress"),
+    PriceQuery("eks_cluster", "", "AmazonEKS", {}, "AmazonEKS-Hours:perCluster"),
+    PriceQuery("load_balancer", "", "AWSELB", {"productFamily": "Load Balancer"}, "LoadBalancerUsage"),
 )
 
 
@@ -94,32 +94,32 @@ def price_of(prices: Prices, kind: str, name: str = "") -> float | None:
     return by_type[family] * factor if factor else None
 
 
-def is_answered(question: Question, prices: Prices) -> bool:
+def is_answered(question: PriceQuery, prices: Prices) -> bool:
     """Whether the prices of a region already contain the result of a query."""
     found = prices.get(question.kind)
     return found is not None and (not question.name or question.name in found)
 
 
-def asked_prices(client: Any, region: str, questions: Iterable[Question]) -> dict[str, Any]:
+def query_prices(client: Any, region: str, questions: Iterable[PriceQuery]) -> dict[str, Any]:
     """Return the prices of a region from the Price List API.
 
     Raises botocore's ClientError or BotoCoreError if the API cannot be queried.
     """
     questions = list(questions)
     with ThreadPoolExecutor(max_workers=THREADS) as pool:
-        answers = list(pool.map(lambda question: ask(client, question, region).get(region), questions))
+        answers = list(pool.map(lambda query: query_price(client, query, region).get(region), questions))
     found: dict[str, Any] = {}
-    for question, price in zip(questions, answers, strict=True):
+    for query, price in zip(questions, answers, strict=True):
         if price is None:
             continue
-        if question.name:
-            found.setdefault(question.kind, {})[question.name] = price
+        if query.name:
+            found.setdefault(query.kind, {})[query.name] = price
         else:
-            found[question.kind] = price
+            found[query.kind] = price
     return found
 
 
-def ask(client: Any, question: Question, region: str = "") -> dict[str, float]:
+def query_price(client: Any, question: PriceQuery, region: str = "") -> dict[str, float]:
     """Return the price by region, for one region or all. A region with several matching prices is omitted.
 
     Raises botocore's ClientError or BotoCoreError if the API cannot be queried.
@@ -140,3 +140,12 @@ def on_demand_prices(product: Mapping[str, Any]) -> set[float]:
     terms = product.get("terms", {}).get("OnDemand", {}).values()
     dimensions = (dimension for term in terms for dimension in term["priceDimensions"].values())
     return {float(dimension["pricePerUnit"].get("USD", 0)) for dimension in dimensions} - {0.0}
+
+
+# Released names
+Question = PriceQuery
+OTHER_QUESTIONS = OTHER_QUERIES
+ask = query_price
+asked_prices = query_prices
+instance_question = instance_query
+volume_question = volume_query

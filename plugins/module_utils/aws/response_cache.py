@@ -16,24 +16,30 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
 
-KEPT_SECONDS = 24 * 60 * 60
+TTL_SECONDS = 24 * 60 * 60
 
 
-def recall(path: str | None, region: str, now: float, key: str) -> dict[str, Any]:
+def load(path: str | None, region: str, now: float, key: str) -> dict[str, Any]:
     """Return the content of a cache file: `region`, `since`, and the responses under a key.
 
     There are no responses if the file is missing, corrupt, a day old or for another region.
     """
     with suppress(OSError, ValueError, TypeError, KeyError):
         kept: dict[str, Any] = json.loads(Path(path or "").read_text(encoding="ascii"))
-        if kept["region"] == region and 0 <= now - kept["since"] < KEPT_SECONDS and isinstance(kept[key], dict):
+        if kept["region"] == region and 0 <= now - kept["since"] < TTL_SECONDS and isinstance(kept[key], dict):
             return kept
     return {"region": region, "since": now, key: {}}
 
 
-def keep(module: AnsibleModule, path: Path, kept: Mapping[str, Any]) -> None:
+def store(module: AnsibleModule, path: Path, kept: Mapping[str, Any]) -> None:
     """Write the cache for recall(), except in check mode. An unwritable directory only causes extra requests."""
     if not module.check_mode:
         with suppress(OSError):
             path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
             put(module, path, json.dumps(kept).encode("ascii"))
+
+
+# Released names
+KEPT_SECONDS = TTL_SECONDS
+recall = load
+keep = store

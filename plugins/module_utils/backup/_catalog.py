@@ -31,10 +31,10 @@ def describe(backups: Sequence[Backup], cluster: str) -> list[str]:
     def line(backup: Backup) -> str:
         if backup.problem:
             return f"{backup.name}: DAMAGED: {backup.problem}"
-        remarks = [f"belongs to {backup.cluster}"] if backup.cluster != cluster else []
+        notes = [f"belongs to {backup.cluster}"] if backup.cluster != cluster else []
         if backup.name in collapsed:
-            remarks.append(f"COLLAPSE: {collapsed[backup.name].name} has {collapsed[backup.name].rows} rows")
-        return "; ".join([f"{backup.name}: {backup.summary}", *remarks])
+            notes.append(f"COLLAPSE: {collapsed[backup.name].name} has {collapsed[backup.name].rows} rows")
+        return "; ".join([f"{backup.name}: {backup.summary}", *notes])
 
     return [line(backup) for backup in backups]
 

@@ -28,7 +28,7 @@ MANIFEST = "manifest.json"
 ZNODES = "znodes.gz"
 TIME_FORMAT = "%Y-%m-%dT%H:%M:%SZ"
 _SUM = re.compile(r"([0-9a-fA-F]{64}) [ *](.+)")
-_SHOWN = 5
+_MAX_LISTED = 5
 
 
 @dataclass(frozen=True)
@@ -158,7 +158,9 @@ def verify(store: Store, backup: Backup, paths: list[str]) -> str:
 
 def shorten(lines: list[str]) -> str:
     """The first few lines, and the number of the others."""
-    return ", ".join(lines[:_SHOWN]) + (f" and {len(lines) - _SHOWN} more" if len(lines) > _SHOWN else "")
+    return ", ".join(lines[:_MAX_LISTED]) + (
+        f" and {len(lines) - _MAX_LISTED} more" if len(lines) > _MAX_LISTED else ""
+    )
 
 
 def _without_drills(ndb: Mapping[str, Any]) -> dict[str, Any]:

@@ -110,7 +110,7 @@ def share_problems(shares: Mapping[str, Any]) -> list[str]:
     """What is wrong with the shares of the operations. They are exact decimals to the utility, and so here.
 
     Args:
-        shares: percentage by operation; an operation that is left out has 0.
+        shares: percentage by operation; an omitted operation has 0.
     """
     name = "benchmark_workload_percentages"
     found = []

@@ -14,7 +14,7 @@ SECRET = re.compile(
 
 
 def without_secrets(value: Any) -> Any:
-    """A copy without the entries whose name says that they are secret, at any depth."""
+    """A copy without the entries whose name marks them as secret, at any depth."""
     if isinstance(value, Mapping):
         return {key: without_secrets(entry) for key, entry in value.items() if not SECRET.search(str(key))}
     if isinstance(value, (list, tuple)):
@@ -27,7 +27,7 @@ def benchmark_manifest(facts: Mapping[str, Any], hostvars: Mapping[str, Mapping[
 
     Args:
         facts: what was run, when, with what settings, and how it ended; secrets are taken out. `tiers` maps the
-            name of a tier to its hosts, of which number and instance types are told.
+            name of a tier to its hosts, whose count and instance types are recorded.
         hostvars: variables of every host: ec2_instance_type, ec2_image_id.
     """
     tiers = {

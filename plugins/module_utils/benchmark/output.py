@@ -4,7 +4,7 @@
 
 Its branch for λFS has eight columns: throughput, cache hits, cache misses, cache hit rate, latency over TCP, over HTTP,
 of both, duration. That for HopsFS has three to six, which begin with throughput, latency, duration. Both print λFS's
-heading above the Spotify workload, so the number of columns tells which they are.
+heading above the Spotify workload, so the number of columns identifies them.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ LAMBDAFS_PLACES, HOPSFS_PLACES = (0, 6, 7), (0, 1, 2)
 class Trial:
     """One trial of a benchmark: operations a second, mean latency in milliseconds, duration in seconds.
 
-    What the utility could not tell is None.
+    Values that the utility did not report are None.
     """
 
     throughput: float

@@ -36,8 +36,8 @@ class Benchmark:
 
     Attributes:
         number: in the utility's menu.
-        answers: makes the answers of a system's name and the settings.
-        needs: what its questions ask for, of: threads, operations, trials, paths, directories, workload, subtree.
+        answers: builds the answers from a system's name and the settings.
+        needs: the inputs that it prompts for, of: threads, operations, trials, paths, directories, workload, subtree.
         done: what the utility prints when it has a result; empty where it prints nothing of its own.
         systems: where it exists.
     """
@@ -67,7 +67,7 @@ def _spread(settings: Settings) -> str:
 def _write(system: str, settings: Settings) -> list[str]:
     answers = [_spread(settings), *_directories(settings), str(settings["threads"]), str(settings["operations"])]
     answers.append(str(settings["trials"]))
-    # HopsFS's branch offers a second copy of the paths in `output`, in a folder that it may not make
+    # HopsFS's branch offers a second copy of the paths in `output`, in a directory that it may not create
     return [*answers, "n"] if system == HOPSFS else answers
 
 
@@ -127,7 +127,7 @@ LEAST = {
 
 
 def benchmark_plan(name: str, system: str, settings: Settings) -> dict[str, Any]:
-    """What the leader is told.
+    """The input for the leader.
 
     Args:
         name: a name in BENCHMARKS.
@@ -135,7 +135,7 @@ def benchmark_plan(name: str, system: str, settings: Settings) -> dict[str, Any]
         settings: the role's settings by their names without its prefix; paths_file is the path on the VMs.
 
     Returns:
-        `number` in the menu, `answers` in their order, `done`, the text that says that there is a result, and `saving`,
+        `number` in the menu, `answers` in their order, `done`, the text that signals a result, and `saving`,
         what is entered afterwards to have the latencies. `warmup` has the menu entries, each with its answers, that
         run `warmup_trials` unmeasured trials first, so that the measured ones reuse their clients and connections.
         `kill_interval` is the number of seconds between kills of NameNodes, or 0.

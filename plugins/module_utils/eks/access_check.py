@@ -32,7 +32,7 @@ REVIEW = {
 }
 
 
-def make_token(sts: Any, cluster: str) -> str:
+def create_token(sts: Any, cluster: str) -> str:
     """Return a token for the Kubernetes API of a cluster: a presigned STS GetCallerIdentity request.
 
     Args:
@@ -52,7 +52,7 @@ def make_token(sts: Any, cluster: str) -> str:
     return PREFIX + base64.urlsafe_b64encode(url.encode()).decode().rstrip("=")
 
 
-def ask(cluster: Mapping[str, Any], token: str) -> Access:
+def query_access(cluster: Mapping[str, Any], token: str) -> Access:
     """Return the access that a token has to the Kubernetes API of a cluster from DescribeCluster."""
     authority = base64.b64decode(cluster["certificateAuthority"]["data"]).decode()
     server = http.client.HTTPSConnection(
@@ -84,3 +84,8 @@ def library_problem() -> str | None:
         "which lack key identifiers; expected urllib3 before 2.4, or an older Python: install the versions in "
         "requirements.txt"
     )
+
+
+# Released names
+ask = query_access
+make_token = create_token

@@ -99,14 +99,14 @@ def settings_of(found: Item | None) -> dict[str, Any]:
 
 def wanted_settings(params: Params, before: Mapping[str, Any]) -> dict[str, Any]:
     """Return the desired settings. Unspecified ones keep their current values."""
-    asked = without_empty({key: params[key] for key in ("type", "username")})
+    requested = without_empty({key: params[key] for key in ("type", "username")})
     if params["kubernetes_groups"] is not None:
-        asked["kubernetes_groups"] = sorted(params["kubernetes_groups"])
+        requested["kubernetes_groups"] = sorted(params["kubernetes_groups"])
     policies = wanted_policies(params)
     if policies is not None:
-        asked["policies"] = policies if params["purge_policies"] else {**before.get("policies", {}), **policies}
+        requested["policies"] = policies if params["purge_policies"] else {**before.get("policies", {}), **policies}
     tags = wanted_tags(before.get("tags", {}), params["tags"], params["purge_tags"])
-    return {**before, **asked, "tags": tags}
+    return {**before, **requested, "tags": tags}
 
 
 def policy_calls(params: Params, before: Mapping[str, Any], after: Mapping[str, Any]) -> list[Call]:

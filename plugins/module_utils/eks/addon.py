@@ -97,9 +97,11 @@ def settings_of(found: Item | None) -> dict[str, Any]:
 
 def wanted_settings(params: Params, before: Mapping[str, Any]) -> dict[str, Any]:
     """Return the desired settings. Unspecified ones keep their current values."""
-    asked = without_empty({key: params[key] for key in ("version", "service_account_role_arn", "configuration_values")})
+    requested = without_empty(
+        {key: params[key] for key in ("version", "service_account_role_arn", "configuration_values")}
+    )
     tags = wanted_tags(before.get("tags", {}), params["tags"], params["purge_tags"])
-    return {**before, **asked, "tags": tags}
+    return {**before, **requested, "tags": tags}
 
 
 def changes(found: Item, params: Params) -> list[Call]:

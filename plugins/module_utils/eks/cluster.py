@@ -107,7 +107,7 @@ def settings_of(found: Item | None) -> dict[str, Any]:
 
 def wanted_settings(params: Params, before: Mapping[str, Any]) -> dict[str, Any]:
     """Return the desired settings. Unspecified ones keep their current values."""
-    asked = {
+    requested = {
         **without_empty({key: params[key] for key in ("version", "role_arn", "authentication_mode")}),
         **without_empty({key: params[key] for key in ("endpoint_public_access", "endpoint_private_access")}),
         **{
@@ -117,14 +117,14 @@ def wanted_settings(params: Params, before: Mapping[str, Any]) -> dict[str, Any]
         },
     }
     tags = wanted_tags(before.get("tags", {}), params["tags"], params["purge_tags"])
-    wanted = {**before, **asked, "tags": tags}
+    wanted = {**before, **requested, "tags": tags}
     if wanted.get("endpoint_public_access") is False:
         # EKS keeps the CIDR blocks of a disabled public endpoint
         wanted["public_access_cidrs"] = before.get("public_access_cidrs", [])
     return wanted
 
 
-def refusal(params: Params, before: Mapping[str, Any], after: Mapping[str, Any]) -> str | None:
+def change_problem(params: Params, before: Mapping[str, Any], after: Mapping[str, Any]) -> str | None:
     """Return why a cluster cannot reach the desired state, or None."""
     what = f"EKS cluster {params['name']}"
     if before["role_arn"] != after["role_arn"]:
@@ -165,7 +165,7 @@ def changes(found: Item, params: Params) -> list[Call]:
     """
     before = settings_of(found)
     after = wanted_settings(params, before)
-    problem = refusal(params, before, after)
+    problem = change_problem(params, before, after)
     if problem:
         raise AnsibleAWSError(problem)
     differing = {key for key in after if before[key] != after[key]}
@@ -213,3 +213,7 @@ def ensure_cluster(client: Any, params: Params, check_mode: bool) -> Result:
 def ensure_absent(client: Any, params: Params, check_mode: bool) -> Result:
     """Delete a cluster. Its node groups must be deleted first."""
     return ensure_cluster(client, {**params, "state": "absent"}, check_mode)
+
+
+# Released names
+refusal = change_problem

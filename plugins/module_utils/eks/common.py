@@ -91,7 +91,11 @@ class Result:
 
     def as_dict(self, key: str) -> dict[str, Any]:
         """Return the result as a module returns it, with the resource below a key."""
-        return {"changed": self.changed, key: spelled(self.found), "diff": {"before": self.before, "after": self.after}}
+        return {
+            "changed": self.changed,
+            key: snake_cased(self.found),
+            "diff": {"before": self.before, "after": self.after},
+        }
 
 
 Work = Callable[[Any, Mapping[str, Any], bool], Result]
@@ -143,8 +147,8 @@ def list_all(client: Any, operation: str, key: str, **arguments: Any) -> list[An
 
 def code_of(error: AnsibleAWSError) -> str:
     """Return the AWS error code of an error, or an empty string."""
-    refusal = error.exception
-    return str(refusal.response["Error"]["Code"]) if isinstance(refusal, ClientError) else ""
+    problem = error.exception
+    return str(problem.response["Error"]["Code"]) if isinstance(problem, ClientError) else ""
 
 
 def describe_all(describe: Callable[[str], Item | None], wanted: Iterable[str]) -> list[Item]:
@@ -155,7 +159,7 @@ def describe_all(describe: Callable[[str], Item | None], wanted: Iterable[str]) 
         return [item for item in pool.map(describe, wanted) if item is not None]
 
 
-def spelled(item: Item | None) -> Item | None:
+def snake_cased(item: Item | None) -> Item | None:
     """Return a resource in snake_case; tags and labels keep the user's spelling."""
     return None if item is None else camel_dict_to_snake_dict(item, ignore_list=VERBATIM)
 
@@ -277,20 +281,20 @@ def create(client: Any, operation: str, arguments: Mapping[str, Any], describe: 
     returned. IAM listings can lag by a few seconds, so they are polled in that case.
     """
     outcome = poll(
-        read=lambda: answer_or_refusal(client, operation, arguments),
+        read=lambda: response_or_error(client, operation, arguments),
         done=lambda found: not isinstance(found, AnsibleAWSError) or not ROLE_UNKNOWN.search(str(found)),
         timeout=ROLE_TIMEOUT,
         interval=ROLE_INTERVAL,
     )
     if not isinstance(outcome, AnsibleAWSError):
         return outcome
-    patience = {"ResourceInUseException": 0.0, "EntityAlreadyExists": LISTING_TIMEOUT}.get(code_of(outcome))
-    if patience is None or not poll(describe, lambda found: found is not None, patience, ROLE_INTERVAL):
+    timeout = {"ResourceInUseException": 0.0, "EntityAlreadyExists": LISTING_TIMEOUT}.get(code_of(outcome))
+    if timeout is None or not poll(describe, lambda found: found is not None, timeout, ROLE_INTERVAL):
         raise outcome
     return None
 
 
-def answer_or_refusal(client: Any, operation: str, arguments: Mapping[str, Any]) -> Item | AnsibleAWSError:
+def response_or_error(client: Any, operation: str, arguments: Mapping[str, Any]) -> Item | AnsibleAWSError:
     """Make a call and return its response or its error."""
     try:
         return call(client, operation, **arguments)
@@ -330,11 +334,17 @@ def run_info(service: str, key: str, spec: Mapping[str, Any], work: Listing) -> 
         items = work(module.client(service), module.params)
     except AnsibleAWSError as error:
         module.fail_json(msg=str(error))
-    module.exit_json(changed=False, **{key: [spelled(item) for item in items]})
+    module.exit_json(changed=False, **{key: [snake_cased(item) for item in items]})
 
 
 # Released, and kept for code outside the collection
-def refusal_of(client: Any, operation: str, arguments: Mapping[str, Any]) -> AnsibleAWSError | None:
+def error_of(client: Any, operation: str, arguments: Mapping[str, Any]) -> AnsibleAWSError | None:
     """Make a call and return its error, or None."""
-    answer = answer_or_refusal(client, operation, arguments)
+    answer = response_or_error(client, operation, arguments)
     return answer if isinstance(answer, AnsibleAWSError) else None
+
+
+# Released names
+answer_or_refusal = response_or_error
+refusal_of = error_of
+spelled = snake_cased

@@ -76,10 +76,10 @@ def ensure(client: Any, resource: Resource, params: Mapping[str, Any], check_mod
 
 def _remove(client: Any, resource: Resource, params: Mapping[str, Any], check_mode: bool) -> Result:
     found = resource.describe()
-    goes = found is not None and found["status"] != "DELETING"
+    needs_deletion = found is not None and found["status"] != "DELETING"
     if found and not check_mode:
-        if goes:
+        if needs_deletion:
             delete(client, resource.delete_call, **resource.address, **resource.removal)
         if params["wait"]:
             wait_until_gone(resource.title, resource.describe, params["wait_timeout"])
-    return Result(goes, None, resource.settings(found), {})
+    return Result(needs_deletion, None, resource.settings(found), {})

@@ -79,14 +79,14 @@ def desired_size(params: Params, found: Item) -> int:
     """
     scaling = found["scalingConfig"]
     live = int(scaling["desiredSize"])
-    asked = params["desired_size"]
+    requested = params["desired_size"]
     tag = params["desired_size_tag"]
-    kept = asked is None or (bool(tag) and found.get("tags", {}).get(tag) == str(asked))
-    if asked is not None and params.get("restore_size"):
-        live = max(live, asked)
+    kept = requested is None or (bool(tag) and found.get("tags", {}).get(tag) == str(requested))
+    if requested is not None and params.get("restore_size"):
+        live = max(live, requested)
     least = params["min_size"] if params["min_size"] is not None else scaling["minSize"]
     most = params["max_size"] if params["max_size"] is not None else scaling["maxSize"]
-    return int(min(max(live if kept else asked, least), most))
+    return int(min(max(live if kept else requested, least), most))
 
 
 def creation(params: Params) -> dict[str, Any]:
@@ -154,27 +154,27 @@ def wanted_settings(params: Params, found: Item | None) -> dict[str, Any]:
     """Return the desired settings. Unspecified ones keep their current values."""
     before = settings_of(found)
     plain = (*FIXED, "instance_types", "min_size", "max_size", "desired_size", "labels", "max_unavailable", "version")
-    asked = without_empty({key: params[key] for key in plain})
+    requested = without_empty({key: params[key] for key in plain})
     if params["subnets"] is not None:
-        asked["subnets"] = sorted(params["subnets"])
+        requested["subnets"] = sorted(params["subnets"])
     if params["taints"] is not None:
-        asked["taints"] = taints_of(params)
+        requested["taints"] = taints_of(params)
     if found is not None:
-        asked["desired_size"] = desired_size(params, found)
-    asked["tags"] = wanted_tags(before.get("tags", {}), _kept_tags(params, found), params["purge_tags"])
-    return {**before, **asked}
+        requested["desired_size"] = desired_size(params, found)
+    requested["tags"] = wanted_tags(before.get("tags", {}), _kept_tags(params, found), params["purge_tags"])
+    return {**before, **requested}
 
 
-def refusal(params: Params, before: Mapping[str, Any], after: Mapping[str, Any]) -> str | None:
+def change_problem(params: Params, before: Mapping[str, Any], after: Mapping[str, Any]) -> str | None:
     """Return why a node group cannot reach the desired state, or None."""
     differing = [key for key in (*FIXED, "subnets", "instance_types") if before[key] != after[key]]
     if not differing:
         return None
     there = ", ".join(f"{key} {before[key]}" for key in differing)
-    asked = ", ".join(f"{key} {after[key]}" for key in differing)
+    requested = ", ".join(f"{key} {after[key]}" for key in differing)
     return (
         f"node group {params['name']} of EKS cluster {params['cluster_name']} has {there}, which cannot be changed; "
-        f"expected {asked}; specify the current values, or delete the node group and run again"
+        f"expected {requested}; specify the current values, or delete the node group and run again"
     )
 
 
@@ -206,7 +206,7 @@ def changes(found: Item, params: Params) -> list[Call]:
     """
     before = settings_of(found)
     after = wanted_settings(params, found)
-    problem = refusal(params, before, after)
+    problem = change_problem(params, before, after)
     if problem:
         raise AnsibleAWSError(problem)
     address = {"clusterName": params["cluster_name"], "nodegroupName": params["name"]}
@@ -214,12 +214,12 @@ def changes(found: Item, params: Params) -> list[Call]:
     resized = any(before[key] != after[key] for key in ("min_size", "max_size", "desired_size"))
     labels = label_changes(before["labels"], after["labels"])
     taints = taint_changes(before["taints"], after["taints"])
-    paced = before["max_unavailable"] != after["max_unavailable"]
+    update_config_differs = before["max_unavailable"] != after["max_unavailable"]
     configuration = {
         **({"labels": labels} if labels else {}),
         **({"taints": taints} if taints else {}),
         **({"scalingConfig": sizes} if resized else {}),
-        **({"updateConfig": {"maxUnavailable": after["max_unavailable"]}} if paced else {}),
+        **({"updateConfig": {"maxUnavailable": after["max_unavailable"]}} if update_config_differs else {}),
     }
     calls = []
     if configuration:
@@ -246,3 +246,7 @@ def ensure_nodegroup(client: Any, params: Params, check_mode: bool) -> Result:
         changes=lambda found: changes(found, params),
     )
     return ensure(client, resource, params, check_mode)
+
+
+# Released names
+refusal = change_problem

@@ -64,14 +64,14 @@ FACTOR_OF_LOGARITHM = 30
 _MAX_TICKS = 10
 # Three labels of this many characters fit side by side
 _SHORT_LABEL = 50
-LOOK: dict[Any, Any] = {
+STYLE: dict[Any, Any] = {
     "font.size": 9,
     "axes.grid": True,
     "grid.alpha": 0.3,
     "axes.spines.top": False,
     "axes.spines.right": False,
     "text.parse_math": False,  # a name with two dollar signs is no formula
-    "svg.hashsalt": "lambdafs",  # the same results make the same file
+    "svg.hashsalt": "lambdafs",  # the same results produce the same file
 }
 
 
@@ -83,7 +83,7 @@ def figure_problem() -> str:
 
 
 def images_of(rows: Sequence[Row]) -> dict[str, bytes]:
-    """The figure by its format, svg and png; none where `figure_problem` has something to say."""
+    """The figure by its format, svg and png; none if `figure_problem` reports a problem."""
     return render(lambda: figure_of(rows))
 
 
@@ -91,7 +91,7 @@ def render(build: Callable[[], Figure]) -> dict[str, bytes]:
     """The figure that a function builds, by its format; none without matplotlib."""
     if not HAS_MATPLOTLIB:
         return {}
-    with mpl.rc_context(LOOK):
+    with mpl.rc_context(STYLE):
         figure = build()
         images = {}
         for kind, metadata in (("svg", {"Date": None}), ("png", {"Software": None})):
@@ -214,7 +214,7 @@ def draw(
         rows: of the table.
         columns: as of PANELS.
         looks: colour and marker of each system of an experiment.
-        operations: to be told apart on the horizontal axis; none where that has the sizes.
+        operations: the categories of the horizontal axis; none if it shows the sizes.
         size: the column on the horizontal axis.
     """
     drawn: list[float] = []
@@ -270,3 +270,7 @@ def finish(axes: Axes, values: Sequence[float], operations: Sequence[str]) -> No
         axes.set_xlim(-0.5, len(operations) - 0.5)
     else:
         axes.xaxis.set_major_locator(MaxNLocator(integer=True, min_n_ticks=1))
+
+
+# Released names
+LOOK = STYLE

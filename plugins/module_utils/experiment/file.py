@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The file that says what an experiment measures: systems, operations, numbers of clients, repetitions.
+"""The file that defines an experiment: systems, operations, numbers of clients, repetitions.
 
-What it leaves out has the defaults of the role `benchmark`, so that the file alone tells what is run.
+Omitted keys have the defaults of the role `benchmark`, so the file alone determines what is run.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,99}")
 # Key: its default, and the least value of what is a number
 NUMBERS: Mapping[str, tuple[int, int]] = {"repetitions": (3, 1), "warmups": (1, 0), "hopsfs_namenodes": (1, 1)}
 KEYS = ("name", "systems", "operations", "clients", "axis", "namenode_deployments", *NUMBERS, "settings", "prepare")
-# What the questions of a benchmark ask for: the settings that answer them
+# The settings that answer the prompts of a benchmark
 SETTINGS: Mapping[str, tuple[str, ...]] = {
     "threads": ("threads",),
     "operations": ("operations",),
@@ -68,7 +68,7 @@ SETTINGS: Mapping[str, tuple[str, ...]] = {
 # Settings that do not influence what a run measures
 LIMITS = ("timeout", "max_failed_percent")
 COMMON = ("heap_gib", *LIMITS)
-# What prints a result; the others make what these work on
+# The benchmarks that print a result; the others create their input
 MEASURED = tuple(name for name, benchmark in BENCHMARKS.items() if benchmark.done)
 TREE, FILES = "create_subtree", "write_files_to_dirs"
 MOST_PATHS = 1_000_000
@@ -96,7 +96,7 @@ def read_experiment(content: bytes, file_name: str) -> dict[str, Any]:
 
     Args:
         content: of the file.
-        file_name: names the experiment where the file does not, and tells where a problem is.
+        file_name: the default name of the experiment; also used in error messages.
 
     Raises:
         ExperimentError: something in it cannot be used.
@@ -343,7 +343,7 @@ def path_problems(definition: Mapping[str, Any]) -> Iterator[str]:
             f"prepare: operations is {prepare['operations']}, expected a multiple of threads, {prepare['threads']}:"
             " the utility divides the files among them"
         )
-    # The least depth that has enough is looked for, since a tree may be too large to be counted
+    # Search for the smallest sufficient depth, because a tree may be too large to count
     directories = 0
     for depth in range(prepare["subtree_depth"] + 1):
         directories += prepare["subtree_width"] ** (depth + 1)

@@ -23,7 +23,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.result
 Definition = Mapping[str, Any]
 Run = dict[str, Any]
 
-# Until runs have shown how long they take: one of them, besides what the Spotify workload is told to last
+# The estimate for one run until durations are known, excluding the configured duration of the Spotify workload
 RUN_SECONDS = 120
 # For VMs that come, with all that is installed on them; for VMs that go
 GROW_SECONDS, SHRINK_SECONDS = 420, 90
@@ -37,7 +37,7 @@ _NAMENODES = "hopsfs_namenode"
 def run_of(definition: Definition, system: str, benchmark: str, settings: Mapping[str, Any], **labels: int) -> Run:
     """A run: `benchmark`, its `settings`, `paths` for the benchmark whose paths it needs, and `labels`.
 
-    The labels, which its manifest keeps, tell it from any other run. Its limits are not among them.
+    The labels in its manifest identify the run. Its limits are not among them.
     """
     needs = BENCHMARKS[benchmark].needs
     directories = "directories" in needs or benchmark == "list_dirs"
@@ -60,7 +60,7 @@ def run_of(definition: Definition, system: str, benchmark: str, settings: Mappin
 
 
 def preparations(definition: Definition, system: str) -> list[Run]:
-    """The runs that make what the others work on: directories first, then files in them."""
+    """The runs that create the input of the others: directories first, then files in them."""
     wanted = {run_of(definition, system, name, own)["paths"] for name, own in definition["operations"].items()}
     needed = [TREE, FILES] if FILES in wanted else [TREE] if TREE in wanted else []
     given = definition["prepare"]
@@ -96,7 +96,7 @@ def plan_of(definition: Definition, results: Sequence[Result]) -> dict[str, Any]
     """What is left to do.
 
     Args:
-        definition: what read_experiment returns, and `deployment`, which tells the deployment from others.
+        definition: what read_experiment returns, and `deployment`, which identifies the deployment.
         results: of all runs so far.
 
     Returns:
@@ -135,7 +135,7 @@ def plan_of(definition: Definition, results: Sequence[Result]) -> dict[str, Any]
 
 
 def paths_of(definition: Definition, system: str, results: Iterable[Result]) -> dict[str, str]:
-    """The files with paths that a system's preparations left, by the benchmark that made them."""
+    """The path files that a system's preparations wrote, by the benchmark that created them."""
     done = successes(results)
     found = {}
     for run in preparations(definition, system):

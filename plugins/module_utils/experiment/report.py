@@ -44,7 +44,7 @@ _VCPU_PRICE, _GB_PRICE = 0.03827, 0.00512
 
 @dataclass(frozen=True)
 class Row:
-    """A run that has a result. What the utility, or the price list, did not tell is None.
+    """A run that has a result. Values that the utility or the price list did not report are None.
 
     `namenodes` are λFS's deployments, or HopsFS's VMs; `live_namenodes` is the mean number of running NameNodes.
     `servers_usd_per_hour` bills all VMs that serve the file system. The `lifetime` and `use` costs bill only NameNodes:
@@ -82,7 +82,7 @@ class Row:
 
 
 def read_definition(folder: Path) -> dict[str, Any]:
-    """What an experiment measures, as it was noted in its folder.
+    """What an experiment measures, as recorded in its directory.
 
     Raises:
         ExperimentError: there is none.
@@ -112,7 +112,7 @@ def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Pr
 
 
 def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row | None:
-    """The row of a run; None where the utility's output tells no throughput."""
+    """The row of a run; None if the utility's output has no throughput."""
     labels, outcome = run["labels"], result.outcome
     trials = measured_trials(result.folder, result.warmup_trials)
     trials = trials or [Trial(float(number)) for number in outcome.get("throughput") or []]
@@ -253,28 +253,30 @@ def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[li
     """The rows of several experiments, and the manifest of their figure.
 
     Raises:
-        ExperimentError: an experiment has no result yet, or nothing says what it is; or see size_of.
+        ExperimentError: an experiment has no result yet, or no stored definition; or see size_of.
     """
     rows: list[Row] = []
     experiments = []
-    for folder in folders:
-        definition, results = read_definition(folder), read_results(folder)
-        if has_earlier_format(folder) and HOPSFS in definition["systems"]:
+    for directory in folders:
+        definition, results = read_definition(directory), read_results(directory)
+        if has_earlier_format(directory) and HOPSFS in definition["systems"]:
             definition["systems"] = _earlier_systems(definition["systems"], results)
         own = rows_of(definition, results, prices)
         # A copy must not be averaged with its original
         if {(row.experiment, row.system) for row in rows} & {(row.experiment, row.system) for row in own}:
-            own = [replace(row, experiment=folder.name) for row in own]
+            own = [replace(row, experiment=directory.name) for row in own]
         if not own:
             problems = [problem for result in results for problem in result.problems]
             last = f" (last failure: {problems[-1]})" if problems else ""
-            raise ExperimentError([f"{folder} has no run with a result, expected some: run the experiment first{last}"])
+            raise ExperimentError(
+                [f"{directory} has no run with a result, expected some: run the experiment first{last}"]
+            )
         rows += own
         wanted = {row.run for row in own}
         versions = {key_of(result.manifest.get("versions", {})) for result in results if result.folder.name in wanted}
         experiments.append(
             {
-                "folder": folder.name,
+                "folder": directory.name,
                 "definition": definition,
                 "runs_with_result": len(own),
                 "runs_without_result": sum(1 for _run in all_measurements(definition)) - len(own),

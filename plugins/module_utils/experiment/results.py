@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the folder of an experiment holds: a folder for each run, with the manifest that the role `benchmark` leaves.
+"""Reads an experiment's directory: one subdirectory per run, with the manifest that the role `benchmark` writes.
 
-A manifest is put in place as a whole when a run has ended. So a run that was cut off has none, and is not there.
+A manifest is written atomically when a run has ended, so an interrupted run has none and is ignored.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ class Result:
     """A run that has ended.
 
     Attributes:
-        folder: with all that the run left.
+        folder: the directory with the run's files.
         manifest: of its manifest, the keys that are `NEEDED`.
     """
 
@@ -42,7 +42,7 @@ class Result:
 
     @property
     def key(self) -> str:
-        """What tells the run from others, see `key_of`."""
+        """The key that identifies the run, see `key_of`."""
         return key_of(self.manifest.get("labels") or {})
 
     @cached_property
@@ -73,7 +73,7 @@ class Result:
 
     @property
     def seconds(self) -> float | None:
-        """How long it took, from the first preparation to the result; None where it does not tell."""
+        """Its duration, from the first preparation to the result; None if that is unknown."""
         try:
             begin = datetime.strptime(self.folder.name[:18], BEGIN_FORMAT)  # both are UTC
             end = datetime.strptime(self.manifest["outcome"]["ended"], END_FORMAT)

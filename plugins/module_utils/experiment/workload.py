@@ -66,15 +66,15 @@ class WorkloadRun:
 
 
 def workload_runs(folders: Iterable[Path], rows: Iterable[Row]) -> list[WorkloadRun]:
-    """The runs of the Spotify workload among the rows that report_of returned for these folders."""
+    """The runs of the Spotify workload among the rows that report_of returned for these directories."""
     wanted = [row for row in rows if row.operation == "random_workload"]
     if not wanted:
         return []
     results = {
         (name, result.folder.name): result
-        for folder in folders
-        for result in read_results(folder)
-        for name in (result.manifest.get("labels", {}).get("experiment"), folder.name)
+        for directory in folders
+        for result in read_results(directory)
+        for name in (result.manifest.get("labels", {}).get("experiment"), directory.name)
     }
     found = ((row, results[row.experiment, row.run]) for row in wanted)
     return [WorkloadRun(row, _latencies(result.folder), _timeline(row, result)) for row, result in found]

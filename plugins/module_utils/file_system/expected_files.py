@@ -40,5 +40,5 @@ def _holds(text: str, file: Mapping[str, Any]) -> bool:
         return f"\n{file['block']}" in f"\n{text}"
     if file["line"] is None:
         return bool(text == file["content"])
-    rivals = [line for line in text.split("\n") if line.startswith(file["prefix"] or file["line"])]
-    return rivals[-1:] == [file["line"]]
+    conflicting = [line for line in text.split("\n") if line.startswith(file["prefix"] or file["line"])]
+    return conflicting[-1:] == [file["line"]]

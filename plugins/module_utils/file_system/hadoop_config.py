@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING, Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import hide
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import (
     UnreadableFile,
+    diff_text,
     edit,
     is_secret,
     parse,
-    shown,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.java_value import as_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import put
@@ -92,8 +92,8 @@ def _difference(path: Path, before: Mapping[str, str], after: Mapping[str, str])
     return {
         "before_header": str(path),
         "after_header": str(path),
-        "before": shown(before),
-        "after": shown(after, before),
+        "before": diff_text(before),
+        "after": diff_text(after, before),
     }
 
 

@@ -59,7 +59,7 @@ def edit(text: str | None, file_format: str, wanted: Mapping[str, str]) -> str:
     return _edit_xml(text or _EMPTY_XML, wanted) if file_format == "xml" else _edit_properties(text or "", wanted)
 
 
-def shown(properties: Mapping[str, str], before: Mapping[str, str] | None = None) -> str:
+def diff_text(properties: Mapping[str, str], before: Mapping[str, str] | None = None) -> str:
     """Properties formatted for a diff, one per line, with secrets hidden.
 
     Args:
@@ -259,3 +259,7 @@ def _edit_properties(text: str, wanted: Mapping[str, str]) -> str:
         kept[-1] += "\n"
     present = {name for _raw, name, _value in lines}
     return "".join(kept) + "".join(f"{property_line(name, wanted[name])}\n" for name in wanted if name not in present)
+
+
+# Released names
+shown = diff_text

@@ -125,8 +125,8 @@ def hadoop_properties(facts: Mapping[str, Any], kind: str, role: str) -> dict[st
         raise ValueError(f"kind is {kind!r}, expected one of {', '.join(KINDS)}")
     if role not in ROLES:
         raise ValueError(f"role is {role!r}, expected one of {', '.join(ROLES)}")
-    made = {"hdfs_site": _hdfs_site, "core_site": _core_site, "ndb_config": _ndb_config}[kind](facts, role)
-    wanted = {**made, **(facts.get("extra") or {})}
+    generated = {"hdfs_site": _hdfs_site, "core_site": _core_site, "ndb_config": _ndb_config}[kind](facts, role)
+    wanted = {**generated, **(facts.get("extra") or {})}
     return {name: as_text(wanted[name]) for name in sorted(wanted) if wanted[name] is not None}
 
 
@@ -176,9 +176,9 @@ def _client(facts: Mapping[str, Any]) -> dict[str, Any]:
     """The properties that control how a λFS client sends its requests."""
     properties = {"serverless.straggler.mitigation.enabled": facts.get("straggler_mitigation", False)}
     if "random_http_percent" in facts:
-        chance = round(float(facts["random_http_percent"]) / 100, 10)
-        properties["serverless.invoker.randomhttp.enabled"] = chance > 0
-        properties["serverless.invoker.randomhttp.chance"] = str(chance)
+        probability = round(float(facts["random_http_percent"]) / 100, 10)
+        properties["serverless.invoker.randomhttp.enabled"] = probability > 0
+        properties["serverless.invoker.randomhttp.chance"] = str(probability)
     return properties
 
 

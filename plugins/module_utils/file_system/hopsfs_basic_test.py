@@ -42,7 +42,7 @@ def around(lines: Sequence[str], position: int, width: int = LINES_AROUND) -> li
     return [" ".join(line.split()) for line in lines[max(0, position - width) : position + width + 1] if line.strip()]
 
 
-def judge(ran: Ran) -> Verdict:
+def evaluate(ran: Ran) -> Verdict:
     """Evaluate the output and the exit status of the test."""
     successes = sum(SUCCESS in line for line in ran.lines)
     errors = [position for position, line in enumerate(ran.lines) if ERROR in line]
@@ -94,7 +94,7 @@ def run_module(module: AnsibleModule) -> dict[str, Any]:
 
     Raises:
         CannotStart: Java or the distribution cannot be run.
-        TestFailed: see `judge`.
+        TestFailed: see `evaluate`.
     """
     values = module.params
     if module.check_mode:
@@ -112,10 +112,14 @@ def run_module(module: AnsibleModule) -> dict[str, Any]:
         environment,
         standard_input=f"{values['files']}\n",
     )
-    verdict = judge(ran)
+    verdict = evaluate(ran)
     if verdict.problem:
         raise TestFailed(
             f"{values['main_class'].rpartition('.')[2]}: {verdict.problem}; expected {SUCCESS} from every check:"
             f" read {log} and the logs of the NameNodes"
         )
     return {"successes": verdict.successes, "log": str(log), "output": list(ran.lines)}
+
+
+# Released names
+judge = evaluate

@@ -37,8 +37,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.plan i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     PYMYSQL_ERROR,
     SqlServer,
-    patiently,
     require_pymysql,
+    retry,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
@@ -122,7 +122,7 @@ def is_needed(namespace: Namespace, reformat: bool, shared_with: str) -> bool:
     if finished and not reformat:
         return False
     if namespace.beyond_root and not reformat:
-        raise Refused(_doubt(namespace))
+        raise Refused(_incomplete_format_message(namespace))
     if shared_with and (finished or namespace.beyond_root):
         raise Refused(
             f"database {database} is also used by {shared_with} and contains {namespace.inodes} inodes, expected an "
@@ -132,15 +132,15 @@ def is_needed(namespace: Namespace, reformat: bool, shared_with: str) -> bool:
     return True
 
 
-def _doubt(namespace: Namespace) -> str:
+def _incomplete_format_message(namespace: Namespace) -> str:
     """The error message for a database that has inodes but no completed format."""
-    found, way_out = "neither a root inode nor a file system ID", ""
+    found, remedy = "neither a root inode nor a file system ID", ""
     if namespace.unfinished:
         found = f"an unfinished format that was started by {namespace.unfinished}"
-        way_out = f"; if no inodes are missing, delete row {FORMAT_ROW} of {namespace.database}.{LOCK_TABLE}"
+        remedy = f"; if no inodes are missing, delete row {FORMAT_ROW} of {namespace.database}.{LOCK_TABLE}"
     return (
         f"database {namespace.database} contains {namespace.inodes} inodes and {found}, expected a formatted database "
-        f"or an empty one: if all inodes may be erased, add -e confirm_format with the cluster's name{way_out}; "
+        f"or an empty one: if all inodes may be erased, add -e confirm_format with the cluster's name{remedy}; "
         "nothing was changed"
     )
 
@@ -159,7 +159,7 @@ def error_lines(lines: Sequence[str], ignored: Sequence[str] = ()) -> list[str]:
     ]
 
 
-def judge(ran: Ran, after: Namespace, log: str, ignored: Sequence[str] = ()) -> None:
+def require_success(ran: Ran, after: Namespace, log: str, ignored: Sequence[str] = ()) -> None:
     """Raise unless the format succeeded; see `error_lines` for `ignored`.
 
     Raises:
@@ -179,7 +179,7 @@ def judge(ran: Ran, after: Namespace, log: str, ignored: Sequence[str] = ()) -> 
         )
 
 
-def _require_default(server: SqlServer, database: str, patience: float) -> None:
+def _require_default(server: SqlServer, database: str, timeout: float) -> None:
     """Check for the column default that `format_default` describes.
 
     Raises:
@@ -189,7 +189,7 @@ def _require_default(server: SqlServer, database: str, patience: float) -> None:
         "SELECT 1 FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = %s AND TABLE_NAME = %s"
         " AND COLUMN_NAME = 'value' AND COLUMN_DEFAULT IS NOT NULL"
     )
-    if not patiently(lambda: server.query(query, [database, VARIABLES_TABLE]), patience):
+    if not retry(lambda: server.query(query, [database, VARIABLES_TABLE]), timeout):
         raise SchemaOutdated(
             f"column {database}.{VARIABLES_TABLE}.value has no default, expected an empty one, without which the format"
             " fails after it has emptied the tables: run site.yml with the SQL nodes in the inventory, or the module"
@@ -236,7 +236,7 @@ def run_format(config: DatabaseConfig, job: Job, ca: str, check_mode: bool) -> O
 
     Raises:
         Refused: see `is_needed`, `held_file` and `SchemaOutdated`.
-        FormatFailed: see `judge`.
+        FormatFailed: see `require_success`.
         LockLost: another run works on the database.
         CannotStart: the command cannot be run.
         SqlError: the SQL node returned an error or is unreachable.
@@ -244,21 +244,21 @@ def run_format(config: DatabaseConfig, job: Job, ca: str, check_mode: bool) -> O
     server = SqlServer(config.login(ca))
     beats = SqlServer(config.login(ca))
 
-    def look() -> Namespace:
-        return patiently(lambda: read_namespace(server, config.database), 0 if check_mode else job.patience)
+    def read() -> Namespace:
+        return retry(lambda: read_namespace(server, config.database), 0 if check_mode else job.patience)
 
     try:
-        before = look()
+        before = read()
         # In check mode the schema may not exist yet
         needed = bool(check_mode and before.missing) or is_needed(before, job.reformat, job.shared_with)
         if check_mode or not needed:
             return Outcome(before, before, needed)
         _require_default(server, config.database, job.patience)
-        patiently(lambda: server.execute(lock_row(config.database)), job.patience)
+        retry(lambda: server.execute(lock_row(config.database)), job.patience)
         with held_file(job.lock_file, job.lock_timeout) as descriptor:
             lock = FormatLock(server, beats, config.database, LOCK_EXPIRY)
             with lock.held(job.lock_timeout):
-                current = look()
+                current = read()
                 # The confirmation applies only to the file system that existed when the run started
                 reformat = job.reformat and current.storage_id == before.storage_id
                 if not is_needed(current, reformat, job.shared_with):
@@ -284,10 +284,10 @@ def _format(
         secrets=[config.password],
         held_files=[descriptor],
     )
-    after = patiently(lambda: read_namespace(server, config.database), job.patience)
-    judge(ran, after, str(log), job.ignored_errors)
+    after = retry(lambda: read_namespace(server, config.database), job.patience)
+    require_success(ran, after, str(log), job.ignored_errors)
     erase = f"DELETE FROM {table} WHERE id = {FORMAT_ROW}"  # noqa: S608
-    patiently(lambda: server.execute(erase), job.patience)
+    retry(lambda: server.execute(erase), job.patience)
     return Outcome(before, replace(after, unfinished=""), True, str(log), ran)
 
 
@@ -348,3 +348,7 @@ def _result(outcome: Outcome) -> dict[str, Any]:
 
 # Released, and kept for code outside the collection
 ARGUMENTS = ("namenode", *OPTIONS)
+
+
+# Released names
+judge = require_success

@@ -309,9 +309,9 @@ def probe_namenodes(config: ClientConfig, wanted: Wanted) -> Seen:
         with listening(config) as listener:
             port = listener.port if listener else 0
             problems = probe_actions(config, wanted, Caller(wanted.address, port))
-            way_back = f"{wanted.address}:{port}"
+            callback_address = f"{wanted.address}:{port}"
             # A NameNode that cannot connect back may report that in its response
-            lost = {name for name, problem in problems.items() if listener and way_back in problem}
+            lost = {name for name, problem in problems.items() if listener and callback_address in problem}
             answered = sum(not problem or name in lost for name, problem in problems.items())
             connected = listener.wait(answered - len(lost), wanted.timeout) if listener else answered
     except NoFreePort:

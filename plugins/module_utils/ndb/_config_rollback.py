@@ -16,7 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_apply 
     put_in_place,
     take_over,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_earlier import ask
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_earlier import query
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Address
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import NAMES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
@@ -39,9 +39,9 @@ def roll_back(module: AnsibleModule) -> dict[str, Any]:
     if text == present:
         return {"changed": False, "content": text, "undone": []}
     wanted = config_file.parse(text)
-    check_usage(address, ask(address, _ANSWER_SECONDS), numbers_of(wanted), _ANSWER_SECONDS)
+    check_usage(address, query(address, _ANSWER_SECONDS), numbers_of(wanted), _ANSWER_SECONDS)
     put_in_place(module, text, True)
     if not module.check_mode:
         take_over(address, _ANSWER_SECONDS)
-    undone = [change.text for change in config_file.changes(wanted, config_file.parse(present), NAMES)]
-    return {"changed": True, "content": text, "undone": undone, "diff": difference(str(path), present, text, [])}
+    reverted = [change.text for change in config_file.changes(wanted, config_file.parse(present), NAMES)]
+    return {"changed": True, "content": text, "undone": reverted, "diff": difference(str(path), present, text, [])}

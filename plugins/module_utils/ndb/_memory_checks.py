@@ -33,7 +33,7 @@ def numbers_of(configuration: Mapping[int, ConfiguredNode]) -> dict[str, int]:
     return {}
 
 
-def usage_refusals(numbers: Mapping[str, int], memory: Mapping[int, DataMemory]) -> list[str]:
+def usage_problems(numbers: Mapping[str, int], memory: Mapping[int, DataMemory]) -> list[str]:
     """Why these parameters leave too little DataMemory. A node may keep or raise what it has, however full it is."""
     wanted = numbers["DataMemory"]
     reserve = min(numbers["MinFreePct"] + _WRITABLE_PERCENT, 99)
@@ -54,7 +54,7 @@ def usable_mib(nominal_mib: int) -> int:
     return nominal_mib * 15 // 16
 
 
-def type_refusals(numbers: Mapping[str, int], nominal_mib: int) -> list[str]:
+def type_problems(numbers: Mapping[str, int], nominal_mib: int) -> list[str]:
     """Why a data node with these parameters cannot start on an instance type with this much memory."""
     usable = usable_mib(nominal_mib)
     needed = fixed_memory(numbers) + numbers["DataMemory"] if numbers else 0
@@ -67,11 +67,11 @@ def type_refusals(numbers: Mapping[str, int], nominal_mib: int) -> list[str]:
     ]
 
 
-def stopped_resize_refusals(saved: str, nominal_mib: int) -> list[str]:
+def stopped_resize_problems(saved: str, nominal_mib: int) -> list[str]:
     """The same for data nodes that are stopped, from the saved copy of config.ini."""
     if not saved:
         return [
             "lambdafs_state_dir has no ndb_config.ini, expected it to show how much memory the stopped data nodes "
             "need: start them without confirm_resize first"
         ]
-    return type_refusals(numbers_of(config_file.parse(saved)), nominal_mib)
+    return type_problems(numbers_of(config_file.parse(saved)), nominal_mib)

@@ -46,7 +46,7 @@ def remove_tree(path: Path) -> bool:
     return exists
 
 
-class _Cutter:
+class _Splitter:
     """A writable file object that starts a new piece whenever one is full."""
 
     def __init__(self, prefix: Path, piece_bytes: int, progress: Callable[[str], None]) -> None:
@@ -123,16 +123,16 @@ def pack(source: Path, target: Path, progress: Callable[[str], None], piece_byte
     moved = source.rename(target / source.name)
     members = sorted(path for path in moved.rglob("*") if path.is_file())
     size = sum(path.stat().st_size for path in members)
-    cutter = _Cutter(target / f"{source.name}{ARCHIVE}", piece_bytes, progress)
+    splitter = _Splitter(target / f"{source.name}{ARCHIVE}", piece_bytes, progress)
     # Python 3.8 cannot set the level of a tar stream, and the default is several times slower
-    compressed = gzip.GzipFile("", "wb", 1, cast(BinaryIO, cutter), mtime=0)
+    compressed = gzip.GzipFile("", "wb", 1, cast(BinaryIO, splitter), mtime=0)
     with compressed, tarfile.open(fileobj=compressed, mode="w|", bufsize=BLOCK_BYTES) as archive:
         archive.copybufsize = BLOCK_BYTES  # type: ignore[attr-defined] # not in the type stubs
         for path in members:
             with path.open("r+b") as file:
                 archive.addfile(archive.gettarinfo(path, str(path.relative_to(target))), _Consumer(file))
     remove_tree(moved)
-    files = [{"name": path.name, "size": path.stat().st_size, "sha256": sha256_of(path)} for path in cutter.paths]
+    files = [{"name": path.name, "size": path.stat().st_size, "sha256": sha256_of(path)} for path in splitter.paths]
     return {"bytes": size, "files": files}
 
 

@@ -72,8 +72,8 @@ class StagedParts:
                 if path.exists() and path.stat().st_size >= file["size"]:
                     path.unlink()
                 present[file["name"]] = path.stat().st_size if path.exists() else 0
-        lacking = sum(file["size"] - present[file["name"]] for file in self._files if file["name"] in present)
-        needed, free = lacking + unpacked_bytes + SPARE_BYTES, free_bytes(self._data_dir, parts)
+        missing = sum(file["size"] - present[file["name"]] for file in self._files if file["name"] in present)
+        needed, free = missing + unpacked_bytes + SPARE_BYTES, free_bytes(self._data_dir, parts)
         growth = max(largest_checkpoints - checkpoint_bytes(self._data_dir), 0)
         if free < needed + growth:
             raise PartError(
@@ -140,7 +140,7 @@ class StagedParts:
                     f" {' | '.join(lines[-_SHOWN_LINES:])}"
                 )
 
-    def rehearse(self, program: str, connectstring: str, progress: Callable[[str], None]) -> None:
+    def dry_run(self, program: str, connectstring: str, progress: Callable[[str], None]) -> None:
         """Run ndb_restore as for loading, but for a database that no backup contains, so that it writes no row.
 
         Raises:

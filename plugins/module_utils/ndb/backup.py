@@ -25,14 +25,14 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import
     read_primary_rows,
     read_tablespaces,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import Cluster, complaints
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import Cluster, unmet_conditions
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management, ManagementError, Node
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import LOCK_TABLE, text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer, quoted
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import (
     Content,
-    Maker,
     Table,
+    TableCreator,
     drill_databases,
     is_being_restored,
     read_content,
@@ -44,7 +44,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import po
 
 # The management server's error while another backup is running
 _BUSY = "A backup is already running"
-_PATIENCE = 60.0
+_BUSY_SECONDS = 60.0
 
 
 class Refused(Exception):
@@ -85,7 +85,7 @@ def require_whole(cluster: Cluster) -> None:
     started = _started(cluster)
     changing = [node.id for node in cluster.nodes if node.kind == "datanode" and node.connected and not node.started]
     if changing or not started:
-        found = "; ".join(complaints(cluster, "started", changing))
+        found = "; ".join(unmet_conditions(cluster, "started", changing))
         raise Refused(f"{found}: wait for the data nodes, or start them with playbooks/start.yml, and run again")
     versions = sorted({node.version for node in started})
     if len(versions) > 1:
@@ -107,7 +107,7 @@ def _needed_disk(server: SqlServer, memory: Mapping[int, Space], checkpoints: Ma
     return needed
 
 
-def _require_room(sizes: Mapping[int, int], free: Mapping[int, int]) -> None:
+def _require_disk_space(sizes: Mapping[int, int], free: Mapping[int, int]) -> None:
     """Reject a backup if a data node has less free disk space than the size given for it."""
     for node_id, size in sorted(sizes.items()):
         if node_id not in free:
@@ -123,7 +123,7 @@ def _require_room(sizes: Mapping[int, int], free: Mapping[int, int]) -> None:
             )
 
 
-def require_calm(server: SqlServer, tables: Sequence[Table]) -> None:
+def require_stable_schema(server: SqlServer, tables: Sequence[Table]) -> None:
     """Reject a schema that is being changed, and tables that are only partially restored.
 
     Raises:
@@ -173,14 +173,14 @@ def take(
     """
     cluster = look()
     require_whole(cluster)
-    Maker(server, "", _PATIENCE, dry=False, progress=progress).remove(drill_databases(read_names(server)))
+    TableCreator(server, "", _BUSY_SECONDS, dry=False, progress=progress).remove(drill_databases(read_names(server)))
     tables = read_tables(server)
-    require_calm(server, tables)
+    require_stable_schema(server, tables)
     if not tables:
         raise Refused("NDB has no tables, expected the schema: restore a backup, or create it with site.yml")
     memory, tablespaces = read_memory(server), read_tablespaces(server)
     if free is not None:
-        _require_room(_needed_disk(server, memory, checkpoints or {}), free)
+        _require_disk_space(_needed_disk(server, memory, checkpoints or {}), free)
     before = read_counters(server)
     content = read_content(server, tables, checksums, progress)
     progress("the data nodes are writing the backup")
@@ -234,10 +234,10 @@ def write(cluster: Cluster, backup_id: int, timeout: float) -> None:
             return str(error)
         return ""
 
-    refusal = poll(begin, lambda said: _BUSY not in said, _PATIENCE)
-    if refusal:
-        advice = "wait for the running backup to finish" if _BUSY in refusal else "see the log of the management server"
-        raise Refused(f"{refusal}; expected the data nodes to write backup {backup_id}: {advice}, then run again")
+    problem = poll(begin, lambda output: _BUSY not in output, _BUSY_SECONDS)
+    if problem:
+        advice = "wait for the running backup to finish" if _BUSY in problem else "see the log of the management server"
+        raise Refused(f"{problem}; expected the data nodes to write backup {backup_id}: {advice}, then run again")
 
 
 def as_result(backup: Backup) -> dict[str, Any]:
@@ -265,3 +265,7 @@ def _table_result(backup: Backup, table: Table) -> dict[str, Any]:
         "checksum_version": VERSION,
         "changed": table.full_name in backup.changed,
     }
+
+
+# Released names
+require_calm = require_stable_schema

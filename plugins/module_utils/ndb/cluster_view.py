@@ -47,7 +47,7 @@ class Cluster:
         return [node.id for node in self.nodes if node.kind == "datanode"]
 
 
-def ask_cluster(addresses: Sequence[Address], timeout: float) -> Cluster:
+def query_cluster(addresses: Sequence[Address], timeout: float) -> Cluster:
     """Query all management servers; `timeout` is in seconds, for each response."""
     return Cluster(tuple(look_at_all(addresses, timeout)))
 
@@ -61,7 +61,7 @@ def node_groups(nodes: Sequence[Node]) -> dict[str, list[int]]:
     return groups
 
 
-def complaints(cluster: Cluster, condition: str, node_ids: Collection[int]) -> list[str]:
+def unmet_conditions(cluster: Cluster, condition: str, node_ids: Collection[int]) -> list[str]:
     """One message for each reason why the condition is not met; empty if it is met.
 
     Args:
@@ -71,8 +71,8 @@ def complaints(cluster: Cluster, condition: str, node_ids: Collection[int]) -> l
         node_ids: the nodes that the condition applies to; all data nodes if empty.
     """
     if not cluster.view:
-        said = "; ".join(f"{view.address}: {view.detail}" for view in cluster.views)
-        return [f"no management server responds ({said}), expected at least one"]
+        details = "; ".join(f"{view.address}: {view.detail}" for view in cluster.views)
+        return [f"no management server responds ({details}), expected at least one"]
     by_id = {node.id: node for node in cluster.nodes}
     found: list[str] = []
     for node_id in sorted(node_ids or cluster.data_node_ids()) if condition != "answering" else []:
@@ -93,7 +93,7 @@ def wait_for(
     ask: Callable[[], Cluster], condition: str, node_ids: Collection[int], timeout: float
 ) -> tuple[Cluster, list[str]]:
     """Poll until `condition` is met; return the last response and its problems. A timeout of 0 queries once."""
-    return poll_problems(ask, lambda found: complaints(found, condition, node_ids), timeout, _INTERVAL)
+    return poll_problems(ask, lambda found: unmet_conditions(found, condition, node_ids), timeout, _INTERVAL)
 
 
 @dataclass(frozen=True)
@@ -109,7 +109,7 @@ class Configurations:
     newcomers: Sequence[int] = ()
 
 
-def ask_configurations(view: View, timeout: float) -> Configurations:
+def query_configurations(view: View, timeout: float) -> Configurations:
     """Query the running configurations. A node that stops in the meantime is skipped."""
     running: dict[int, PackedConfiguration] = {}
     with Management(view.address, timeout) as server:
@@ -154,3 +154,9 @@ def as_summary(cluster: Cluster, configurations: Configurations) -> dict[str, An
         "newcomer_ids": list(configurations.newcomers),
         "live_ids": [node.id for node in cluster.nodes if node.kind == "datanode" and node.connected],
     }
+
+
+# Released names
+ask_cluster = query_cluster
+ask_configurations = query_configurations
+complaints = unmet_conditions

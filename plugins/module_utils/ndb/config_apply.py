@@ -18,20 +18,20 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._config_history import previous_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import (
     numbers_of,
-    type_refusals,
+    type_problems,
     usable_mib,
-    usage_refusals,
+    usage_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_report import read_data_memory
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import ask_configurations
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import query_configurations
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_earlier import (
     Live,
     Refused,
-    ask_any,
     earlier_text,
+    query_any,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file import ConfiguredNode
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_retained import standing, unfitting
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_retained import retained_sizes, size_warnings
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk import disk_of, in_gib
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import (
     Address,
@@ -49,7 +49,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters im
     data_node_parameters,
     strongest,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.versions import upgrade_refusals
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.versions import upgrade_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import put, set_attributes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
 
@@ -79,15 +79,15 @@ def with_defaults(module: AnsibleModule, program: str, text: str) -> dict[int, C
     Raises:
         Refused: it cannot read the file.
     """
-    with tempfile.TemporaryDirectory(dir=module.tmpdir) as folder:
-        path = Path(folder, "config.ini")
+    with tempfile.TemporaryDirectory(dir=module.tmpdir) as directory:
+        path = Path(directory, "config.ini")
         path.write_text(text, encoding="utf-8")
-        command = [program, "--no-defaults", "--print-full-config", f"--config-file={path}", f"--configdir={folder}"]
+        command = [program, "--no-defaults", "--print-full-config", f"--config-file={path}", f"--configdir={directory}"]
         code, output, errors = module.run_command([*command, "--skip-config-cache"])
     # It also exits with 1 for a valid file; if there are several errors, the first is the cause
-    said = [line.partition("--")[2].strip() for line in (errors + output).split("\n") if " ERROR " in line]
-    if said or "(DB)]" not in output:
-        cause = said[0] if said else " ".join((errors + output).split())
+    messages = [line.partition("--")[2].strip() for line in (errors + output).split("\n") if " ERROR " in line]
+    if messages or "(DB)]" not in output:
+        cause = messages[0] if messages else " ".join((errors + output).split())
         raise Refused(f"ndb_mgmd rejected the configuration (exit status {code}): {cause}")
     return config_file.parse(output)
 
@@ -157,7 +157,7 @@ def parameters_of(
     """
     memory_mb = values["memory_mb"] or usable_mib(values.get("resize_to_mib", 0))
     given, vm = values["parameters"], (memory_mb, values["cpus"], values["deployments"])
-    kept = standing(given, known, values["confirm_restart"])
+    kept = retained_sizes(given, known, values["confirm_restart"])
     try:
         parameters, needed = data_node_parameters({**given, **kept}, *vm)
     except InvalidParameter as error:
@@ -166,7 +166,7 @@ def parameters_of(
     if kept:
         with suppress(InvalidParameter):
             fitting = data_node_parameters(given, *vm)[0]
-    return parameters, needed, unfitting(kept, parameters, fitting)
+    return parameters, needed, size_warnings(kept, parameters, fitting)
 
 
 def configure(module: AnsibleModule) -> dict[str, Any]:
@@ -178,13 +178,13 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
     values = module.params
     nodes = values["nodes"]
     refuse(problems(nodes, values["replicas"], values["shared_arbitrator"]))
-    live = ask_any(values)
-    refuse(upgrade_refusals(live.versions({node["id"] for node in of_kind(nodes, SQL)}), program_version(module)))
+    live = query_any(values)
+    refuse(upgrade_problems(live.versions({node["id"] for node in of_kind(nodes, SQL)}), program_version(module)))
     earlier = earlier_text(values, live)
     known = live.configuration or config_file.parse(earlier)
     if new_type := values.get("resize_to_mib"):
-        refuse(type_refusals(numbers_of(known), new_type))
-    parameters, needed, unfit = parameters_of(values, known)
+        refuse(type_problems(numbers_of(known), new_type))
+    parameters, needed, size_notes = parameters_of(values, known)
     layout = config_file.Layout(
         replicas=values["replicas"],
         mgmd_port=values["port"],
@@ -193,12 +193,12 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
         datanode_port=values["datanode_port"],
         reserved_data_nodes=values["reserved_data_nodes"],
     )
-    new = plan.newcomers(nodes, known, live.grouped)
+    new = plan.new_node_ids(nodes, known, live.grouped)
     text = config_file.render(nodes, layout, parameters, new)
-    refuse(plan.shape_refusals(known, config_file.parse(text), values["replicas"], live.in_contact))
+    refuse(plan.shape_problems(known, config_file.parse(text), values["replicas"], live.in_contact))
     found = read_both(module, live, earlier, text)
     changes = config_file.changes(found.before, found.after, NAMES) if found.before else []
-    refuse(plan.restart_refusals(changes, values["confirm_restart"]))
+    refuse(plan.restart_problems(changes, values["confirm_restart"]))
     _check_memory(values, live, numbers_of(known), numbers_of(config_file.parse(text)))
     restart = strongest([change.restart for change in changes])
     present = read_text(Path(values["path"])) or ""
@@ -218,7 +218,7 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
         "parameters": parameters,
         "needed_memory_mb": needed // MIB,
         "needed_disk_gib": in_gib(disk_of(parameters).needed),
-        "unfit": unfit,
+        "unfit": size_notes,
         "content": text,
         "reloaded": reload,
         "diff": difference(values["path"], present, text, [change.text for change in changes] if reload else []),
@@ -234,7 +234,7 @@ def _answering(values: Mapping[str, Any], live: Live) -> Address:
 def _check_memory(values: Mapping[str, Any], live: Live, before: Mapping[str, int], after: Mapping[str, int]) -> None:
     """Fail unless the data fits the desired parameters, and those fit a new instance type."""
     if new_type := values.get("resize_to_mib"):
-        refuse(type_refusals(after, new_type))
+        refuse(type_problems(after, new_type))
     if not before or before["DataMemory"] == after["DataMemory"]:
         return
     if any(node.started for node in live.nodes):
@@ -257,7 +257,7 @@ def check_usage(address: Address, live: Live, numbers: Mapping[str, int], timeou
         memory = read_data_memory(address, [node.id for node in live.nodes if node.started], timeout)
     except (OSError, ManagementError) as error:
         raise Refused(f"could not get the memory usage of the data nodes from {address}: {error}") from error
-    refuse(usage_refusals(numbers, memory))
+    refuse(usage_problems(numbers, memory))
 
 
 def _keep_previous(module: AnsibleModule, live: Live, present: str, restart: str) -> None:
@@ -280,7 +280,7 @@ def _keep_previous(module: AnsibleModule, live: Live, present: str, restart: str
 
 def _is_rolling_out(address: Address, live: Live, timeout: float) -> bool:
     try:
-        return bool(ask_configurations(View(address, nodes=live.nodes), timeout).outdated)
+        return bool(query_configurations(View(address, nodes=live.nodes), timeout).outdated)
     except (OSError, ValueError, ManagementError) as error:
         raise Refused(f"could not get the data nodes' configuration from {address}: {error}") from error
 
@@ -318,7 +318,7 @@ def difference(path: str, before: str, after: str, taken_over: list[str]) -> lis
 
 
 # Released, and kept for code outside the collection
-ask = config_earlier.ask
+ask = config_earlier.query
 ran_before = config_earlier.ran_before
 
 

@@ -52,7 +52,7 @@ class Live:
         return found - {""}
 
 
-def ask(address: Address, timeout: float, own: bool = True) -> Live:
+def query(address: Address, timeout: float, own: bool = True) -> Live:
     """Query the management server; the result is empty if it is not running.
 
     Raises:
@@ -67,17 +67,17 @@ def ask(address: Address, timeout: float, own: bool = True) -> Live:
         raise Refused(f"could not get the configuration of management server {address}: {error}") from error
 
 
-def ask_any(values: Mapping[str, Any]) -> Live:
+def query_any(values: Mapping[str, Any]) -> Live:
     """Query this VM's management server, or another one if this one is not running.
 
     Raises:
         Refused: this VM's server does not respond like a management server.
     """
-    live = ask(Address(values["host"], values["port"]), values["answer_timeout"])
+    live = query(Address(values["host"], values["port"]), values["answer_timeout"])
     for node in of_kind(values["nodes"], MGMD):
         if not live.configuration and node["host"] != values["host"]:
             try:
-                live = ask(Address(node["host"], values["port"]), values["answer_timeout"], own=False)
+                live = query(Address(node["host"], values["port"]), values["answer_timeout"], own=False)
             except Refused:  # its VM may be the one that was lost
                 continue
     return live
@@ -111,3 +111,8 @@ def earlier_text(values: Mapping[str, Any], live: Live) -> str:
             "the settings"
         )
     return text
+
+
+# Released names
+ask = query
+ask_any = query_any

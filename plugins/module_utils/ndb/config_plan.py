@@ -28,7 +28,7 @@ _WARNINGS = {
 }
 
 
-def newcomers(nodes: Sequence[Mapping[str, Any]], before: Configuration, grouped: Collection[int]) -> set[int]:
+def new_node_ids(nodes: Sequence[Mapping[str, Any]], before: Configuration, grouped: Collection[int]) -> set[int]:
     """IDs of the data nodes that start without a node group because they are added to an existing cluster.
 
     Args:
@@ -42,18 +42,18 @@ def newcomers(nodes: Sequence[Mapping[str, Any]], before: Configuration, grouped
     return {node_id for node_id in ids - set(grouped) if node_id not in before or before[node_id].is_newcomer}
 
 
-def replica_refusals(before: Configuration, replicas: int) -> list[str]:
+def replica_problems(before: Configuration, replicas: int) -> list[str]:
     """The number of replicas must stay what it was at the first start."""
-    had = {number_of(node.values.get("noofreplicas", "2")) for node in of(before, DATANODE)}
+    previous = {number_of(node.values.get("noofreplicas", "2")) for node in of(before, DATANODE)}
     return [
         f"{replicas} replicas requested but the cluster was created with {count}, expected {count}: the number cannot "
         "change after the first start, so revert ndb_common_replicas"
-        for count in had
+        for count in previous
         if count != replicas
     ]
 
 
-def moved_refusals(before: Configuration, after: Configuration) -> list[str]:
+def move_problems(before: Configuration, after: Configuration) -> list[str]:
     """An address must keep its node id."""
     found: list[str] = []
     for kind in (MGMD, DATANODE):
@@ -71,7 +71,7 @@ def _at(configuration: Configuration, kind: str, host: str) -> set[int]:
     return {node.id for node in of(configuration, kind) if node.host == host}
 
 
-def removal_refusals(before: Configuration, after: Configuration, in_contact: Collection[int]) -> list[str]:
+def removal_problems(before: Configuration, after: Configuration, in_contact: Collection[int]) -> list[str]:
     """A data node cannot be removed, unless it has never started."""
     gone = [
         node.id
@@ -87,7 +87,7 @@ def removal_refusals(before: Configuration, after: Configuration, in_contact: Co
     ]
 
 
-def restart_refusals(changes: Sequence[Change], allowed: str) -> list[str]:
+def restart_problems(changes: Sequence[Change], allowed: str) -> list[str]:
     """Changes that need a stronger restart than is allowed.
 
     Args:
@@ -102,7 +102,7 @@ def restart_refusals(changes: Sequence[Change], allowed: str) -> list[str]:
     ]
 
 
-def shape_refusals(
+def shape_problems(
     before: Configuration, after: Configuration, replicas: int, in_contact: Collection[int]
 ) -> list[str]:
     """Why this topology is not allowed, regardless of confirmation; empty if it is allowed.
@@ -114,7 +114,16 @@ def shape_refusals(
         in_contact: IDs of the data nodes that are connected to the management server.
     """
     return [
-        *replica_refusals(before, replicas),
-        *moved_refusals(before, after),
-        *removal_refusals(before, after, in_contact),
+        *replica_problems(before, replicas),
+        *move_problems(before, after),
+        *removal_problems(before, after, in_contact),
     ]
+
+
+# Released names
+newcomers = new_node_ids
+moved_refusals = move_problems
+removal_refusals = removal_problems
+replica_refusals = replica_problems
+restart_refusals = restart_problems
+shape_refusals = shape_problems

@@ -23,7 +23,7 @@ _AUTOMATIC, _CPUS, _THREADS, _REDO = (
 )
 
 
-def standing(given: Mapping[str, Any], before: Mapping[int, ConfiguredNode], allowed: str) -> dict[str, int]:
+def retained_sizes(given: Mapping[str, Any], before: Mapping[int, ConfiguredNode], allowed: str) -> dict[str, int]:
     """The sizes that the data nodes keep, by parameter; empty before a first start.
 
     Args:
@@ -35,22 +35,24 @@ def standing(given: Mapping[str, Any], before: Mapping[int, ConfiguredNode], all
     if not data_nodes or allowed == INITIAL:
         return {}
     set_by_user = {name.lower() for name, value in given.items() if value not in (None, "")}
-    had = {name: number_of(data_nodes[0].values.get(name.lower(), "")) for name in (_AUTOMATIC, _CPUS, _THREADS, _REDO)}
-    automatic = had[_AUTOMATIC] or 0
+    previous = {
+        name: number_of(data_nodes[0].values.get(name.lower(), "")) for name in (_AUTOMATIC, _CPUS, _THREADS, _REDO)
+    }
+    automatic = previous[_AUTOMATIC] or 0
     count = _CPUS if automatic else _THREADS
-    kept: dict[str, int | None] = {_REDO: had[_REDO]}
-    if not set_by_user & {_CPUS.lower(), _THREADS.lower(), "threadconfig"} and had[count]:
-        asked = next((number_of(given[name]) for name in given if name.lower() == _AUTOMATIC.lower()), None)
-        if asked in (None, automatic):
-            kept.update({_AUTOMATIC: automatic, count: had[count]})
+    kept: dict[str, int | None] = {_REDO: previous[_REDO]}
+    if not set_by_user & {_CPUS.lower(), _THREADS.lower(), "threadconfig"} and previous[count]:
+        requested = next((number_of(given[name]) for name in given if name.lower() == _AUTOMATIC.lower()), None)
+        if requested in (None, automatic):
+            kept.update({_AUTOMATIC: automatic, count: previous[count]})
     return {name: value for name, value in kept.items() if value is not None and name.lower() not in set_by_user}
 
 
-def unfitting(kept: Mapping[str, int], parameters: Mapping[str, str], fitting: Mapping[str, str]) -> list[str]:
+def size_warnings(kept: Mapping[str, int], parameters: Mapping[str, str], fitting: Mapping[str, str]) -> list[str]:
     """One warning for each kept parameter that does not fit the VMs.
 
     Args:
-        kept: what `standing` returned.
+        kept: the result of `retained_sizes`.
         parameters: all parameters, including the kept ones.
         fitting: the parameters that would be computed for the VMs.
     """
@@ -66,3 +68,8 @@ def unfitting(kept: Mapping[str, int], parameters: Mapping[str, str], fitting: M
             f"initial restart, set ndb_mgmd_confirm_restart={INITIAL}"
         )
     return found
+
+
+# Released names
+standing = retained_sizes
+unfitting = size_warnings

@@ -71,9 +71,9 @@ def restart_rounds(pending: Collection[int], groups: Mapping[str, Sequence[int]]
     rounds = [
         [queue[turn] for queue in queues if turn < len(queue)] for turn in range(max(map(len, queues), default=0))
     ]
-    loose = [node_id for node_id in groups.get("none", []) if node_id in pending]
-    if loose:
-        rounds[:1] = [[*loose, *(rounds[0] if rounds else [])]]
+    ungrouped = [node_id for node_id in groups.get("none", []) if node_id in pending]
+    if ungrouped:
+        rounds[:1] = [[*ungrouped, *(rounds[0] if rounds else [])]]
     return rounds
 
 

@@ -202,9 +202,9 @@ class SqlServer:
     def _open(self) -> Any:
         if self._connection is None:
             login = self._login
-            way: dict[str, Any] = {"unix_socket": login.socket}
+            target: dict[str, Any] = {"unix_socket": login.socket}
             if not login.socket:
-                way = {"host": login.host, "port": login.port, "ssl": tls_context(login.ca)}
+                target = {"host": login.host, "port": login.port, "ssl": tls_context(login.ca)}
             self._connection = pymysql.connect(
                 user=login.user,
                 password=login.password,
@@ -212,7 +212,7 @@ class SqlServer:
                 autocommit=True,
                 init_command=COLLATION,
                 connect_timeout=login.timeout,
-                **way,
+                **target,
             )
         return self._connection
 
@@ -239,7 +239,7 @@ class SqlServer:
             return []
 
 
-def patiently(call: Callable[[], T], patience: float) -> T:
+def retry(call: Callable[[], T], patience: float) -> T:
     """Return the call's result, retrying with backoff after transient errors for up to `patience` seconds.
 
     Raises:
@@ -255,3 +255,7 @@ def patiently(call: Callable[[], T], patience: float) -> T:
                 raise
         threading.Event().wait(pause)
         pause = min(pause * 2, LONGEST_PAUSE)
+
+
+# Released names
+patiently = retry

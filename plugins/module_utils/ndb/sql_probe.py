@@ -12,7 +12,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connectio
     Login,
     SqlError,
     SqlServer,
-    patiently,
+    retry,
 )
 
 # A table of HopsFS that the file systems do not read
@@ -50,23 +50,23 @@ def probe(login: Login, database: str, patience: float) -> ProbeResult:
     table = f"`{database}`.`{TABLE}`"
     path = f"lambdafs.cluster probe {uuid.uuid4()}"
     try:
-        status = patiently(lambda: server.query("SHOW STATUS LIKE 'Ssl_cipher'"), patience)
+        status = retry(lambda: server.query("SHOW STATUS LIKE 'Ssl_cipher'"), patience)
         cipher = str(status[0][1]) if status else ""
         if not cipher and not login.socket:
             raise ProbeFailed(f"{login}: the connection is not encrypted, expected TLS: set require_secure_transport")
         started = time.monotonic()
-        patiently(
+        retry(
             lambda: server.execute(
                 f"REPLACE INTO {table} (path, inodeids) VALUES (%s, %s)",  # noqa: S608
                 [path, path.encode()],
             ),
             patience,
         )
-        rows = patiently(
+        rows = retry(
             lambda: server.query(f"SELECT inodeids FROM {table} WHERE path = %s", [path]),  # noqa: S608
             patience,
         )
-        patiently(lambda: server.execute(f"DELETE FROM {table} WHERE path = %s", [path]), patience)  # noqa: S608
+        retry(lambda: server.execute(f"DELETE FROM {table} WHERE path = %s", [path]), patience)  # noqa: S608
         milliseconds = (time.monotonic() - started) * 1000
         if [row[0] for row in rows] != [path.encode()]:
             raise ProbeFailed(
@@ -78,9 +78,9 @@ def probe(login: Login, database: str, patience: float) -> ProbeResult:
     return ProbeResult(cipher, round(milliseconds, 1))
 
 
-def _read_memory(server: SqlServer, patience: float) -> None:
+def _read_memory(server: SqlServer, timeout: float) -> None:
     try:
-        patiently(lambda: server.query(MEMORY), patience)
+        retry(lambda: server.query(MEMORY), timeout)
     except SqlError as error:
         if error.number != TABLEACCESS_DENIED:
             raise

@@ -19,8 +19,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalo
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     SqlError,
     SqlServer,
-    patiently,
     quoted,
+    retry,
 )
 
 MARK = "lambdafs_restore"
@@ -159,7 +159,7 @@ def drill_databases(names: Iterable[str]) -> list[str]:
     return sorted(present & {DRILL_PREFIX + name for name in present})
 
 
-class Maker:
+class TableCreator:
     """Recreates databases and tables, replacing the existing ones.
 
     Args:
@@ -179,7 +179,7 @@ class Maker:
         self._progress = progress
         self._server = server
         self._prefix = prefix
-        self._patience = patience
+        self._timeout = patience
         self._dry = dry
         self.changed = False
 
@@ -192,7 +192,7 @@ class Maker:
         self.changed = True
         self._progress(statement.partition("(")[0].strip())
         if not self._dry:
-            patiently(send, self._patience)
+            retry(send, self._timeout)
 
     def remove(self, databases: Iterable[str]) -> None:
         """Drop databases with all their data."""
@@ -201,7 +201,7 @@ class Maker:
             if self._prefix + name in present:
                 self._do(f"DROP DATABASE IF EXISTS {quoted(self._prefix + name)}")
 
-    def make_bare(self, databases: Mapping[str, str], tables: Sequence[Table], note: str = "") -> None:
+    def create_without_keys(self, databases: Mapping[str, str], tables: Sequence[Table], note: str = "") -> None:
         """Create databases and tables without the keys that a partial load could violate, and store the note."""
         if not self._prefix:
             self._do(f"CREATE DATABASE IF NOT EXISTS {quoted(MARK)}")
@@ -211,21 +211,21 @@ class Maker:
         self.remove(databases)
         for name, create in databases.items():
             # A statement whose response was lost is sent again
-            made = f"DATABASE IF NOT EXISTS {quoted(self._prefix + name)}"
-            self._do(create.replace(f"DATABASE {quoted(name)}", made, 1))
+            definition = f"DATABASE IF NOT EXISTS {quoted(self._prefix + name)}"
+            self._do(create.replace(f"DATABASE {quoted(name)}", definition, 1))
         for table in tables:
             bare, unique, _foreign = split_create(table.create)
             try:
-                self._make(table, bare)
+                self._create(table, bare)
             except SqlError as error:
                 if error.number != _NO_KEY_FOR_AUTO_INCREMENT:
                     raise
-                self._make(table, bare.replace("\n)", "".join(f",\n  {line}" for line in unique) + "\n)", 1))
+                self._create(table, bare.replace("\n)", "".join(f",\n  {line}" for line in unique) + "\n)", 1))
 
-    def _make(self, table: Table, create: str) -> None:
+    def _create(self, table: Table, create: str) -> None:
         self._do(create.replace("CREATE TABLE ", "CREATE TABLE IF NOT EXISTS ", 1), table.database)
 
-    def make_whole(self, tables: Sequence[Table]) -> None:
+    def finish(self, tables: Sequence[Table]) -> None:
         """Add the keys and remove the marker."""
         self.add_keys(tables)
         self.remove_mark()
@@ -240,6 +240,10 @@ class Maker:
         if is_being_restored(self._server):
             self._do(f"DROP DATABASE IF EXISTS {quoted(MARK)}")
 
+    # Released names
+    make_bare = create_without_keys
+    make_whole = finish
+
 
 def missing_keys(wanted: Sequence[Table], present: Sequence[Table]) -> list[str]:
     """The statements that add the missing unique keys, and then the missing foreign keys."""
@@ -252,3 +256,7 @@ def missing_keys(wanted: Sequence[Table], present: Sequence[Table]) -> list[str]
                 name = quoted(table.database, table.name)
                 statements.append(f"ALTER TABLE {name} {', '.join(f'ADD {line}' for line in missing)}")
     return statements
+
+
+# Released names
+Maker = TableCreator

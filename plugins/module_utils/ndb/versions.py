@@ -42,7 +42,7 @@ def is_too_old(version: str) -> bool:
     return found is not None and found[2] is not None and found[:2] == _OLDEST[:2] and found[2] < _OLDEST[2]
 
 
-def upgrade_refusals(running: Iterable[str], wanted: str) -> list[str]:
+def upgrade_problems(running: Iterable[str], wanted: str) -> list[str]:
     """Why a running cluster cannot move to a version in one step; empty if it can, or if a version is unknown.
 
     Args:
@@ -72,3 +72,7 @@ def upgrade_refusals(running: Iterable[str], wanted: str) -> list[str]:
                 "cannot be downgraded: choose the running release"
             )
     return found
+
+
+# Released names
+upgrade_refusals = upgrade_problems

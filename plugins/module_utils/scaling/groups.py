@@ -32,7 +32,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import po
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import waited_for
 
 POLL_INTERVAL = 3.0
-ACTIVITIES_LOOKED_AT = 20
+MAX_ACTIVITIES = 20
 GROUPS = "auto_scaling_groups"
 TEMPLATES = "launch_templates"
 PLACES = ("subnets", "security_groups")
@@ -47,13 +47,13 @@ def run(options: Mapping[str, Any], work: Callable[[AnsibleAWSModule], dict[str,
         module.fail_json(msg=str(error))
 
 
-def ask(client: Any, operation: str, arguments: Mapping[str, Any]) -> list[dict[str, Any]]:
+def read_all_pages(client: Any, operation: str, arguments: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the pages of an operation that lists.
 
     Raises AnsibleAWSError, which names the operation, when AWS refuses or cannot be reached.
     """
-    asking = AWSErrorHandler.common_error_handler(f"call {operation} with {dict(arguments)}")
-    pages: list[dict[str, Any]] = asking(AWSRetry.jittered_backoff()(read_pages))(client, operation, arguments)
+    handler = AWSErrorHandler.common_error_handler(f"call {operation} with {dict(arguments)}")
+    pages: list[dict[str, Any]] = handler(AWSRetry.jittered_backoff()(read_pages))(client, operation, arguments)
     return pages
 
 
@@ -63,14 +63,14 @@ def named(clients: Clients, kind_name: str, names: Sequence[str]) -> list[Resour
     arguments: dict[str, Any] = {"AutoScalingGroupNames": list(names)}
     if kind_name == TEMPLATES:
         arguments = {"Filters": [{"Name": "launch-template-name", "Values": list(names)}]}
-    pages = ask(clients[kind.service], kind.operation, arguments)
+    pages = read_all_pages(clients[kind.service], kind.operation, arguments)
     found = [to_resource(kind, item) for page in pages for item in items_of(page, kind.path)]
     return sorted(found, key=lambda resource: (resource["name"], resource["id"]))
 
 
 def latest_versions(clients: Clients) -> dict[str, Any]:
     """Return the data of the latest version of all templates of the region, by their ids."""
-    pages = ask(clients["ec2"], "describe_launch_template_versions", {"Versions": ["$Latest"]})
+    pages = read_all_pages(clients["ec2"], "describe_launch_template_versions", {"Versions": ["$Latest"]})
     versions = [version for page in pages for version in page["LaunchTemplateVersions"]]
     return {version["LaunchTemplateId"]: version["LaunchTemplateData"] for version in versions}
 
@@ -79,7 +79,7 @@ def with_latest(clients: Clients, template: Resource, data: Mapping[str, Any] | 
     """Return a template with the data of its latest version as `latest`, which is queried unless it is given."""
     if data is None:
         arguments = {"LaunchTemplateId": template["id"], "Versions": ["$Latest"]}
-        pages = ask(clients["ec2"], "describe_launch_template_versions", arguments)
+        pages = read_all_pages(clients["ec2"], "describe_launch_template_versions", arguments)
         data = pages[0]["LaunchTemplateVersions"][0]["LaunchTemplateData"]
     return {**template, "latest": camel_dict_to_snake_dict(data)}
 
@@ -92,25 +92,25 @@ def group_of(clients: Clients, name: str) -> Resource | None:
 def latest_refresh(clients: Clients, name: str) -> Resource | None:
     """Return the latest instance refresh of a group, or None when it never had one."""
     arguments = {"AutoScalingGroupName": name, "MaxRecords": 1}
-    answer = ask_once(clients["autoscaling"], "describe_instance_refreshes", arguments)
+    answer = read_first_page(clients["autoscaling"], "describe_instance_refreshes", arguments)
     found = answer["InstanceRefreshes"]
     return camel_dict_to_snake_dict(found[0]) if found else None
 
 
-def ask_once(client: Any, operation: str, arguments: Mapping[str, Any]) -> dict[str, Any]:
+def read_first_page(client: Any, operation: str, arguments: Mapping[str, Any]) -> dict[str, Any]:
     """Return the first page of an operation.
 
     Raises AnsibleAWSError, which names the operation, when AWS refuses or cannot be reached.
     """
-    asking = AWSErrorHandler.common_error_handler(f"call {operation} with {dict(arguments)}")
-    answer: dict[str, Any] = asking(AWSRetry.jittered_backoff()(getattr(client, operation)))(**arguments)
+    handler = AWSErrorHandler.common_error_handler(f"call {operation} with {dict(arguments)}")
+    answer: dict[str, Any] = handler(AWSRetry.jittered_backoff()(getattr(client, operation)))(**arguments)
     return answer
 
 
 def last_failure(clients: Clients, name: str) -> str:
     """Return the status message of a group's latest failed activity, or an empty string."""
-    arguments = {"AutoScalingGroupName": name, "MaxRecords": ACTIVITIES_LOOKED_AT}
-    answer = ask_once(clients["autoscaling"], "describe_scaling_activities", arguments)
+    arguments = {"AutoScalingGroupName": name, "MaxRecords": MAX_ACTIVITIES}
+    answer = read_first_page(clients["autoscaling"], "describe_scaling_activities", arguments)
     failed = [one for one in answer["Activities"] if one["StatusCode"] in ("Failed", "Cancelled")]
     return " ".join(failed[0].get("StatusMessage", "").split()) if failed else ""
 
@@ -181,3 +181,9 @@ def wait(module: AnsibleAWSModule) -> dict[str, Any]:
         ]
         raise AnsibleAWSError(message="; ".join(lines))
     return {"states": states}
+
+
+# Released names
+ACTIVITIES_LOOKED_AT = MAX_ACTIVITIES
+ask = read_all_pages
+ask_once = read_first_page

@@ -149,7 +149,7 @@ def size_problems(tier: Tier, group: Resource | None) -> list[str]:
 
 
 def taken_problems(tier: Tier, taken: Sequence[Resource]) -> list[str]:
-    """A line for a template or group of the tier's name that belongs to somebody else."""
+    """A line for a foreign template or group that has the tier's name."""
     return [
         f"Found {one['kind']} {one['name']} with the tags {one['tags']}, expected the name to be unused or to belong "
         "to this deployment: delete or rename it, or choose another lambdafs_cluster_name."
@@ -263,10 +263,10 @@ def stale_lines(tier: Tier, group: Resource, current: tuple[str, str] | None, me
     lines = []
     for member in members:
         template, version = launched_by(member)
-        mine = current is None or template == current[0]
-        had = f"version {version}" if template and mine else template or "no template"
+        is_own = current is None or template == current[0]
+        previous = f"version {version}" if template and is_own else template or "no template"
         lines.append(
-            f"{member['instance_id']} of {group['auto_scaling_group_name']} was launched from {had} of "
+            f"{member['instance_id']} of {group['auto_scaling_group_name']} was launched from {previous} of "
             f"{tier['template']}, new VMs use {now}; it is kept: add {tier['name']} to aws_scaling_refresh to replace "
             "it"
         )
@@ -285,13 +285,13 @@ def scaling_plan(
             and `group` (their names), `count` (a number as text; empty to keep the group's), `max_count`,
             `instance_type`, `image` (dict with `id` and `root_device_name`), `root_volume_gib`.
         found: `launch_templates` (each with `latest`, the data of its latest version), `auto_scaling_groups`, and
-            `taken` (`kind`, `name`, `tags` of what has one of the names and is somebody else's).
+            `taken` (`kind`, `name`, `tags` of foreign resources that have one of the names).
         network: `subnets` (ids), `security_group` (id), `key_name`.
         tags: tags of everything of the deployment.
 
     Returns:
-        `templates` (`name`, `data`, `tags`: to be made, or to get a version), `groups` (group_settings() dicts with
-        `tags`: to be made or changed), `retag` (`id`, `tags`), `changes` (a line for each change), `stale` (a line
+        `templates` (`name`, `data`, `tags`: to create, or to get a version), `groups` (group_settings() dicts with
+        `tags`: to create or update), `retag` (`id`, `tags`), `changes` (a line for each change), `stale` (a line
         for each VM that an older template launched), `refresh` (tier to group of those), `present` (tier to group of
         the groups that exist), `wait` (names of the groups whose VMs will come or go), `members` (number of VMs in
         the groups now), `skipped` (lines), and `problems` (lines: with any of them nothing of the plan may be done).

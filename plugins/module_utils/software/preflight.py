@@ -27,7 +27,7 @@ _UBUNTU = re.compile(r"ubuntu(-[\w-]+)?/images/")
 _DEBIAN = re.compile(r"debian-\d+-")
 _NDB_CLIENT = "lib/native/libndbclient.so"
 _NAMENODE_JAR = "share/hadoop/hdfs/hadoop-hdfs-[0-9]*.jar"
-_WAYS_OUT = """\
+_REMEDIES = """\
 Nothing was created. Do one of these:
   - Set lambdafs_software to a directory or URL with these files and their SHA256SUMS. playbooks/export_software.yml \
 writes one from drivers that run upstream's AMIs; see docs/software.md.
@@ -87,7 +87,7 @@ def problems(wanted: Wanted, images: Mapping[str, str]) -> list[str]:
 def message(lines: Sequence[str], region: str) -> str:
     """One error message for all problems, with the possible fixes."""
     listed = "".join(f"  - {line}\n" for line in lines)
-    return f"The instances to be created in {region} would lack software:\n{listed}{_WAYS_OUT}"
+    return f"The instances to be created in {region} would lack software:\n{listed}{_REMEDIES}"
 
 
 def _unusable(source: Mapping[str, Any]) -> Iterator[str]:
@@ -119,12 +119,12 @@ def _missing(wanted: Wanted, system: str, images: Mapping[str, str], inspect: bo
     tests = "driver_lambdafs" in stock and wanted.runs_basic_test
     needs_jar = "driver_lambdafs" in bare and wanted.finds_namenode_jar
 
-    def lacking(part: str, what: str, tiers: Sequence[str]) -> str:
+    def missing(part: str, what: str, tiers: Sequence[str]) -> str:
         return f"{file_names(part, system)[0]} (or {parts[part]['setting']}): {what}, for {', '.join(tiers)}"
 
     if bare and not parts["hadoop"]["source"]:
         with_jar = " with the NameNode jar" if needs_jar else ""
-        yield lacking("hadoop", f"the Hadoop distribution of {title}{with_jar}", bare)
+        yield missing("hadoop", f"the Hadoop distribution of {title}{with_jar}", bare)
     members = _members(parts["hadoop"]["source"]) if bare and inspect else None
     if members is not None:
         for pattern in ("bin/hdfs", *([_NAMENODE_JAR] if needs_jar else [])):
@@ -133,13 +133,13 @@ def _missing(wanted: Wanted, system: str, images: Mapping[str, str], inspect: bo
     no_hadoop = not parts["hadoop"]["source"]
     no_client = no_hadoop or (members is not None and _NDB_CLIENT not in members)
     if stock and no_client and not (parts["ndb_client"]["source"] or wanted.library_path):
-        yield lacking("ndb_client", f"NDB's client library, unless the Hadoop archive has {_NDB_CLIENT}", stock)
+        yield missing("ndb_client", f"NDB's client library, unless the Hadoop archive has {_NDB_CLIENT}", stock)
     debian = [tier for tier in stock if _DEBIAN.match(images[tier])]
     no_package = debian if wanted.jdk_package.startswith("openjdk-8-") else []
     if (without := list(images) if wanted.jdk == "archive" else no_package) and not parts["jdk"]["source"]:
-        yield lacking("jdk", "Java 8", without)
+        yield missing("jdk", "Java 8", without)
     if tests and not parts["basic_test"]["source"]:
-        yield lacking("basic_test", "the basic test, unless file_system_basic_test is never", ["driver_lambdafs"])
+        yield missing("basic_test", "the basic test, unless file_system_basic_test is never", ["driver_lambdafs"])
 
 
 def _members(source: str) -> set[str] | None:

@@ -11,7 +11,7 @@ from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.botocore import get_aws_connection_info
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, Refusal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity import (
@@ -39,7 +39,7 @@ def check_identity(task: Any) -> dict[str, Any]:
         return _check(task)
     except IdentityError as error:
         return {"failed": True, "msg": str(error), "is_rejected": True}
-    except Refusal as error:
+    except AwsCallError as error:
         raise AnsibleAWSError(str(error)) from None
 
 

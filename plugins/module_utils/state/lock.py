@@ -115,7 +115,7 @@ class FileLock:
 class ParameterLock:
     """A lock among all machines that see one path of Parameter Store.
 
-    AWS asks for 30 seconds between deleting a parameter and creating it again, so the lock's parameter stays and is
+    AWS requires 30 seconds between deleting a parameter and creating it again, so the lock's parameter stays and is
     overwritten. Creating a parameter that exists fails, which decides between two runs: a lock that was released or has
     expired goes to the run that creates the parameter named after its last holder, the claim.
     """
@@ -142,8 +142,8 @@ class ParameterLock:
             answer = self._client.get_parameter(Name=name)
         except self._client.exceptions.ParameterNotFound:
             return None
-        told = answer["ResponseMetadata"]["HTTPHeaders"].get("date")
-        now = parsedate_to_datetime(told).timestamp() if told else time.time()
+        date = answer["ResponseMetadata"]["HTTPHeaders"].get("date")
+        now = parsedate_to_datetime(date).timestamp() if date else time.time()
         renewed = answer["Parameter"]["LastModifiedDate"].timestamp()
         holder: dict[str, Any] = json.loads(answer["Parameter"]["Value"])
         return holder | {"renewed": renewed, "free": holder.get("released", False) or now - renewed > self._lease}
@@ -215,8 +215,8 @@ def take(
         if holder is None or is_same_run(holder, own):
             return holder
         waited = time.monotonic() - start
-        lives = "renewed" not in holder or holder["renewed"] != seen.setdefault(holder["id"], holder["renewed"])
-        if lives and waited >= patience:
+        is_alive = "renewed" not in holder or holder["renewed"] != seen.setdefault(holder["id"], holder["renewed"])
+        if is_alive and waited >= patience:
             return holder
         if waited >= limit:
             raise TimeoutError(f"after {limit:g} s the lock of {describe(holder)} was neither renewed nor released")
@@ -256,12 +256,12 @@ def keep(lock: Any, has_ended: Callable[[float | None], bool], lease: float = LE
     def renew() -> None:
         nonlocal renewed
         while not stop.wait(renewal):
-            begun = time.monotonic()
+            started = time.monotonic()
             with suppress(BotoCoreError, ClientError):
                 if not lock.renew():
                     taken.set()
                     return
-                renewed = begun
+                renewed = started
 
     # A request that hangs must not delay the end of the run
     renewing = threading.Thread(target=renew, daemon=True)
@@ -279,7 +279,7 @@ def keep(lock: Any, has_ended: Callable[[float | None], bool], lease: float = LE
 
 
 def _end_run(pid: int, has_ended: Callable[[float | None], bool], reason: str) -> None:
-    """Terminate the run, which passes the signal on to its tasks, and say why on its stderr where the system allows."""
+    """Terminate the run, which passes the signal on to its tasks, and print the reason on its stderr if possible."""
     message = (
         f"\n[ERROR]: This run lost the deployment's lock and is terminated: {reason}; expected to hold it until the "
         "end. Check the connection to AWS and that no other run is active, then run the playbook again.\n"
@@ -299,7 +299,7 @@ def removal_request(file: Path) -> Path:
     return file.with_name(f"{file.name}.remove")
 
 
-def say(line: str) -> None:
+def print_line(line: str) -> None:
     """Print a line for the run that started this program."""
     sys.stdout.write(f"{line}\n")
     sys.stdout.flush()
@@ -318,8 +318,8 @@ def main() -> None:
     locks: list[Any] = [FileLock(given.file, holder)]
     if given.path:
         # Retry a lost response before the lease expires
-        patient = Config(connect_timeout=RENEWAL, read_timeout=RENEWAL, retries={"mode": "standard"})
-        client = boto3.client("ssm", region_name=given.region, config=patient)
+        config = Config(connect_timeout=RENEWAL, read_timeout=RENEWAL, retries={"mode": "standard"})
+        client = boto3.client("ssm", region_name=given.region, config=config)
         locks.append(ParameterLock(client, given.path, holder))
     for lock in locks:
         try:
@@ -328,11 +328,11 @@ def main() -> None:
             sys.stderr.write(f"{error}; if no other run is active, delete the parameters {given.path}/lock*\n")
             return
         if other is not None:
-            say(HELD if is_same_run(other, holder) else describe(other))
+            print_line(HELD if is_same_run(other, holder) else describe(other))
             return
     removal = removal_request(given.file)
     removal.unlink(missing_ok=True)
-    say(HELD)
+    print_line(HELD)
     with Path(os.devnull).open("w", encoding="ascii") as nowhere:
         for stream in (sys.stdout, sys.stderr):
             os.dup2(nowhere.fileno(), stream.fileno())
@@ -346,6 +346,9 @@ def main() -> None:
     removal.unlink(missing_ok=True)
     locks[0].release()
 
+
+# Released names
+say = print_line
 
 if __name__ == "__main__":
     main()

@@ -125,7 +125,7 @@ def vm_part(report: Report) -> list[Part]:
 
 
 def count_states(vms: Iterable[Report]) -> str:
-    """Say how many VMs are in which state."""
+    """Summarize how many VMs are in each state."""
     return ", ".join(f"{number} {state}" for state, number in Counter(vm["state"] for vm in vms).items())
 
 
@@ -196,7 +196,7 @@ def openwhisk_part(report: Report) -> list[Part]:
 
 
 def registered_text(platform: Report) -> str:
-    """Say how many NameNode deployments are registered, and in which versions."""
+    """Summarize how many NameNode deployments are registered, and in which versions."""
     if platform.get("stopped"):
         return "stopped: EKS has no nodes"
     deployments = platform["deployments"]
@@ -209,14 +209,14 @@ def registered_text(platform: Report) -> str:
 
 
 def quorum_text(ensemble: Report) -> str:
-    """Say whether the ensemble serves and who leads it."""
+    """Report whether the ensemble is serving, and its leader."""
     if not ensemble["asked"]:
         return "none could be queried"
     return f"quorum, leader {ensemble['leader']}" if ensemble["quorum"] else "no quorum"
 
 
 def znode_line(znodes: Report) -> str:
-    """Say how many of the deployments' znodes exist, and which do not."""
+    """Report how many of the deployments' znodes exist, and which do not."""
     if not znodes["known"]:
         return "znodes unknown: no server checked them"
     line = f"{znodes['found']} znodes below {znodes['roots']} roots"
@@ -226,7 +226,7 @@ def znode_line(znodes: Report) -> str:
 
 
 def first_of(names: Sequence[str]) -> str:
-    """Name the first few, and say how many more there are."""
+    """List the first few, and count the rest."""
     more = len(names) - MISSING_SHOWN
     return ", ".join(names[:MISSING_SHOWN]) + (f" and {more} more" if more > 0 else "")
 
@@ -257,7 +257,7 @@ def ndb_part(report: Report) -> list[Part]:
 
 
 def namespace_line(namespace: Report) -> str:
-    """Say whether a file system was formatted, and how many inodes it has."""
+    """Report whether a file system was formatted, and how many inodes it has."""
     line = f"{' and '.join(namespace['systems'])} in {namespace['database']}: "
     if namespace["unfinished"]:
         return f"{line}a format started by {namespace['unfinished']} is not known to have finished"
@@ -265,7 +265,7 @@ def namespace_line(namespace: Report) -> str:
 
 
 def ndb_text(ndb: Report) -> str:
-    """Say how many nodes of each kind there are and whether all is well with them."""
+    """Summarize the number and the health of the nodes of each kind."""
     counts = Counter(node["kind"] for node in ndb["nodes"])
     numbers = [plural(counts[kind], title) for kind, title in NDB_KINDS.items() if counts[kind]]
     if ndb["node_groups"]:
@@ -278,12 +278,12 @@ def ndb_text(ndb: Report) -> str:
 
 
 def plural(number: int, noun: str) -> str:
-    """Say how many there are of something."""
+    """Format a count with its noun."""
     return f"{number} {noun}{'' if number == 1 else 's'}"
 
 
 def memory_text(node: Report) -> str:
-    """Say how much of a data node's memory for rows is used."""
+    """Report how much of a data node's memory for rows is used."""
     total = node["data_memory_bytes"]
     if not total:
         return ""
@@ -291,7 +291,7 @@ def memory_text(node: Report) -> str:
 
 
 def schema_line(schema: Report) -> str:
-    """Say which schema the database has, and what is wrong with it."""
+    """Report the database's schema version and its problems."""
     if not schema["known"]:
         return "schema unknown: no SQL node reported it"
     line = (

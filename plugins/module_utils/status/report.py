@@ -57,7 +57,7 @@ def status_report(
         hosts: names and instance IDs of the inventory's hosts. Any other VM was not queried.
         certificates: the deployment's certificates, with the keys what and not_after, as OpenSSL writes it.
     """
-    unasked = unasked_vms(resources["instances"], hosts)
+    unqueried = unqueried_vms(resources["instances"], hosts)
     return {
         "cluster": cluster,
         "region": region,
@@ -66,8 +66,8 @@ def status_report(
         "tiers": tier_reports(resources["instances"]),
         "tags": tag_reports(resources["instances"]),
         "scaling_groups": [scaling_report(group) for group in resources.get("auto_scaling_groups", [])],
-        "zookeeper": zookeeper_report(resources["instances"], [*unasked, *zookeeper]),
-        "ndb": ndb_report(resources["instances"], [*unasked, *ndb]),
+        "zookeeper": zookeeper_report(resources["instances"], [*unqueried, *zookeeper]),
+        "ndb": ndb_report(resources["instances"], [*unqueried, *ndb]),
         "eks": eks_report(resources),
         "openwhisk": openwhisk_report(openwhisk or {}),
         "ends_soon": ends_soon(certificates, datetime.now(UTC)),
@@ -87,7 +87,7 @@ def ends_soon(certificates: Iterable[Mapping[str, str]], now: datetime) -> list[
     ]
 
 
-def unasked_vms(instances: Iterable[Resource], hosts: Iterable[str] | None) -> list[Report]:
+def unqueried_vms(instances: Iterable[Resource], hosts: Iterable[str] | None) -> list[Report]:
     """Return an empty response for each VM that is not in the inventory."""
     if hosts is None:
         return []
@@ -167,12 +167,12 @@ def vm_report(instance: Resource) -> Report:
 
 def tag_reports(instances: Iterable[Resource]) -> list[Report]:
     """Return the tags that users gave to VMs, each with the VMs that carry it."""
-    carriers: dict[tuple[str, str], list[str]] = {}
+    vms_by_tag: dict[tuple[str, str], list[str]] = {}
     for vm in instances:
         for key, value in vm["tags"].items():
             if key not in OWN_TAGS and not key.startswith(AWS_TAGS):
-                carriers.setdefault((key, value), []).append(vm["name"] or vm["id"])
-    return [{"key": key, "value": value, "vms": vms} for (key, value), vms in sorted(carriers.items())]
+                vms_by_tag.setdefault((key, value), []).append(vm["name"] or vm["id"])
+    return [{"key": key, "value": value, "vms": vms} for (key, value), vms in sorted(vms_by_tag.items())]
 
 
 def scaling_report(group: Resource) -> Report:
@@ -397,3 +397,7 @@ def issues_of(item: Resource) -> str:
 def one_line(text: str) -> str:
     """Collapse line breaks and repeated spaces into single spaces."""
     return " ".join(text.split())
+
+
+# Released names
+unasked_vms = unqueried_vms

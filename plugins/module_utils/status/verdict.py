@@ -127,8 +127,8 @@ def platform_problems(report: Report) -> list[str]:
         for one in [{**cluster, "note": ""}, *cluster["node_groups"], *cluster["addons"]]
         if one["state"] not in EKS_GOOD or one["note"]
     ]
-    is_asked = platform["release"]["name"] and not platform.get("stopped")
-    differs = is_asked and len(platform["deployments"]) != platform["wanted"]
+    is_queried = platform["release"]["name"] and not platform.get("stopped")
+    differs = is_queried and len(platform["deployments"]) != platform["wanted"]
     return [
         *by_reason("EKS", parts),
         *([f"OpenWhisk: {registered_text(platform)}"] if differs else []),

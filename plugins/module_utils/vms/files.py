@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
 
 
-def bring(module: AnsibleModule, wanted: Mapping[str, Any]) -> list[dict[str, Any]]:
+def ensure(module: AnsibleModule, wanted: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Bring a file or directory to its desired state, unless in check mode.
 
     Args:
@@ -69,10 +69,10 @@ def put(module: AnsibleModule, path: Path, content: bytes) -> None:
     module.atomic_move(temporary, str(path))
 
 
-def make_directory(module: AnsibleModule, path: Path, owner: str, group: str, mode: str) -> bool:
+def create_directory(module: AnsibleModule, path: Path, owner: str, group: str, mode: str) -> bool:
     """Create or update a directory unless in check mode; returns whether anything changed."""
     wanted = {"path": path, "state": "directory", "content": "", "owner": owner, "group": group, "mode": mode}
-    return bool(bring(module, wanted))
+    return bool(ensure(module, wanted))
 
 
 def set_attributes(
@@ -105,3 +105,8 @@ def set_attributes(
     }
     arguments = module.load_file_common_arguments(wanted)
     return bool(module.set_fs_attributes_if_different(arguments, changed, difference))
+
+
+# Released names
+bring = ensure
+make_directory = create_directory

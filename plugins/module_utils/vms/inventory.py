@@ -18,7 +18,7 @@ INVENTORY = Path(__file__).resolve().parents[3] / "inventory" / "lambdafs.aws_ec
 """The inventory source that discovers the VMs of any deployment."""
 
 LIVE = ("pending", "running")
-ASLEEP = ("stopping", "stopped")
+STOPPED = ("stopping", "stopped")
 IDENTITY = ("cluster_name", "project", "region")
 
 # Tags that select specific tiers; problems in other tiers are ignored for them
@@ -71,13 +71,13 @@ def inventory_problems(
     missing = [
         one for one in running if one["id"] not in ids and not {one["name"], one.get("private_ip_address")} & otherwise
     ]
-    twins = [one for one in missing if one["name"] and taken.get(one["name"]) in known]
+    duplicates = [one for one in missing if one["name"] and taken.get(one["name"]) in known]
     problems += [
         f"{one['id']} and {taken[one['name']]} are both named {one['name']}, so the inventory contains only one of "
         "them; expected unique names. Both may contain data: site.yml --tags compute restores an edited Name tag"
-        for one in twins
+        for one in duplicates
     ]
-    missing = [one for one in missing if one not in twins]
+    missing = [one for one in missing if one not in duplicates]
     if missing:
         used = ", ".join(str(source) for source in sources) or "none"
         problems.append(
@@ -85,13 +85,13 @@ def inventory_problems(
             f"contain {_verb(missing, 'it', 'them')}; expected all VMs of the deployment: pass -i {INVENTORY}; in "
             "AWX, synchronize the inventory"
         )
-    strange = [host for host in hosts if host["instance_id"] and host["instance_id"] not in known]
-    if strange:
-        listed = ", ".join(f"{host['name']} ({host['instance_id']})" for host in strange)
-        others = {host["cluster"] for host in strange if host["cluster"]} - {wanted["cluster_name"]}
-        whose = f", of {', '.join(sorted(others))}," if others else ""
+    foreign = [host for host in hosts if host["instance_id"] and host["instance_id"] not in known]
+    if foreign:
+        listed = ", ".join(f"{host['name']} ({host['instance_id']})" for host in foreign)
+        others = {host["cluster"] for host in foreign if host["cluster"]} - {wanted["cluster_name"]}
+        owners = f", of {', '.join(sorted(others))}," if others else ""
         problems.append(
-            f"The inventory contains {listed}{whose} which AWS does not list for {where}; expected only that "
+            f"The inventory contains {listed}{owners} which AWS does not list for {where}; expected only that "
             f"deployment's VMs: correct lambdafs_cluster_name or lambdafs_region, or pass only -i {INVENTORY}; in "
             "AWX, synchronize the inventory"
         )
@@ -107,8 +107,8 @@ def absence_problems(tiers: Iterable[Tier], instances: Sequence[Instance], tags:
         tags: the run's tags.
     """
     concerned = _tiers_of(tags)
-    live = [one for one in instances if one["state"] in (*LIVE, *ASLEEP)]
-    asleep, gone = [], []
+    live = [one for one in instances if one["state"] in (*LIVE, *STOPPED)]
+    stopped, gone = [], []
     for tier in tiers:
         if concerned is not None and tier["name"] not in concerned:
             continue
@@ -117,12 +117,12 @@ def absence_problems(tiers: Iterable[Tier], instances: Sequence[Instance], tags:
             found = present.get(str(index))
             if found is None:
                 gone.append(tier["vm_name"].format(index=index, type=index % int(tier["types"]) + 1))
-            elif found["state"] in ASLEEP:
-                asleep.append(found)
+            elif found["state"] in STOPPED:
+                stopped.append(found)
     problems = []
-    if asleep:
+    if stopped:
         problems.append(
-            f"{_vms(asleep)} {_verb(asleep, 'is', 'are')} stopped; expected {_verb(asleep, 'it', 'them')} to be "
+            f"{_vms(stopped)} {_verb(stopped, 'is', 'are')} stopped; expected {_verb(stopped, 'it', 'them')} to be "
             "running: start the deployment with playbooks/start.yml, or only the VMs with site.yml --tags compute"
         )
     if gone:
@@ -160,3 +160,7 @@ def _vms(instances: Sequence[Instance]) -> str:
 
 def _verb(items: Sequence[object], one: str, several: str) -> str:
     return one if len(items) == 1 else several
+
+
+# Released names
+ASLEEP = STOPPED

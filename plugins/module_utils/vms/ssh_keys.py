@@ -85,10 +85,10 @@ def read_private_key(path: str) -> KeyFile:
         return replace(found, refusal=f"ssh-keygen cannot be run: {error.strerror}")
     if tried.returncode == 0:
         return found
-    said = " ".join(tried.stderr.removeprefix(f'Load key "{found.path}": ').split())
-    if "incorrect passphrase" in said:
+    output = " ".join(tried.stderr.removeprefix(f'Load key "{found.path}": ').split())
+    if "incorrect passphrase" in output:
         return replace(found, encrypted=True)
-    return replace(found, refusal=said or f"exit code {tried.returncode}")
+    return replace(found, refusal=output or f"exit code {tried.returncode}")
 
 
 def key_pair_problems(private: KeyFile, public: KeyFile) -> list[str]:

@@ -53,21 +53,25 @@ def apply(module: AnsibleModule, values: Mapping[str, Any], files: list[WantedFi
     """Write the directories and files unless in check mode; returns the paths that changed."""
     owner, group, log_dir = values["owner"], values["group"], _log_dir(values)
     password_dir = Path(values["super_password_file"]).parent
-    made = [password_dir] if make_directory(module, password_dir, "root", "root", "0755") else []
-    made += [path for path in wanted_directories(files, log_dir) if make_directory(module, path, owner, group, "0750")]
+    created = [password_dir] if make_directory(module, password_dir, "root", "root", "0755") else []
+    created += [
+        path for path in wanted_directories(files, log_dir) if make_directory(module, path, owner, group, "0750")
+    ]
     data = sorted({Path(str(values["settings"]["dataDir"])) / "version-2", log_dir / "version-2"})
-    made += [path for path in data if take_over(module, path, owner, group)]
-    return [str(path) for path in made] + [str(file.path) for file in files if write_file(module, file, owner, group)]
+    created += [path for path in data if take_over(module, path, owner, group)]
+    return [str(path) for path in created] + [
+        str(file.path) for file in files if write_file(module, file, owner, group)
+    ]
 
 
 def is_configured(module: AnsibleModule, values: Mapping[str, Any]) -> bool:
     """Whether apply() would succeed without changes. Changes nothing."""
-    looking = copy(module)
-    looking.check_mode = True
+    dry_run = copy(module)
+    dry_run.check_mode = True
     try:
         pwd.getpwnam(values["owner"])  # Ansible warns about a user or group that does not exist yet
         grp.getgrnam(values["group"])
-        return not apply(looking, values, plan(values))
+        return not apply(dry_run, values, plan(values))
     except (IdentityChanged, ValueError, KeyError, OSError):
         return False
 

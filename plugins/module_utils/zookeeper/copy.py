@@ -110,7 +110,7 @@ class KazooCopy:
         """See `CopyClient`."""
         from kazoo.exceptions import NoNodeError
 
-        ask: tuple[Callable[[str], Any], ...] = (
+        queries: tuple[Callable[[str], Any], ...] = (
             self._client.get_async,
             self._client.get_acls_async,
             self._client.get_children_async,
@@ -119,7 +119,7 @@ class KazooCopy:
         below: list[str] = []
         for start in range(0, len(paths), _AT_ONCE):
             part = paths[start : start + _AT_ONCE]
-            for path, pending in [(path, [question(path) for question in ask]) for path in part]:
+            for path, pending in [(path, [request(path) for request in queries]) for path in part]:
                 with suppress(NoNodeError):
                     (data, stat), (acls, _stat), names = (one.get() for one in pending)
                     if stat.ephemeralOwner % (1 << 64) in (0, _CONTAINER):

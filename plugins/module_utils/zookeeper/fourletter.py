@@ -24,7 +24,7 @@ class NotAllowed(Exception):
     """The command is not in the server's whitelist."""
 
 
-def ask(host: str, port: int, command: str, timeout: float) -> str:
+def send_command(host: str, port: int, command: str, timeout: float) -> str:
     """Send one command and return the whole response.
 
     Args:
@@ -49,8 +49,8 @@ def checked(answer: str, command: str) -> str:
 
     Raises:
         OSError: the server closed the connection without a response.
-        NotServing: see `ask`.
-        NotAllowed: see `ask`.
+        NotServing: see `send_command`.
+        NotAllowed: see `send_command`.
     """
     if not answer:
         raise OSError(f"no response to {command}")
@@ -82,3 +82,7 @@ def parse_conf(answer: str) -> tuple[dict[str, str], tuple[Member, ...], int]:
         if not name.startswith("server.") and name != "version"
     }
     return settings, parse_members(answer), parse_version(answer)
+
+
+# Released names
+ask = send_command

@@ -103,8 +103,8 @@ def plan_removal(live: Sequence[Member], ids: Iterable[int]) -> MembershipChange
     Raises:
         ValueError: the remaining ensemble would have a size that is not allowed.
     """
-    going = set(ids)
-    leaving = by_id(member for member in live if member.id in going)
+    removed = set(ids)
+    leaving = by_id(member for member in live if member.id in removed)
     staying = len(voters(live)) - len(voters(leaving))
     if leaving and staying not in ENSEMBLE_SIZES:
         raise ValueError(

@@ -95,36 +95,38 @@ def server_from_answers(address: Address, mntr: str, srvr: str, conf: str) -> Se
     )
 
 
-def ask_server(address: Address, timeout: float) -> Server:
+def query_server(address: Address, timeout: float) -> Server:
     """Query one server. A failure is returned as its state; `timeout` is in seconds, for each command."""
     try:
-        answers = [fourletter.ask(address.host, address.port, word, timeout) for word in ("mntr", "srvr", "conf")]
+        answers = [
+            fourletter.send_command(address.host, address.port, word, timeout) for word in ("mntr", "srvr", "conf")
+        ]
     except fourletter.NotServing:
         return Server(address, "electing", "it is running but is not part of a quorum")
-    except fourletter.NotAllowed as refusal:
-        return Server(address, "refused", str(refusal))
+    except fourletter.NotAllowed as failure:
+        return Server(address, "refused", str(failure))
     except OSError as error:
         return Server(address, "unreachable", str(error))
     return server_from_answers(address, *answers)
 
 
-def ask_servers(addresses: Sequence[Address], timeout: float) -> list[Server]:
+def query_servers(addresses: Sequence[Address], timeout: float) -> list[Server]:
     """Query all servers in parallel; reports are in the order of the addresses."""
     with ThreadPoolExecutor(max_workers=max(1, len(addresses))) as pool:
-        return list(pool.map(lambda address: ask_server(address, timeout), addresses))
+        return list(pool.map(lambda address: query_server(address, timeout), addresses))
 
 
-def ask_ensemble(addresses: Sequence[Address], timeout: float) -> list[Server]:
+def query_ensemble(addresses: Sequence[Address], timeout: float) -> list[Server]:
     """Query these servers and, if they do not form a quorum, the other members that they report.
 
     The leader may be missing from the list because it is about to be removed.
     """
-    servers = ask_servers(addresses, timeout)
+    servers = query_servers(addresses, timeout)
     if has_quorum(servers):
         return servers
-    asked = {address.host for address in addresses}
-    others = [member for member in membership(servers) if member.address not in asked and member.client_port]
-    return servers + ask_servers([Address(one.address, one.address, one.client_port) for one in others], timeout)
+    requested = {address.host for address in addresses}
+    others = [member for member in membership(servers) if member.address not in requested and member.client_port]
+    return servers + query_servers([Address(one.address, one.address, one.client_port) for one in others], timeout)
 
 
 def restart_order(servers: Sequence[Server]) -> list[str]:
@@ -154,7 +156,7 @@ def has_quorum(servers: Sequence[Server]) -> bool:
     return 2 * len(voting & {server.id for server in servers if server.serves}) > len(voting)
 
 
-def complaints(servers: Sequence[Server], condition: str, must_serve: Collection[str]) -> list[str]:
+def unmet_conditions(servers: Sequence[Server], condition: str, must_serve: Collection[str]) -> list[str]:
     """One message for each reason why the condition is not met; empty if it is met.
 
     Args:
@@ -190,7 +192,7 @@ def wait_for(
     look: Callable[[], list[Server]], condition: str, must_serve: Collection[str], timeout: float
 ) -> tuple[list[Server], list[str]]:
     """Poll until `condition` is met; return the last reports and their problems. A timeout of 0 queries once."""
-    return poll_problems(look, lambda found: complaints(found, condition, must_serve), timeout, _INTERVAL)
+    return poll_problems(look, lambda found: unmet_conditions(found, condition, must_serve), timeout, _INTERVAL)
 
 
 def as_summary(servers: Sequence[Server]) -> dict[str, Any]:
@@ -205,3 +207,10 @@ def as_summary(servers: Sequence[Server]) -> dict[str, Any]:
         "member_ids": [member.id for member in members],
         "restart_order": restart_order(servers),
     }
+
+
+# Released names
+ask_ensemble = query_ensemble
+ask_server = query_server
+ask_servers = query_servers
+complaints = unmet_conditions

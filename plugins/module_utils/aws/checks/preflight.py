@@ -126,15 +126,15 @@ def choose_zones(
         offered: names of the zones by each instance type that is needed; zones that have them all come first.
     """
     there = {zone["ZoneName"]: zone.get("ZoneId", "") for zone in zones if zone.get("State") == "available"}
-    barred = {name for name, identifier in there.items() if with_eks and identifier in ZONES_WITHOUT_EKS}
-    available = sorted(there.keys() - barred)
+    unsupported = {name for name, identifier in there.items() if with_eks and identifier in ZONES_WITHOUT_EKS}
+    available = sorted(there.keys() - unsupported)
     missing = [zone for zone in wanted if zone not in there]
     if missing:
         return [], [
             f"lambdafs_availability_zones contains {_join(missing)}, which this account cannot use; "
             f"expected {count} of {_join(available)}; correct it"
         ]
-    without = [f"{zone} ({there[zone]})" for zone in wanted if zone in barred]
+    without = [f"{zone} ({there[zone]})" for zone in wanted if zone in unsupported]
     if without:
         return [], [
             f"lambdafs_availability_zones contains {_join(without)}, where EKS does not support control planes; "
@@ -156,16 +156,16 @@ def subnets_without_eks_problem(subnets: Iterable[Answer]) -> str | None:
     Args:
         subnets: ``Subnets`` of DescribeSubnets that the deployment has.
     """
-    barred = [
+    unsupported = [
         f"{subnet['SubnetId']} in {subnet['AvailabilityZone']} ({subnet['AvailabilityZoneId']})"
         for subnet in subnets
         if subnet.get("AvailabilityZoneId") in ZONES_WITHOUT_EKS
     ]
-    if not barred:
+    if not unsupported:
         return None
     return (
-        f"the deployment has {_join(barred)}, where EKS does not support control planes; expected subnets in other "
-        "zones; set lambdafs_eks to false, or tear the deployment down and run again"
+        f"the deployment has {_join(unsupported)}, where EKS does not support control planes; expected subnets in "
+        "other zones; set lambdafs_eks to false, or tear the deployment down and run again"
     )
 
 
@@ -296,10 +296,10 @@ def zones_by_type(tiers: Iterable[Tier], offerings: Iterable[Answer]) -> dict[st
         tiers: the requested tiers.
         offerings: ``InstanceTypeOfferings`` of DescribeInstanceTypeOfferings by availability zone.
     """
-    asked = {tier.instance_type for tier in tiers if tier.count}
+    required = {tier.instance_type for tier in tiers if tier.count}
     places: dict[str, list[str]] = {}
     for offering in offerings:
-        if offering["InstanceType"] in asked:
+        if offering["InstanceType"] in required:
             places.setdefault(offering["InstanceType"], []).append(offering["Location"])
     return places
 
@@ -356,7 +356,7 @@ def memory_problems(tiers: Iterable[Tier], types: Iterable[Answer]) -> list[str]
     ]
 
 
-def standard_vcpus_asked(tiers: Iterable[Tier], types: Iterable[Answer]) -> int:
+def requested_standard_vcpus(tiers: Iterable[Tier], types: Iterable[Answer]) -> int:
     """The vCPUs of the requested VMs, in the families that the quota counts."""
     vcpus = {item["InstanceType"]: item["VCpuInfo"]["DefaultVCpus"] for item in types}
     return sum(tier.count * vcpus.get(tier.instance_type, 0) for tier in tiers if _is_standard(tier.instance_type))
@@ -490,3 +490,7 @@ def _is_standard(instance_type: str) -> bool:
 
 def _join(items: Iterable[str]) -> str:
     return ", ".join(items) or "none"
+
+
+# Released names
+standard_vcpus_asked = requested_standard_vcpus

@@ -13,7 +13,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import HOME_REGIONS, Account, Refusal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import (
+    HOME_REGIONS,
+    Account,
+    AwsCallError,
+    Refusal,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._ebs_key import (
     AWS_MANAGED_KEY,
     LAUNCH_ACTIONS,
@@ -41,7 +46,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.prefli
     key_pair_problem,
     memory_problems,
     paid_instance_types,
-    standard_vcpus_asked,
+    requested_standard_vcpus,
     standard_vcpus_running,
     subnets_without_eks_problem,
     vcpu_problem,
@@ -58,15 +63,15 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.se
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._simulator import Simulator
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions import (
     Simulation,
-    rights_problem,
-    rights_warning,
+    permissions_problem,
+    permissions_warning,
     simulations,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import endpoint_warning
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_check import (
-    ask,
+    create_token,
     library_problem,
-    make_token,
+    query_access,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight import (
     access_problem,
@@ -147,8 +152,8 @@ def examine(account: Account, wanted: Wanted, offers: Mapping[str, Any] | None =
     """
     try:
         account_id = account.identify()
-    except Refusal as refusal:
-        return Report(problems=[str(refusal)])
+    except AwsCallError as failure:
+        return Report(problems=[str(failure)])
     if account_id in (offers := offers or {}):
         account.offers = dict(offers[account_id])
         report = _report(account, wanted, account_id)
@@ -160,27 +165,27 @@ def examine(account: Account, wanted: Wanted, offers: Mapping[str, Any] | None =
 
 def _report(account: Account, wanted: Wanted, account_id: str) -> Report:
     report = Report(account_id=account_id)
-    for step in (_examine_rights, _examine_zones, _examine_vms, _examine_ebs_key, _examine_key_pair, _examine_eks):
+    for step in (_examine_permissions, _examine_zones, _examine_vms, _examine_ebs_key, _examine_key_pair, _examine_eks):
         try:
             step(account, wanted, report)
-        except Refusal as refusal:
-            report.add(str(refusal))
+        except AwsCallError as failure:
+            report.add(str(failure))
     return report
 
 
-def _examine_rights(account: Account, wanted: Wanted, report: Report) -> None:
+def _examine_permissions(account: Account, wanted: Wanted, report: Report) -> None:
     """Permissions that IAM cannot simulate do not stop the run, since the real calls will report them."""
-    questions = simulations(wanted.policy, report.account_id, account.region, bool(wanted.eks_cluster))
-    if not questions:
+    queries = simulations(wanted.policy, report.account_id, account.region, bool(wanted.eks_cluster))
+    if not queries:
         return
     try:
         simulator = Simulator(account)
-        denied, unsure, boundary = simulator.missing_with_boundary(questions, wanted.project)
-    except Refusal as refusal:
-        report.warnings.append(f"permissions were not checked: {refusal}")
+        denied, undecided, boundary = simulator.missing_with_boundary(queries, wanted.project)
+    except AwsCallError as failure:
+        report.warnings.append(f"permissions were not checked: {failure}")
         return
-    report.add(rights_problem(simulator.principal, denied, boundary))
-    report.warn(rights_warning(simulator.principal, denied, unsure))
+    report.add(permissions_problem(simulator.principal, denied, boundary))
+    report.warn(permissions_warning(simulator.principal, denied, undecided))
 
 
 def _examine_ebs_key(account: Account, wanted: Wanted, report: Report) -> None:
@@ -189,8 +194,8 @@ def _examine_ebs_key(account: Account, wanted: Wanted, report: Report) -> None:
         return
     try:
         key = account.read("ec2", "get_ebs_default_kms_key_id", "KmsKeyId")[0]
-    except Refusal as refusal:
-        report.warn(f"the region's default EBS key was not checked: {refusal}")
+    except AwsCallError as failure:
+        report.warn(f"the region's default EBS key was not checked: {failure}")
         return
     if key.endswith(AWS_MANAGED_KEY):
         return
@@ -205,16 +210,16 @@ def _examine_ebs_key(account: Account, wanted: Wanted, report: Report) -> None:
                 report.add(key_access_problem(key, users, locked_out))
             else:
                 report.warn(key_warning(key, users))
-    except Refusal as refusal:
-        report.warn(key_warning(key, users, str(refusal)))
+    except AwsCallError as failure:
+        report.warn(key_warning(key, users, str(failure)))
 
 
 def _locked_out(account: Account, wanted: Wanted, key: str, users: KeyUsers) -> list[str]:
     policy = account.read("kms", "get_key_policy", "Policy", KeyId=key, PolicyName="default")[0]
     access = KeyAccess(json.loads(policy), account.read("kms", "list_grants", "Grants", KeyId=key))
     simulator = Simulator(account)
-    questions = simulations(wanted.policy, users.account_id, account.region, users.with_eks)
-    context = {name: value for question in questions for name, value in question.context.items()}
+    queries = simulations(wanted.policy, users.account_id, account.region, users.with_eks)
+    context = {name: value for query in queries for name, value in query.context.items()}
     context["kms:ViaService"] = f"ec2.{account.region}.amazonaws.com"
     denied, _unsure = simulator.missing([Simulation(key, [*LAUNCH_ACTIONS], context)])
     return access.locked_out(users, simulator.principal, denied)
@@ -265,7 +270,7 @@ def _examine_vms(account: Account, wanted: Wanted, report: Report) -> None:
 
 def _examine_quotas(account: Account, wanted: Wanted, types: list[Answer], report: Report) -> None:
     """Resources that already run need no quota. An unreadable quota does not stop the run."""
-    vcpus = standard_vcpus_asked(wanted.tiers, types)
+    vcpus = requested_standard_vcpus(wanted.tiers, types)
     try:
         if vcpus:
             instances = _instances(account)
@@ -283,8 +288,8 @@ def _examine_quotas(account: Account, wanted: Wanted, types: list[Answer], repor
                 report.add(
                     elastic_ip_problem(quota, addresses, wanted.cluster_name, wanted.elastic_ips, account.region)
                 )
-    except Refusal as refusal:
-        report.warnings.append(f"the vCPU and Elastic IP quotas were not checked: {refusal}")
+    except AwsCallError as failure:
+        report.warnings.append(f"the vCPU and Elastic IP quotas were not checked: {failure}")
 
 
 def _examine_plan(account: Account, wanted: Wanted, types: list[Answer], report: Report) -> None:
@@ -296,8 +301,8 @@ def _examine_plan(account: Account, wanted: Wanted, types: list[Answer], report:
     try:
         # Accounts from before the plans were introduced answer ResourceNotFoundException
         plan = account.find("freetier", "get_account_plan_state", "accountPlanType")
-    except Refusal as refusal:
-        report.warn(f"the account's plan was not checked, and the Free plan refuses {', '.join(paid)}: {refusal}")
+    except AwsCallError as failure:
+        report.warn(f"the account's plan was not checked, and the Free plan refuses {', '.join(paid)}: {failure}")
     else:
         report.add(free_plan_problem(plan, wanted.tiers, paid))
 
@@ -341,12 +346,12 @@ def _examine_eks(account: Account, wanted: Wanted, report: Report) -> None:
 
 
 def _examine_access(account: Account, cluster: Answer, report: Report) -> None:
-    access = ask(cluster, make_token(account.client("sts"), cluster["name"]))
+    access = query_access(cluster, create_token(account.client("sts"), cluster["name"]))
     report.warn(access_warning(cluster["name"], access))
     if access.status and not access.allowed:
         try:
             entries = account.read("eks", "list_access_entries", "accessEntries", clusterName=cluster["name"])
-        except Refusal:
+        except AwsCallError:
             entries = []  # the cluster is in CONFIG_MAP mode, or the caller may not list the entries
         report.add(access_problem(cluster["name"], account.caller, access, entries))
 

@@ -50,21 +50,21 @@ def console_output(client: Any, instance: str) -> str:
     return output
 
 
-def learn(client: Any, instances: list[str], timeout: float) -> dict[str, str]:
+def read_console_keys(client: Any, instances: list[str], timeout: float) -> dict[str, str]:
     """Host keys from the consoles of `instances`; those not shown within `timeout` seconds are missing."""
-    learnt: dict[str, str] = {}
+    found_keys: dict[str, str] = {}
 
-    def look() -> dict[str, str]:
+    def read() -> dict[str, str]:
         for instance in instances:
-            if instance not in learnt:
+            if instance not in found_keys:
                 key = console_key(console_output(client, instance))
                 if key:
-                    learnt[instance] = key
+                    found_keys[instance] = key
                     tags = [{"Key": TAG, "Value": key}]
                     client.create_tags(Resources=[instance], Tags=tags)
-        return learnt
+        return found_keys
 
-    return poll(look, lambda found: len(found) == len(instances), timeout, interval=10)
+    return poll(read, lambda found: len(found) == len(instances), timeout, interval=10)
 
 
 def write(module: AnsibleAWSModule, path: Path, text: str) -> None:
@@ -89,7 +89,7 @@ def run(module: AnsibleAWSModule) -> dict[str, Any]:
         keys = {instance: tag or have.get(instance) for instance, tag in tagged.items()}
         unknown = sorted(instance for instance, key in keys.items() if not key)
         if unknown and not module.check_mode:
-            keys.update(learn(connect(module, ["instances"])["ec2"], unknown, params["timeout"]))
+            keys.update(read_console_keys(connect(module, ["instances"])["ec2"], unknown, params["timeout"]))
     except AnsibleAWSError as error:
         module.fail_json(msg=str(error))
     except (botocore.exceptions.BotoCoreError, botocore.exceptions.ClientError) as error:
@@ -117,3 +117,7 @@ def run(module: AnsibleAWSModule) -> dict[str, Any]:
 def tagged_keys(clients: Clients, owner: Owner) -> dict[str, str | None]:
     """`keys_in_tags` of all VMs of a deployment."""
     return keys_in_tags(list_resources(clients, ["instances"], owner)["instances"])
+
+
+# Released names
+learn = read_console_keys

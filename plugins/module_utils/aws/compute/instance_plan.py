@@ -105,7 +105,7 @@ def wanted_instance(tier: Tier, index: int, subnets: Mapping[str, str]) -> dict[
     }
 
 
-def shrink_refusal(tier: Tier, present: int, leaving: Sequence[Instance]) -> str | None:
+def shrink_risk(tier: Tier, present: int, leaving: Sequence[Instance]) -> str | None:
     """Why removing these VMs of a tier needs a confirmation, or None if it does not.
 
     A ZooKeeper ensemble can shrink as long as a majority remains, because its members leave the ensemble first. Tiers
@@ -135,8 +135,8 @@ def shrink_problem(tier: Tier, present: int, leaving: Sequence[Instance], confir
             f"Found {present} {tier['name']} VMs and a count of {tier['count']}, expected {present} or more, since "
             f"their data cannot be moved to other nodes: set lambdafs_{tier['name']}_count to {present}."
         )
-    refusal = shrink_refusal(tier, present, leaving)
-    return f"{refusal}: confirm it with -e confirm_shrink=<cluster name>." if refusal and not confirmed else None
+    risk = shrink_risk(tier, present, leaving)
+    return f"{risk}: confirm it with -e confirm_shrink=<cluster name>." if risk and not confirmed else None
 
 
 def moved_addresses(tier: Tier, found: Mapping[int, Instance]) -> list[str]:
@@ -202,9 +202,9 @@ def instance_plan(
     for tier in tiers:
         found, problems = tier_instances(tier, instances)
         surplus = [found[index] for index in sorted(found) if index >= tier["count"]]
-        refusal = shrink_problem(tier, len(found), surplus, confirmed)
+        problem = shrink_problem(tier, len(found), surplus, confirmed)
         plan["reserve"] += unreserved(tier, subnets, reservations)
-        plan["problems"] += problems + [refusal] * bool(refusal) + moved_addresses(tier, found)
+        plan["problems"] += problems + [problem] * bool(problem) + moved_addresses(tier, found)
         plan["retire"] += [
             {"id": one["id"], "name": one["name"], "tier": tier["name"], "index": int(one["tags"]["Index"])}
             for one in surplus
@@ -246,3 +246,7 @@ def _plan_resize(wanted: Mapping[str, Any], instance: Instance, plan: dict[str, 
         return
     plan["resize"].append({"id": instance["id"], "name": wanted["name"], "instance_type": wanted["instance_type"]})
     plan["stale"].append(f"{found}; -e confirm_resize=<cluster name> changes it in place, one VM at a time")
+
+
+# Released names
+shrink_refusal = shrink_risk

@@ -96,13 +96,13 @@ def _is_created_for(resource: Resource, owner: Owner, subnets: list[Resource]) -
     return "vpc_id" not in resource or any(subnet["vpc_id"] == resource["vpc_id"] for subnet in subnets)
 
 
-class AskedOnce:
+class CachingClient:
     """A caching client. Each request is sent once, even if several kinds need it, such as EKS clusters or subnets."""
 
     def __init__(self, client: Any) -> None:
         self._client = client
-        self._asking: dict[str, Lock] = {}
-        self._answers: dict[str, Any] = {}
+        self._locks: dict[str, Lock] = {}
+        self._responses: dict[str, Any] = {}
 
     def __getattr__(self, operation: str) -> Callable[..., Any]:
         return self._once(operation, getattr(self._client, operation))
@@ -117,14 +117,14 @@ class AskedOnce:
         return SimpleNamespace(paginate=self._once(f"pages of {operation}", lambda **given: [*pages.paginate(**given)]))
 
     def _once(self, name: str, call: Callable[..., Any]) -> Callable[..., Any]:
-        def ask(**arguments: Any) -> Any:
-            question = repr((name, arguments))
-            with self._asking.setdefault(question, Lock()):
-                if question not in self._answers:
-                    self._answers[question] = call(**arguments)
-            return self._answers[question]
+        def query(**arguments: Any) -> Any:
+            request = repr((name, arguments))
+            with self._locks.setdefault(request, Lock()):
+                if request not in self._responses:
+                    self._responses[request] = call(**arguments)
+            return self._responses[request]
 
-        return ask
+        return query
 
 
 def list_resources(clients: Clients, kinds: Iterable[str], owner: Owner) -> Resources:
@@ -133,7 +133,11 @@ def list_resources(clients: Clients, kinds: Iterable[str], owner: Owner) -> Reso
     Raises AnsibleAWSError when a kind cannot be listed.
     """
     names = list(kinds)
-    clients = {service: AskedOnce(client) for service, client in clients.items()}
+    clients = {service: CachingClient(client) for service, client in clients.items()}
     with ThreadPoolExecutor(max_workers=THREADS) as pool:
         found = pool.map(lambda name: list_kind(clients, KINDS_BY_NAME[name], owner), names)
         return dict(zip(names, found, strict=True))
+
+
+# Released names
+AskedOnce = CachingClient

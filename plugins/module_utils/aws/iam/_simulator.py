@@ -1,20 +1,20 @@
 # Copyright: (c) lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""The calls to the IAM policy simulator. ``rights`` builds the requests and evaluates the results."""
+"""The calls to the IAM policy simulator. ``permissions`` builds the requests and evaluates the results."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, Refusal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions import (
     ANY_RESOURCE,
     Answer,
     Simulation,
     are_allowed,
-    missing_rights,
+    missing_permissions,
     request,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight import principal_of
@@ -25,7 +25,7 @@ _MIXED_ACTIONS = "require different authorization information"
 
 
 class Simulator:
-    """Simulates requests of the caller. Every method raises Refusal if an IAM call fails."""
+    """Simulates requests of the caller. Every method raises AwsCallError if an IAM call fails."""
 
     def __init__(self, account: Account) -> None:
         """Look up the caller's user or role."""
@@ -40,10 +40,10 @@ class Simulator:
         if self.principal.endswith(":root"):
             return [], []
         # IAM throttles the simulator, so all ARNs are tried in one request first
-        named = [question for question in questions if question.resource != ANY_RESOURCE]
+        named = [query for query in questions if query.resource != ANY_RESOURCE]
         if len(named) > 1 and are_allowed(named, self._request(*named) or []):
-            questions = [question for question in questions if question not in named]
-        return missing_rights(result for question in questions for result in self._results(question))
+            questions = [query for query in questions if query not in named]
+        return missing_permissions(result for query in questions for result in self._results(query))
 
     def missing_with_boundary(self, questions: Sequence[Simulation], project: str) -> tuple[list[str], list[str], str]:
         """Like missing, with the permissions boundary that new roles will get: none, unless it exists.
@@ -55,36 +55,36 @@ class Simulator:
         if not boundary or self._exists(boundary, project):
             return *self.missing(questions), ""
         none = {_BOUNDARY_KEY: f"arn:{self._account.partition}:iam::aws:policy/none"}
-        denied, unsure = self.missing([replace(one, context=one.context | none) for one in questions])
-        if not denied and not unsure:
+        denied, undecided = self.missing([replace(one, context=one.context | none) for one in questions])
+        if not denied and not undecided:
             return [], [], ""
         # What the boundary alone would allow is denied, whatever other condition keys the simulator lacks
-        still_denied, still_unsure = self.missing(questions)
-        bounded = [action for action in denied + unsure if action not in still_denied + still_unsure]
-        return still_denied + bounded, still_unsure, boundary if bounded else ""
+        still_denied, still_undecided = self.missing(questions)
+        bounded = [action for action in denied + undecided if action not in still_denied + still_undecided]
+        return still_denied + bounded, still_undecided, boundary if bounded else ""
 
     def _exists(self, policy: str, project: str) -> bool:
         """A caller that may not list policies creates roles without a boundary, as if there were none."""
         try:
             found = self._account.read("iam", "list_policies", "Policies", Scope="Local", PathPrefix=f"/{project}/")
-        except Refusal:
+        except AwsCallError:
             return False
         return any(one["Arn"] == policy for one in found)
 
-    def _results(self, question: Simulation) -> list[Answer]:
+    def _results(self, query: Simulation) -> list[Answer]:
         """Halve the list of actions until the simulator accepts it."""
-        results = self._request(question)
+        results = self._request(query)
         if results is not None:
             return results
-        halves = (question.actions[::2], question.actions[1::2])
-        return [result for half in halves for result in self._results(replace(question, actions=half))]
+        halves = (query.actions[::2], query.actions[1::2])
+        return [result for half in halves for result in self._results(replace(query, actions=half))]
 
-    def _request(self, *questions: Simulation) -> list[Answer] | None:
+    def _request(self, *queries: Simulation) -> list[Answer] | None:
         """The results of one request, or None if the simulator rejects its combination of actions."""
-        arguments = request(self.principal, *questions)
+        arguments = request(self.principal, *queries)
         try:
             return self._account.read("iam", "simulate_principal_policy", "EvaluationResults", **arguments)
-        except Refusal as refusal:
-            if _MIXED_ACTIONS in str(refusal) and len(arguments["ActionNames"]) > 1:
+        except AwsCallError as failure:
+            if _MIXED_ACTIONS in str(failure) and len(arguments["ActionNames"]) > 1:
                 return None
             raise

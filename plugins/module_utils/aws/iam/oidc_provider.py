@@ -53,7 +53,7 @@ def describe_provider(client: Any, arn: str) -> Item | None:
     }
 
 
-def made_provider(arn: str, params: Params) -> Item:
+def created_provider(arn: str, params: Params) -> Item:
     """Describe a provider that was just created, because IAM may not return it yet."""
     return {
         "arn": arn,
@@ -92,11 +92,11 @@ def settings_of(found: Item | None) -> dict[str, Any]:
 def wanted_settings(params: Params, before: Mapping[str, Any]) -> dict[str, Any]:
     """Return the desired settings. Unspecified ones keep their current values."""
     there = set() if params["purge_client_ids"] else set(before.get("client_ids", []))
-    asked: dict[str, Any] = {"client_ids": sorted(there | set(params["client_ids"]))}
+    requested: dict[str, Any] = {"client_ids": sorted(there | set(params["client_ids"]))}
     if params["thumbprints"] is not None:
-        asked["thumbprints"] = sorted(thumbprint.lower() for thumbprint in params["thumbprints"])
+        requested["thumbprints"] = sorted(thumbprint.lower() for thumbprint in params["thumbprints"])
     tags = wanted_tags(before.get("tags", {}), params["tags"], params["purge_tags"])
-    return {**before, **asked, "tags": tags}
+    return {**before, **requested, "tags": tags}
 
 
 def creation(params: Params) -> dict[str, Any]:
@@ -144,15 +144,19 @@ def ensure_provider(client: Any, params: Params, check_mode: bool) -> Result:
     calls = changes(found, params) if found else []
     if not check_mode:
         if found is None:
-            made = create(
+            created = create(
                 client,
                 "create_open_id_connect_provider",
                 creation(params),
                 lambda: find_provider(client, params["url"]),
             )
-            arn = made["OpenIDConnectProviderArn"] if made else ""
-            found = made_provider(arn, params) if arn else find_provider(client, params["url"])
+            arn = created["OpenIDConnectProviderArn"] if created else ""
+            found = created_provider(arn, params) if arn else find_provider(client, params["url"])
         apply(client, calls, {}, 0, wait=False)
         if calls:
             found = find_provider(client, params["url"])
     return Result(bool(calls) or not before, found, before, after)
+
+
+# Released names
+made_provider = created_provider

@@ -65,11 +65,11 @@ class Simulation:
 
 def request(principal: str, *questions: Simulation) -> dict[str, Any]:
     """The arguments of SimulatePrincipalPolicy, which tries each action with each resource."""
-    context = {key: value for question in questions for key, value in question.context.items()}
+    context = {key: value for query in questions for key, value in query.context.items()}
     return {
         "PolicySourceArn": principal,
-        "ActionNames": list(dict.fromkeys(action for question in questions for action in question.actions)),
-        "ResourceArns": [question.resource for question in questions],
+        "ActionNames": list(dict.fromkeys(action for query in questions for action in query.actions)),
+        "ResourceArns": [query.resource for query in questions],
         "ContextEntries": [
             {"ContextKeyName": key, "ContextKeyValues": [value], "ContextKeyType": "string"}
             for key, value in context.items()
@@ -92,7 +92,7 @@ def are_allowed(questions: Iterable[Simulation], results: Iterable[Answer]) -> b
         for one in result.get("ResourceSpecificResults", [])
         if one["EvalResourceDecision"] == "allowed"
     }
-    return all((action, question.resource) in allowed for question in questions for action in question.actions)
+    return all((action, query.resource) in allowed for query in questions for action in query.actions)
 
 
 def simulations(policy: Answer, account: str, region: str, with_eks: bool) -> list[Simulation]:
@@ -118,9 +118,9 @@ def simulations(policy: Answer, account: str, region: str, with_eks: bool) -> li
             if "*" in action or action.partition(":")[0] not in services or action in _OPTIONAL:
                 continue
             resource = _example(_own_resource(action, listed(statement["Resource"])), account, region)
-            question = found.setdefault(resource, Simulation(resource))
-            question.actions += [] if action in question.actions else [action]
-            question.context |= context
+            query = found.setdefault(resource, Simulation(resource))
+            query.actions += [] if action in query.actions else [action]
+            query.context |= context
     return [Simulation(one.resource, one.actions, all_keys | one.context) for one in found.values()]
 
 
@@ -155,14 +155,14 @@ def _context(conditions: Mapping[str, Mapping[str, Any]], account: str, region: 
     }
 
 
-def missing_rights(results: Iterable[Answer]) -> tuple[list[str], list[str]]:
+def missing_permissions(results: Iterable[Answer]) -> tuple[list[str], list[str]]:
     """The actions that are denied, and those that the simulator cannot evaluate without more context values.
 
     Args:
         results: ``EvaluationResults`` of SimulatePrincipalPolicy.
     """
     denied: list[str] = []
-    unsure: list[str] = []
+    undecided: list[str] = []
     for result in results:
         if result["EvalDecision"] != "allowed":
             # For a specific resource, the missing values are in its own result
@@ -171,11 +171,11 @@ def missing_rights(results: Iterable[Answer]) -> tuple[list[str], list[str]]:
                 for one in (result, *result.get("ResourceSpecificResults", []))
                 for key in one.get("MissingContextValues", [])
             )
-            (unsure if missing else denied).append(result["EvalActionName"])
-    return denied, unsure
+            (undecided if missing else denied).append(result["EvalActionName"])
+    return denied, undecided
 
 
-def rights_problem(principal: str, denied: Sequence[str], missing_boundary: str = "") -> str | None:
+def permissions_problem(principal: str, denied: Sequence[str], missing_boundary: str = "") -> str | None:
     """The message for a principal that could not create the deployment, or None.
 
     Args:
@@ -183,23 +183,25 @@ def rights_problem(principal: str, denied: Sequence[str], missing_boundary: str 
         denied: the actions that it may not call.
         missing_boundary: ARN of the permissions boundary, if some of them are denied because it was not found.
     """
-    lacking = [action for action in denied if not _removes(action) and action not in _REPAIRING]
-    if not lacking:
+    missing = [action for action in denied if not _removes(action) and action not in _REPAIRING]
+    if not missing:
         return None
     cause = f"the permissions boundary {missing_boundary} was not found, and " if missing_boundary else ""
     return (
-        f"{cause}{_lacks(principal, lacking)}; if the IAM policy simulator is wrong, set preflight_check_rights to "
+        f"{cause}{_denial(principal, missing)}; if the IAM policy simulator is wrong, set preflight_check_rights to "
         "false"
     )
 
 
-def rights_warning(principal: str, denied: Sequence[str], unsure: Sequence[str]) -> str | None:
+def permissions_warning(principal: str, denied: Sequence[str], unsure: Sequence[str]) -> str | None:
     """The warning for a principal that could not delete the deployment or that IAM cannot evaluate, or None."""
-    lacking = [action for action in denied if _removes(action)]
-    if lacking:
-        return f"{_lacks(principal, lacking)}; without them a teardown cannot finish"
-    if lacking := [action for action in denied if action in _REPAIRING]:
-        return f"{_lacks(principal, lacking)}; without them a security group that was edited by hand cannot be repaired"
+    missing = [action for action in denied if _removes(action)]
+    if missing:
+        return f"{_denial(principal, missing)}; without them a teardown cannot finish"
+    if missing := [action for action in denied if action in _REPAIRING]:
+        return (
+            f"{_denial(principal, missing)}; without them a security group that was edited by hand cannot be repaired"
+        )
     if unsure:
         return (
             f"the IAM policy simulator cannot determine whether {principal} is allowed to call "
@@ -212,9 +214,15 @@ def _removes(action: str) -> bool:
     return action.partition(":")[2].startswith(REMOVING)
 
 
-def _lacks(principal: str, actions: Iterable[str]) -> str:
+def _denial(principal: str, actions: Iterable[str]) -> str:
     return (
         f"{principal} is not allowed to call {', '.join(sorted({*actions}))}; expected all permissions of the "
         "operator policy; attach the policy that playbooks/iam_policy.yml generates for these settings and create "
         "its permissions boundary, or run as a principal that has the permissions"
     )
+
+
+# Released names
+missing_rights = missing_permissions
+rights_problem = permissions_problem
+rights_warning = permissions_warning

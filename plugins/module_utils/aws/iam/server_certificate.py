@@ -73,11 +73,11 @@ def ensure_certificate(client: Any, params: Params, check_mode: bool) -> Result:
     found = present.get(name)
     is_new = bool(body) and found is None
     if is_new and not check_mode:
-        made = create(
+        created = create(
             client, "upload_server_certificate", _upload(params, name, body), lambda: _find(client, params, name)
         )
         # A listing may not have it yet
-        found = made["ServerCertificateMetadata"] if made else _find(client, params, name)
+        found = created["ServerCertificateMetadata"] if created else _find(client, params, name)
     if not check_mode:
         surplus = [other for other in surplus if _delete(client, other, params.get("purge_timeout"))]
     kept = sorted({*present, *([name] if name else [])} - {*surplus})
@@ -110,8 +110,8 @@ def _find(client: Any, params: Params, name: str) -> Item | None:
 
 def _described(found: Item | None, others: list[str]) -> Item:
     """The returned certificate. It has no ARN in check mode before the upload."""
-    told = {"name": found["ServerCertificateName"], "arn": found["Arn"]} if found else {}
-    return {**told, "others": others}
+    summary = {"name": found["ServerCertificateName"], "arn": found["Arn"]} if found else {}
+    return {**summary, "others": others}
 
 
 def _upload(params: Params, name: str, body: str) -> dict[str, Any]:

@@ -14,7 +14,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._r
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_access import (
     DESCRIPTION,
-    admitting,
+    rules_with_address,
     ssh_rules,
     today,
 )
@@ -42,7 +42,7 @@ def security_group_plan(groups: Sequence[Mapping[str, Any]], wanted: Mapping[str
     group = select_group(own, wanted["name"], wanted["cluster_name"])
     name, problems = (group["group_name"], []) if group else _unused_name(wanted)
     tags = {**wanted["tags"], "Name": name}
-    ssh = dict.fromkeys(wanted["cidrs"], DESCRIPTION) or admitting(
+    ssh = dict.fromkeys(wanted["cidrs"], DESCRIPTION) or rules_with_address(
         ssh_rules(group), wanted["address"], today(), dates_all=True
     )
     rules: list[dict[str, Any]] = [

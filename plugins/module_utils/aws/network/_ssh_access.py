@@ -52,7 +52,7 @@ def _age(description: str, day: date) -> int | None:
     return None
 
 
-def admitting(rules: Rules, address: str, day: date, *, dates_all: bool = False) -> Rules:
+def rules_with_address(rules: Rules, address: str, day: date, *, dates_all: bool = False) -> Rules:
     """The rules with one for this address and without those that have expired.
 
     Args:
@@ -69,10 +69,10 @@ def admitting(rules: Rules, address: str, day: date, *, dates_all: bool = False)
     return kept | undated | ({own: used} if is_due else {})
 
 
-def admit(task: Any, warn: Callable[[str], None]) -> dict[str, Any]:
+def allow_ssh(task: Any, warn: Callable[[str], None]) -> dict[str, Any]:
     """The result of the ec2_ssh_access module. Errors are only warnings, because SSH may work anyway."""
     try:
-        return _admit(task)
+        return _allow_ssh(task)
     except (AnsibleAWSError, HTTPException, OSError, ValueError) as error:
         warn(
             f"Could not maintain the SSH rule of security group {task.params['group_name']} ({error}). If SSH times "
@@ -82,7 +82,7 @@ def admit(task: Any, warn: Callable[[str], None]) -> dict[str, Any]:
         return {"changed": False}
 
 
-def _admit(task: Any) -> dict[str, Any]:
+def _allow_ssh(task: Any) -> dict[str, Any]:
     ec2 = task.client("ec2")
     group = own_group(ec2, task.params)
     if group is None:
@@ -91,7 +91,7 @@ def _admit(task: Any) -> dict[str, Any]:
     if task.params["cidrs"]:
         after = dict.fromkeys(task.params["cidrs"], DESCRIPTION) | before
     else:
-        after = admitting(before, _own_address(task.params["address_url"]), today())
+        after = rules_with_address(before, _own_address(task.params["address_url"]), today())
     changes = {
         "authorize_security_group_ingress": [cidr for cidr in after if cidr not in before],
         "update_security_group_rule_descriptions_ingress": [c for c in after if before.get(c, after[c]) != after[c]],

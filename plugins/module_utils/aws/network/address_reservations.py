@@ -43,11 +43,11 @@ def reservations_of(client: Any, subnet_id: str) -> list[dict[str, Any]]:
 
     Raises AnsibleAWSError when AWS refuses or cannot be reached.
     """
-    asking = AWSErrorHandler.common_error_handler(f"list the CIDR reservations of subnet {subnet_id}")
+    handler = AWSErrorHandler.common_error_handler(f"list the CIDR reservations of subnet {subnet_id}")
     found: list[dict[str, Any]] = []
     token: dict[str, str] = {}
     while True:
-        answer = asking(AWSRetry.jittered_backoff()(client.get_subnet_cidr_reservations))(SubnetId=subnet_id, **token)
+        answer = handler(AWSRetry.jittered_backoff()(client.get_subnet_cidr_reservations))(SubnetId=subnet_id, **token)
         found += answer.get("SubnetIpv4CidrReservations", [])
         if not answer.get("NextToken"):
             return found
@@ -59,8 +59,8 @@ def reserve(client: Any, one: Address, tags: Mapping[str, str]) -> None:
 
     Raises AnsibleAWSError when AWS refuses or cannot be reached.
     """
-    asking = AWSErrorHandler.common_error_handler(f"reserve {one['address']} in subnet {one['subnet_id']}")
-    asking(AWSRetry.jittered_backoff()(client.create_subnet_cidr_reservation))(
+    handler = AWSErrorHandler.common_error_handler(f"reserve {one['address']} in subnet {one['subnet_id']}")
+    handler(AWSRetry.jittered_backoff()(client.create_subnet_cidr_reservation))(
         SubnetId=one["subnet_id"],
         Cidr=f"{one['address']}/32",
         ReservationType=EXPLICIT,
@@ -83,13 +83,13 @@ def run(module: AnsibleAWSModule) -> dict[str, Any]:
     addresses = module.params["addresses"]
     subnets = {one["subnet_id"] for one in addresses}
     reservations = {subnet: reservations_of(client, subnet) for subnet in sorted(subnets)}
-    made = missing(addresses, reservations)
+    created = missing(addresses, reservations)
     if not module.check_mode:
-        for one in made:
+        for one in created:
             reserve(client, one, module.params["tags"])
-    kept = [one for one in addresses if one not in made]
+    kept = [one for one in addresses if one not in created]
     return {
-        "changed": bool(made),
-        "reserved": [one["address"] for one in made],
-        "diff": {"before": lines(kept), "after": lines([*kept, *made])},
+        "changed": bool(created),
+        "reserved": [one["address"] for one in created],
+        "diff": {"before": lines(kept), "after": lines([*kept, *created])},
     }

@@ -150,8 +150,8 @@ def references_to_others(group: Resource, key: str) -> list[dict[str, Any]]:
             pairs = [
                 {name: pair[name] for name in ("group_id", "user_id", "description") if name in pair} for pair in others
             ]
-            spelled = snake_dict_to_camel_dict({**scope, "user_id_group_pairs": pairs}, capitalize_first=True)
-            references.append(spelled)
+            camel_cased = snake_dict_to_camel_dict({**scope, "user_id_group_pairs": pairs}, capitalize_first=True)
+            references.append(camel_cased)
     return references
 
 

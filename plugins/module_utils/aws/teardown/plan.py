@@ -86,7 +86,7 @@ def describe(kind: str, resource: Resource) -> str:
     return f"{KINDS_BY_NAME[kind].label} {identifier}{shown}"
 
 
-def taken_along(resources: Resources) -> dict[str, str]:
+def implicit_deletions(resources: Resources) -> dict[str, str]:
     """Map each resource that AWS deletes together with another of ours to that resource's identifier.
 
     Volumes and interfaces with delete-on-termination are deleted with their instance, the main route table and default
@@ -122,7 +122,7 @@ def taken_along(resources: Resources) -> dict[str, str]:
 def plan_removal(resources: Resources, stages: Iterable[str] = tuple(STAGES)) -> list[Step]:
     """Return the steps that delete the resources, in dependency order."""
     wanted = set(stages)
-    taken = taken_along(resources)
+    taken = implicit_deletions(resources)
     return [
         Step(stage, kind, resource, taken.get(resource["id"], ""))
         for stage, kinds in STAGES.items()
@@ -172,3 +172,7 @@ def untagged_addresses(resources: Resources) -> list[str]:
         for gateway, address in used
         if address.get("allocation_id") and address["allocation_id"] not in ours
     ]
+
+
+# Released names
+taken_along = implicit_deletions

@@ -91,7 +91,7 @@ class Removal:
 
 
 @dataclass(frozen=True)
-class Left:
+class Leftover:
     """A resource that could not be removed, and why."""
 
     kind: str
@@ -117,7 +117,7 @@ class Outcome:
     reason: str
 
 
-def remove_stages(removal: Removal, stages: Iterable[str]) -> list[Left]:
+def remove_stages(removal: Removal, stages: Iterable[str]) -> list[Leftover]:
     """Run the stages and return the remaining resources. An incomplete stage does not stop the next one.
 
     Raises AnsibleAWSError when AWS cannot be reached or listed.
@@ -125,13 +125,13 @@ def remove_stages(removal: Removal, stages: Iterable[str]) -> list[Left]:
     return [left for stage in STAGES if stage in set(stages) for left in remove_stage(removal, stage)]
 
 
-def remove_stage(removal: Removal, stage: str) -> list[Left]:
+def remove_stage(removal: Removal, stage: str) -> list[Leftover]:
     """Delete the current resources of one stage, all kinds in parallel."""
     listed = list_resources(removal.clients, {*STAGES[stage], "vpcs"}, removal.owner)
     steps = [step for step in plan_removal(listed, [stage]) if not step.goes_with]
     with ThreadPoolExecutor(max_workers=THREADS) as pool:
         found = pool.map(lambda kind: remove_kind(removal, kind, resources_of(steps, kind)), STAGES[stage])
-        return [left for lefts in found for left in lefts]
+        return [left for leftovers in found for left in leftovers]
 
 
 def resources_of(steps: Iterable[Step], kind: str) -> list[Resource]:
@@ -139,17 +139,17 @@ def resources_of(steps: Iterable[Step], kind: str) -> list[Resource]:
     return [step.resource for step in steps if step.kind == kind]
 
 
-def remove_kind(removal: Removal, kind: str, resources: Sequence[Resource]) -> list[Left]:
+def remove_kind(removal: Removal, kind: str, resources: Sequence[Resource]) -> list[Leftover]:
     """Delete resources of one kind, wait until AWS no longer lists them, and return the remaining ones."""
     if not resources:
         return []
-    left: dict[str, Left] = {}
+    left: dict[str, Leftover] = {}
     for phase in removal_phases(kind, settled(removal, kind, resources)):
         calls = [call for call in phase if not any(resource["id"] in left for resource in call.resources)]
         with ThreadPoolExecutor(max_workers=THREADS) as pool:
-            outcomes = list(pool.map(lambda call: make_call(removal, kind, call), calls))
+            outcomes = list(pool.map(lambda call: call_with_retries(removal, kind, call), calls))
         left |= {
-            resource["id"]: Left(kind, resource, outcome.reason)
+            resource["id"]: Leftover(kind, resource, outcome.reason)
             for call, outcome in zip(calls, outcomes, strict=True)
             if outcome.reason
             for resource in call.resources
@@ -170,7 +170,7 @@ def settled(removal: Removal, kind: str, resources: Sequence[Resource]) -> list[
     )
 
 
-def make_call(removal: Removal, kind: str, call: Call) -> Outcome:
+def call_with_retries(removal: Removal, kind: str, call: Call) -> Outcome:
     """Make a call, and retry while the resource is in use but about to be released."""
     describing = AWSErrorHandler.common_error_handler(f"call {call.operation} with {dict(call.arguments)}")
     attempt: Callable[[], Outcome] = partial(describing(try_call), removal, kind, call)
@@ -191,11 +191,11 @@ def try_call(removal: Removal, kind: str, call: Call) -> Outcome:
     try:
         AWSRetry.jittered_backoff()(getattr(client, call.operation))(**call.arguments)
     except ClientError as error:
-        return refused(removal, kind, call, error.response["Error"])
+        return classify_error(removal, kind, call, error.response["Error"])
     return Outcome(final=True, reason="")
 
 
-def refused(removal: Removal, kind: str, call: Call, error: Mapping[str, Any]) -> Outcome:
+def classify_error(removal: Removal, kind: str, call: Call, error: Mapping[str, Any]) -> Outcome:
     """Classify an AWS error response and describe its cause."""
     code, message = error["Code"], error.get("Message", "no message")
     if code.endswith(".NotFound") or code in GONE_CODES or "group name not found" in message.lower():
@@ -206,7 +206,7 @@ def refused(removal: Removal, kind: str, call: Call, error: Mapping[str, Any]) -
     holders = [holder for resource in call.resources for holder in find_holders(removal, kind, resource)]
     held = f", blocked by {'; '.join(holder.text for holder in holders)}" if holders else ""
     # A holder that is ours is deleted in the same stage, which releases the resource
-    lasting = [holder for holder in holders if holder.lasting and not leaves(removal.owner, holder)]
+    lasting = [holder for holder in holders if holder.lasting and not is_own_security_group(removal.owner, holder)]
     final = not (code in BUSY_CODES or BUSY_WORDS in message or _UNRESOLVED in message) or bool(lasting)
     return Outcome(final, f"{call.operation}: {code}: {message}{held}")
 
@@ -219,7 +219,7 @@ def _still_needed(removal: Removal, kind: str, call: Call) -> bool:
     return bool(planned) if len(ids) > 1 else (call.operation, call.arguments) in planned
 
 
-def leaves(owner: Owner, holder: Holder) -> bool:
+def is_own_security_group(owner: Owner, holder: Holder) -> bool:
     """Whether a holder is one of our security groups, or one that Kubernetes created for us."""
     marks = (owner, owner.tags_of(KINDS_BY_NAME["kubernetes_security_groups"]))
     return holder.kind == "security_groups" and any(belongs_to(holder.resource, tags) for tags in marks)
@@ -235,7 +235,7 @@ def find_holders(removal: Removal, kind: str, held: Resource) -> list[Holder]:
     return [holder for holder in candidates if holds(holder, held)]
 
 
-def wait_until_gone(removal: Removal, kind: str, ids: Iterable[str]) -> list[Left]:
+def wait_until_gone(removal: Removal, kind: str, ids: Iterable[str]) -> list[Leftover]:
     """Wait until AWS no longer lists the resources, and return those that are still listed at the timeout."""
     expected = set(ids)
     if not expected:
@@ -251,7 +251,7 @@ def wait_until_gone(removal: Removal, kind: str, ids: Iterable[str]) -> list[Lef
         interval=POLL_INTERVAL,
     )
     reason = f"still exists {removal.wait_timeout:.0f} s after its deletion was requested"
-    return [Left(kind, resource, reason) for resource in remaining]
+    return [Leftover(kind, resource, reason) for resource in remaining]
 
 
 def teardown(module: AnsibleAWSModule, owner: Owner) -> dict[str, Any]:
@@ -276,3 +276,10 @@ def teardown(module: AnsibleAWSModule, owner: Owner) -> dict[str, Any]:
         result["left"] = [item.as_dict() for item in left]
         result["diff"]["after"] = lines_of((item.kind, item.resource) for item in left)
     return result
+
+
+# Released names
+Left = Leftover
+leaves = is_own_security_group
+refused = classify_error
+make_call = call_with_retries

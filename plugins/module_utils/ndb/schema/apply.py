@@ -34,7 +34,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connectio
     Login,
     SqlError,
     SqlServer,
-    patiently,
+    retry,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import NO_SUCH_TABLE, is_being_restored
 
@@ -144,8 +144,8 @@ def _refuse(server: SqlServer, wanted: Wanted, plan: Plan) -> None:
             f"tables differ from schema version {plan.version}: {'; '.join(drift_lines(dict(plan.drift)))}. Fix them, "
             "or accept the drift with on_drift=warn; nothing was changed"
         )
-    doubtful = [name for name in plan.losing if name not in wanted.confirm_loss]
-    filled = tables_with_rows(server, wanted.database, doubtful)
+    unconfirmed = [name for name in plan.losing if name not in wanted.confirm_loss]
+    filled = tables_with_rows(server, wanted.database, unconfirmed)
     if filled:
         raise Refused(
             f"{', '.join(filled)} would lose rows, expected empty tables: save the rows that you need, then list the "
@@ -162,7 +162,7 @@ class _Run:
         self._wanted = wanted
         self._started = time.monotonic()
 
-    def carry_out(self, plan: Plan) -> None:
+    def execute(self, plan: Plan) -> None:
         for action in plan.actions:
             self._do(action)
 
@@ -174,9 +174,7 @@ class _Run:
                 self._send(action)
             except SqlError as error:
                 left = deadline - time.monotonic()
-                catalogue = patiently(
-                    lambda: read_catalogue(self._server, self._wanted.database), max(left, LONGEST_PAUSE)
-                )
+                catalogue = retry(lambda: read_catalogue(self._server, self._wanted.database), max(left, LONGEST_PAUSE))
                 if has_effect(action, catalogue):
                     return
                 if not error.temporary or left <= 0:
@@ -204,15 +202,15 @@ class _Run:
         self._started = now
 
 
-def look(server: SqlServer, scripts: Scripts, wanted: Wanted) -> Plan:
+def current_plan(server: SqlServer, scripts: Scripts, wanted: Wanted) -> Plan:
     """The plan for the database as it is now.
 
     Raises:
         SqlError: the SQL node returned an error or is unreachable.
         UnknownDatabase: see `make_plan`.
     """
-    catalogue = patiently(lambda: read_catalogue(server, wanted.database), wanted.patience)
-    in_use = not wanted.before_format and patiently(
+    catalogue = retry(lambda: read_catalogue(server, wanted.database), wanted.patience)
+    in_use = not wanted.before_format and retry(
         lambda: defers_default(server, wanted.database, catalogue), wanted.patience
     )
     return make_plan(scripts, catalogue, wanted.deployments, wanted.prune, in_use)
@@ -236,20 +234,24 @@ def migrate(login: Login, scripts: Scripts, wanted: Wanted, dry: bool) -> Outcom
     """
     server = SqlServer(login)
     try:
-        plan = look(server, scripts, wanted)
+        plan = current_plan(server, scripts, wanted)
         _refuse(server, wanted, plan)
         if dry or not plan.actions:
             return Outcome(plan, plan.statements(wanted.database))
         beats = SqlServer(login)
         if not plan.prepared:
             with gate(beats, wanted.lock_timeout):
-                patiently(lambda: _prepare(server, wanted.database), wanted.patience)
-        patiently(lambda: server.execute(lock_row(wanted.database)), wanted.patience)
+                retry(lambda: _prepare(server, wanted.database), wanted.patience)
+        retry(lambda: server.execute(lock_row(wanted.database)), wanted.patience)
         lock = SchemaLock(server, beats, wanted.database, wanted.lock_expiry)
         with lock.held(wanted.lock_timeout):
-            current = look(server, scripts, wanted)
+            current = current_plan(server, scripts, wanted)
             _refuse(server, wanted, current)
-            _Run(server, lock, wanted).carry_out(current)
+            _Run(server, lock, wanted).execute(current)
         return Outcome(plan, replace(current, prepared=plan.prepared).statements(wanted.database))
     finally:
         server.close()
+
+
+# Released names
+look = current_plan

@@ -56,7 +56,7 @@ def make_report(
         UnknownDatabase: the database was not created by these scripts.
     """
     plan = make_plan(scripts, catalogue, deployments, prune=False, in_use=in_use)
-    made = [name for action in plan.actions for name, table in action.tables.items() if table is not None]
+    created = [name for action in plan.actions for name, table in action.tables.items() if table is not None]
     return SchemaReport(
         exists=catalogue.exists,
         version=str(plan.version or ""),
@@ -72,7 +72,7 @@ def make_report(
             for name, table in sorted(catalogue.tables.items())
         ],
         drift=dict(plan.drift),
-        missing=sorted({name for name in made if name not in catalogue.tables}),
+        missing=sorted({name for name in created if name not in catalogue.tables}),
         surplus=list(plan.surplus),
         lock=catalogue.lock_owner,
         deferred=list(plan.deferred),

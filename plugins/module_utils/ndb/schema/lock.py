@@ -18,7 +18,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import LOCK_TABLE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlError, SqlServer, patiently
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlError, SqlServer, retry
 
 # A table that every NDB cluster with an SQL node has, and the key of a row that is never committed
 GATE = (
@@ -81,7 +81,7 @@ def gate(server: SqlServer, timeout: float) -> Iterator[None]:
         server.execute("START TRANSACTION")
         server.execute(GATE)
 
-    patiently(enter, timeout)
+    retry(enter, timeout)
     try:
         yield
     finally:
@@ -186,7 +186,7 @@ class SchemaLock:
 
     def _holder(self) -> Holder:
         query = f"SELECT owner, beat FROM {self._table} WHERE id = 1"  # noqa: S608
-        rows = patiently(lambda: self._server.query(query), self._expiry)
+        rows = retry(lambda: self._server.query(query), self._expiry)
         return Holder(str(rows[0][0]), int(rows[0][1])) if rows else Holder("", 0)
 
     def _take(self, holder: Holder) -> bool:
@@ -195,7 +195,7 @@ class SchemaLock:
         return bool(self._execute(change, self._owner, holder.owner, holder.beat))
 
     def _execute(self, sql: str, *values: str | int) -> int:
-        return patiently(lambda: self._server.execute(sql, values), self._expiry)
+        return retry(lambda: self._server.execute(sql, values), self._expiry)
 
     def _wait_for_statement(self) -> None:
         """Wait for any statement that a dead run left running; NDB performs one schema change at a time."""

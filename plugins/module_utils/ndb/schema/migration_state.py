@@ -27,7 +27,7 @@ class UnknownDatabase(Exception):
 
 
 @dataclass(frozen=True)
-class Standing:
+class MigrationState:
     """The migration state of a database.
 
     Attributes:
@@ -88,7 +88,7 @@ def recorded_version(scripts: Scripts, history: tuple[HistoryRow, ...]) -> Versi
     return newest
 
 
-def find_standing(scripts: Scripts, catalogue: Catalogue) -> Standing:
+def find_migration_state(scripts: Scripts, catalogue: Catalogue) -> MigrationState:
     """The migration state of the database.
 
     Raises:
@@ -97,19 +97,19 @@ def find_standing(scripts: Scripts, catalogue: Catalogue) -> Standing:
     found = own_shapes(scripts, catalogue)
     version = recorded_version(scripts, catalogue.history)
     if version is not None:
-        return _recorded_standing(scripts, version, found)
+        return _recorded_state(scripts, version, found)
     if not found:
-        return Standing(None)
+        return MigrationState(None)
     for step in reversed(scripts.steps):
         if _fits(step.after, found):
-            return Standing(step.version, recorded=False)
+            return MigrationState(step.version, recorded=False)
     final = scripts.baseline.after
     if all(same(final.get(name), table) for name, table in found.items()):
-        return Standing(None)
+        return MigrationState(None)
     raise _unknown(scripts.steps, found)
 
 
-def _recorded_standing(scripts: Scripts, version: Version, found: Shapes) -> Standing:
+def _recorded_state(scripts: Scripts, version: Version, found: Shapes) -> MigrationState:
     """The first matching state of the next migration; a statement that changes no table is then repeated."""
     place = [step.version for step in scripts.steps].index(version)
     states: tuple[Shapes, ...] = (scripts.steps[place].after,)
@@ -117,9 +117,9 @@ def _recorded_standing(scripts: Scripts, version: Version, found: Shapes) -> Sta
         states = scripts.steps[place + 1].states
     for done, state in enumerate(states):
         if _fits(state, found):
-            return Standing(version, done)
+            return MigrationState(version, done)
     nearest = min(states, key=lambda state: _differences(state, found))
-    return Standing(version, drift=shape_differences(nearest, found))
+    return MigrationState(version, drift=shape_differences(nearest, found))
 
 
 def _unknown(steps: tuple[Migration, ...], found: Shapes) -> UnknownDatabase:
@@ -130,3 +130,8 @@ def _unknown(steps: tuple[Migration, ...], found: Shapes) -> UnknownDatabase:
         f"the database has no history and matches no known version; the closest is {nearest.version}, which differs: "
         f"{'; '.join(lines[:SHOWN])}{more}. Fix these differences, or use another database; nothing was changed"
     )
+
+
+# Released names
+Standing = MigrationState
+find_standing = find_migration_state

@@ -21,8 +21,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.format
     lacks_default,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.migration_state import (
-    Standing,
-    find_standing,
+    MigrationState,
+    find_migration_state,
     own_shapes,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.scripts import Migration, Scripts
@@ -132,14 +132,14 @@ def _baseline_actions(scripts: Scripts, catalogue: Catalogue) -> Iterator[Action
     yield _baseline_record(scripts.baseline.version)
 
 
-def _step_actions(scripts: Scripts, catalogue: Catalogue, standing: Standing) -> Iterator[Action]:
-    if standing.version is None:
+def _step_actions(scripts: Scripts, catalogue: Catalogue, state: MigrationState) -> Iterator[Action]:
+    if state.version is None:
         return
-    if not standing.recorded:
-        yield _baseline_record(standing.version)
-    done = standing.done
+    if not state.recorded:
+        yield _baseline_record(state.version)
+    done = state.done
     for step in scripts.steps:
-        if standing.version < step.version:
+        if state.version < step.version:
             yield from _migration_actions(step, catalogue, done)
             yield _record(step.version, step.name.description, "SQL", step.file, step.checksum)
             done = 0
@@ -185,13 +185,13 @@ def make_plan(scripts: Scripts, catalogue: Catalogue, deployments: int, prune: b
     Raises:
         UnknownDatabase: the database was not created by these scripts, or its history does not match them.
     """
-    standing = find_standing(scripts, catalogue)
+    state = find_migration_state(scripts, catalogue)
     surplus = surplus_tables(scripts, catalogue, deployments)
     actions: list[Action] = []
-    if standing.version is None:
+    if state.version is None:
         actions += _baseline_actions(scripts, catalogue)
     else:
-        actions += _step_actions(scripts, catalogue, standing)
+        actions += _step_actions(scripts, catalogue, state)
     needs_default = lacks_default(catalogue.tables) and not lacks_default(scripts.baseline.after)
     if needs_default and not in_use:
         actions.append(Action(ADD_DEFAULT, "default"))
@@ -201,10 +201,10 @@ def make_plan(scripts: Scripts, catalogue: Catalogue, deployments: int, prune: b
     present = {*own_shapes(scripts, catalogue), *surplus}
     losing = [name for action in actions for name in action.losing if name in present]
     return Plan(
-        standing.version,
-        adopted=not standing.recorded,
+        state.version,
+        adopted=not state.recorded,
         actions=tuple(actions),
-        drift={**standing.drift, **deployment_drift(scripts, catalogue)},
+        drift={**state.drift, **deployment_drift(scripts, catalogue)},
         surplus=tuple(surplus),
         losing=tuple(dict.fromkeys(losing)),
         prepared=catalogue.has_own_tables,

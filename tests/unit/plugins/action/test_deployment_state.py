@@ -90,7 +90,7 @@ def test_what_check_mode_fetched_may_change_afterwards(aws: Any, tmp_path: Path)
     assert run(one)["fetched"] == ["ndb_config.ini"]
 
 
-def test_two_that_both_changed_are_named(aws: Any, tmp_path: Path) -> None:
+def test_conflicting_changes_are_reported(aws: Any, tmp_path: Path) -> None:
     for name, password in (("one", "a"), ("other", "b")):
         (tmp_path / name).mkdir()
         (tmp_path / name / "ndb_password").write_text(password, encoding="ascii")
@@ -101,6 +101,6 @@ def test_two_that_both_changed_are_named(aws: Any, tmp_path: Path) -> None:
     assert (tmp_path / "other/ndb_password").read_text(encoding="ascii") == "b"
 
 
-def test_a_folder_alone_asks_nothing_of_aws(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_local_directory_needs_no_aws_call(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(deployment_state, "boto3", None)
     assert run(tmp_path, store="folder")["changed"] is False

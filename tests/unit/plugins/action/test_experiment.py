@@ -48,7 +48,7 @@ def test_the_estimate_prices_the_vms_that_are_launched(tmp_path: Path) -> None:
     assert found["client_usd"] == 2 * found["client_hours"]["lambdafs"] > 0
 
 
-def test_a_file_that_is_not_there_or_in_order_is_named(tmp_path: Path) -> None:
+def test_a_missing_or_invalid_file_is_reported(tmp_path: Path) -> None:
     arguments = {"file": str(tmp_path / "x.yml"), "folder": str(tmp_path), "deployment": {}}
     found = run(experiment_info, arguments)
     assert found["failed"]
@@ -58,11 +58,11 @@ def test_a_file_that_is_not_there_or_in_order_is_named(tmp_path: Path) -> None:
 
 
 def test_a_second_report_changes_nothing_and_check_mode_writes_nothing(tmp_path: Path) -> None:
-    folder = measured(tmp_path / "one", TEXT, latency_ms=LATENCY)
-    arguments = {"folders": [str(folder)], "path": str(tmp_path / "report")}
-    told = run(experiment_report, arguments, check=True)
-    assert (told["changed"], (tmp_path / "report").exists()) == (True, False)
-    assert "usd_per_million_ops" in told["diff"][0]["after"]
+    directory = measured(tmp_path / "one", TEXT, latency_ms=LATENCY)
+    arguments = {"folders": [str(directory)], "path": str(tmp_path / "report")}
+    reported = run(experiment_report, arguments, check=True)
+    assert (reported["changed"], (tmp_path / "report").exists()) == (True, False)
+    assert "usd_per_million_ops" in reported["diff"][0]["after"]
     assert run(experiment_report, arguments)["changed"]
     names = {"results.csv", "manifest.json", "figure.svg", "figure.png"}
     assert {file.name for file in (tmp_path / "report").iterdir()} == names

@@ -23,7 +23,7 @@ def executed(module: Any, name: str, arguments: dict[str, Any]) -> dict[str, Any
     return call
 
 
-def test_the_collections_scripts_are_handed_over() -> None:
+def test_the_collections_scripts_are_passed_to_the_module() -> None:
     call = executed(ndb_schema, "lambdafs.cluster.ndb_schema", {"database": "d", "deployments": 3})
     assert call["module_name"] == "lambdafs.cluster.ndb_schema"
     assert call["module_args"]["database"] == "d"
@@ -31,7 +31,7 @@ def test_the_collections_scripts_are_handed_over() -> None:
     assert scripts == {path.name: path.read_text(encoding="utf-8") for path in (ROOT / "sql_scripts").iterdir()}
 
 
-def test_info_and_another_folder(tmp_path: Path) -> None:
+def test_info_accepts_another_directory(tmp_path: Path) -> None:
     (tmp_path / "V1__a.sql").write_text("SELECT 1;", encoding="utf-8")
     (tmp_path / "README.md").write_text("no script", encoding="utf-8")
     call = executed(ndb_schema_info, "lambdafs.cluster.ndb_schema_info", {"scripts": str(tmp_path)})
@@ -39,7 +39,7 @@ def test_info_and_another_folder(tmp_path: Path) -> None:
     assert call["module_args"] == {"files": [{"name": "V1__a.sql", "content": "SELECT 1;"}]}
 
 
-def test_a_folder_without_scripts_is_refused(tmp_path: Path) -> None:
+def test_a_directory_without_scripts_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(AnsibleActionFail, match="contains no SQL script"):
         executed(ndb_schema, "lambdafs.cluster.ndb_schema", {"scripts": str(tmp_path)})
     with pytest.raises(AnsibleActionFail, match="cannot be read: No such file or directory"):

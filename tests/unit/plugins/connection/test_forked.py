@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Modules run in a fork as they would in a Python of their own."""
+"""Modules run in a fork as they would in a separate interpreter."""
 
 from __future__ import annotations
 
@@ -87,7 +87,7 @@ def test_only_a_module_from_standard_input_is_forked(command: str, call: Any) ->
         ("import os, signal; os.kill(os.getpid(), signal.SIGTERM)", (-15, b"", b"")),
     ],
 )
-def test_a_program_ends_as_in_a_python_of_its_own(code: str, ended: tuple[int, bytes, bytes]) -> None:
+def test_a_program_exits_as_in_a_separate_interpreter(code: str, ended: tuple[int, bytes, bytes]) -> None:
     assert forked.run_forked(code.encode(), {"GIVEN": "a b"}, "/") == ended
     assert "GIVEN" not in os.environ
 
@@ -103,7 +103,7 @@ def test_an_untested_ansible_is_not_forked(monkeypatch: pytest.MonkeyPatch) -> N
     assert not forked.can_fork(sys.executable, {})
 
 
-def test_an_exception_is_told_and_what_the_parent_left_for_its_end_is_not_done(tmp_path: Path) -> None:
+def test_an_exception_is_reported_and_the_parents_exit_handlers_do_not_run(tmp_path: Path) -> None:
     left = tmp_path / "left"
     atexit.register(left.touch)
     try:
@@ -124,7 +124,7 @@ def play(directory: Path, text: str, *options: str) -> str:
     return done.stdout
 
 
-def test_tasks_give_what_the_local_connection_gives(tmp_path: Path) -> None:
+def test_results_match_the_local_connection(tmp_path: Path) -> None:
     """Arguments, failures and the environment of a task; `-vvv` says that modules were forked, and commands not."""
     answers, logs = [], []
     (tmp_path / "beside the playbook").touch()
@@ -142,7 +142,7 @@ def test_tasks_give_what_the_local_connection_gives(tmp_path: Path) -> None:
     assert logs[1].count("FORK /bin/sh") >= 4
 
 
-def test_what_needs_a_python_of_its_own_gets_one(tmp_path: Path) -> None:
+def test_a_module_that_needs_a_separate_interpreter_gets_one(tmp_path: Path) -> None:
     venv.create(tmp_path / "other", symlinks=True)
     assert (tmp_path / "other/bin/python").resolve() == Path(sys.executable).resolve()
     (tmp_path / "library").mkdir()

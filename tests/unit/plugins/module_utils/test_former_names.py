@@ -52,7 +52,7 @@ def environment() -> dict[str, str]:
 
 
 @pytest.mark.parametrize("loader", [[str(ROOT / "collections")], []], ids=["by Ansible's loader", "without it"])
-def test_python_on_the_control_node_finds_each(loader: list[str]) -> None:
+def test_python_on_the_control_node_follows_each_redirect(loader: list[str]) -> None:
     names = {former: route["redirect"] for former, route in RUNTIME["import_redirection"].items()}
     ended = subprocess.run(
         [sys.executable, "-c", PROGRAM, *loader],
@@ -66,12 +66,12 @@ def test_python_on_the_control_node_finds_each(loader: list[str]) -> None:
     assert ended.stdout.split() == list(names)
 
 
-def test_modules_and_python_are_led_to_the_same_place() -> None:
+def test_modules_and_python_have_the_same_redirects() -> None:
     for_modules = RUNTIME["plugin_routing"]["module_utils"]
     assert {f"{MODULE_UTILS}.{name}": route for name, route in for_modules.items()} == RUNTIME["import_redirection"]
 
 
-def test_a_module_finds_them(tmp_path: Path) -> None:
+def test_a_module_follows_the_redirects(tmp_path: Path) -> None:
     (tmp_path / "former.py").write_text(MODULE, encoding="utf-8")
     ansible = Path(sys.executable).with_name("ansible")
     options = [

@@ -27,7 +27,7 @@ def test_a_program_reads_its_input_or_not(tmp_path: Path) -> None:
     assert run_logged(python("pass"), tmp_path / "log", 60, standard_input="7\n" * 100000).code == 0
 
 
-def test_a_program_is_killed_with_its_children_when_its_time_is_over(tmp_path: Path) -> None:
+def test_a_program_is_killed_with_its_children_on_timeout(tmp_path: Path) -> None:
     code = "import subprocess, sys; subprocess.run([sys.executable, '-c', 'import signal; signal.pause()'])"
     ran = run_logged(python(f"print('begun', flush=True); {code}"), tmp_path / "log", 2)
     assert ran.timed_out
@@ -35,6 +35,6 @@ def test_a_program_is_killed_with_its_children_when_its_time_is_over(tmp_path: P
     assert ran.lines == ("begun",)
 
 
-def test_a_program_that_is_missing_is_named(tmp_path: Path) -> None:
+def test_a_program_that_is_missing_is_reported(tmp_path: Path) -> None:
     with pytest.raises(CannotStart, match=r"/nonexistent/hdfs namenode cannot be run: .*No such file"):
         run_logged(["/nonexistent/hdfs", "namenode"], tmp_path / "log", 1)

@@ -1,4 +1,4 @@
-"""Waiting with a bound."""
+"""Polling with a timeout."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ def test_it_returns_as_soon_as_the_condition_holds() -> None:
     assert poll(lambda: next(numbers), lambda number: number == 3, timeout=5, interval=0.01) == 3
 
 
-def test_it_gives_up_in_time_and_returns_what_was_read_last() -> None:
+def test_it_times_out_and_returns_the_last_result() -> None:
     started = time.monotonic()
     assert poll(lambda: "no", lambda answer: answer == "yes", timeout=0.2, interval=0.05) == "no"
     assert 0.2 <= time.monotonic() - started < 2

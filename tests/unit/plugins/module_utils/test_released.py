@@ -22,7 +22,7 @@ def released(file):
 
 
 @pytest.mark.parametrize("file", RELEASED)
-def test_names_and_parameters_stay(file):
+def test_released_names_and_parameters_exist(file):
     for name, call in re.findall(r"([\w.]+)(\(.*?\))?", RELEASED[file]):
         found = attrgetter(name)(released(file))
         if call:
@@ -32,7 +32,7 @@ def test_names_and_parameters_stay(file):
             signature(found).bind(**dict.fromkeys(former))  # newer parameters are optional
 
 
-def test_a_cluster_that_is_gone_is_no_change_and_a_refusal_is_returned():
+def test_a_deleted_cluster_is_no_change_and_an_error_is_returned():
     client = boto3.client("eks", "us-east-1", aws_access_key_id="none", aws_secret_access_key="none")  # noqa: S106
     with Stubber(client) as aws:
         aws.add_client_error("describe_cluster", "ResourceNotFoundException")

@@ -1,4 +1,4 @@
-"""Programs in units of their own, by what systemd says of them."""
+"""Programs in transient units, as systemd reports them."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ PROGRAM = units.Program(("/bin/true", "-x"), "ubuntu", "/opt/b", "/var/tmp/log",
 
 
 class Systemd:
-    """Shows one state after the other, the last one for ever, and notes what else it was told."""
+    """Returns the states in order, repeats the last one, and records all other commands."""
 
     def __init__(self, *states: str) -> None:
         self.states = list(states)
@@ -49,7 +49,7 @@ def test_states(shown: str, unit: units.Unit) -> None:
     assert units.describe("u", SHOWN[shown]) == unit
 
 
-def test_the_command_bounds_the_program_and_keeps_its_arguments_apart() -> None:
+def test_the_command_limits_the_run_time_and_keeps_arguments_separate() -> None:
     assert units.start_command("u", PROGRAM) == [
         "systemd-run",
         "--unit=u",
@@ -70,35 +70,35 @@ def test_the_command_bounds_the_program_and_keeps_its_arguments_apart() -> None:
     ]
 
 
-def test_nothing_is_started_beside_a_program_that_runs() -> None:
+def test_a_running_program_is_not_started_again() -> None:
     systemd = Systemd("running")
     with pytest.raises(units.UnitError, match=f"u has been running since {SINCE}, expected it not to be running"):
         units.start("u", PROGRAM, systemd)
     assert systemd.told == []
 
 
-def test_what_is_left_of_an_earlier_run_is_cleared() -> None:
+def test_leftovers_of_an_earlier_run_are_cleared() -> None:
     systemd = Systemd("failed", "failed", "absent", "running")
     assert units.start("u", PROGRAM, systemd).state == "running"
     assert [command[:2] for command in systemd.told] == [["systemctl", "reset-failed"], ["systemd-run", "--unit=u"]]
 
 
-def test_a_stopped_program_is_forgotten() -> None:
+def test_a_stopped_unit_is_removed() -> None:
     systemd = Systemd("running", "failed", "absent")
     assert units.stop("u", systemd).state == "absent"
     assert [command[1] for command in systemd.told] == ["stop", "reset-failed"]
 
 
-def test_a_program_that_does_not_go_is_told() -> None:
+def test_a_program_that_does_not_stop_is_reported() -> None:
     with pytest.raises(units.UnitError, match="u is running after it was stopped"):
         units.stop("u", Systemd("running"))
 
 
-def test_the_end_is_waited_for() -> None:
+def test_the_exit_is_waited_for() -> None:
     assert units.wait("u", 60, Systemd("running", "running", "failed")).exit_status == 1
 
 
-def test_waiting_has_a_bound() -> None:
+def test_waiting_times_out() -> None:
     with pytest.raises(units.UnitError, match=r"u is still running after 0\.1 s, expected it to finish"):
         units.wait("u", 0.1, Systemd("running"))
 
@@ -117,18 +117,18 @@ def arguments(state: str, **changes: Any) -> dict[str, Any]:
         ("finished", "running", "running"),
     ],
 )
-def test_check_mode_tells_the_outcome_and_does_nothing(state: str, shown: str, after: str) -> None:
+def test_check_mode_predicts_the_outcome_and_changes_nothing(state: str, shown: str, after: str) -> None:
     systemd = Systemd(shown)
     before, found = units.apply(arguments(state), True, systemd)
     assert (before.state, found.state, systemd.told) == (shown, after, [])
 
 
-def test_check_mode_refuses_as_the_run_would() -> None:
+def test_check_mode_fails_as_a_real_run_would() -> None:
     with pytest.raises(units.UnitError, match="expected it not to be running"):
         units.apply(arguments("started"), True, Systemd("running"))
 
 
-def test_stopping_what_is_not_there_changes_nothing() -> None:
+def test_stopping_an_absent_unit_changes_nothing() -> None:
     systemd = Systemd("absent")
     before, after = units.apply(arguments("stopped"), False, systemd)
     assert before == after

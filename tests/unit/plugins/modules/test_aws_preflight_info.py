@@ -17,7 +17,7 @@ class Ended(Exception):
 
 
 class Module:
-    """Stand-in for AnsibleAWSModule that remembers how it was left."""
+    """A fake AnsibleAWSModule that records how it exited."""
 
     def __init__(self, **params: Any) -> None:
         self.params = params

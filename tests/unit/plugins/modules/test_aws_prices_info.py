@@ -1,4 +1,4 @@
-"""The module that asks for prices, with a price list that answers as AWS's does."""
+"""The module that queries prices, against a fake of AWS's Price List API."""
 
 from __future__ import annotations
 
@@ -13,20 +13,20 @@ from typing import Any
 import boto3
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import (
-    OTHER_QUESTIONS,
-    instance_question,
-    volume_question,
+    OTHER_QUERIES,
+    instance_query,
+    volume_query,
 )
 from ansible_collections.lambdafs.cluster.plugins.modules.aws_prices_info import prices_of
 from werkzeug.serving import make_server
 
 from lab.price_list import PriceList
 
-QUESTIONS = [instance_question("r5.4xlarge"), volume_question("gp3"), *OTHER_QUESTIONS]
+QUERIES = [instance_query("r5.4xlarge"), volume_query("gp3"), *OTHER_QUERIES]
 
 
 class Module:
-    """Stand-in for AnsibleAWSModule whose clients ask the list at an address."""
+    """A fake AnsibleAWSModule whose clients query the price list at an address."""
 
     region = "us-east-1"
     atomic_move = staticmethod(os.replace)
@@ -58,26 +58,26 @@ def port() -> Iterator[int]:
     server.server_close()
 
 
-def test_aws_is_asked_for_a_price_once_a_day(port: int, tmp_path: Path) -> None:
+def test_a_price_is_queried_once_a_day(port: int, tmp_path: Path) -> None:
     path = tmp_path / "state" / "prices.json"
     module: Any = Module(port, path)
-    expected = prices_of(module, QUESTIONS)
-    assert (expected["instances"], module.asked) == ({"r5.4xlarge": 1.008}, len(QUESTIONS))
-    assert not path.exists()  # a deployment that has no folder yet gets none by this
+    expected = prices_of(module, QUERIES)
+    assert (expected["instances"], module.asked) == ({"r5.4xlarge": 1.008}, len(QUERIES))
+    assert not path.exists()  # a missing state directory is not created
     path.parent.mkdir()
     module.check_mode = True
-    prices_of(module, QUESTIONS)
+    prices_of(module, QUERIES)
     assert not path.exists()
     module.check_mode, module.asked = False, 0
-    assert prices_of(module, QUESTIONS) == prices_of(module, QUESTIONS) == expected
-    assert module.asked == len(QUESTIONS)
-    more = prices_of(module, [*QUESTIONS, instance_question("t3.small")])
+    assert prices_of(module, QUERIES) == prices_of(module, QUERIES) == expected
+    assert module.asked == len(QUERIES)
+    more = prices_of(module, [*QUERIES, instance_query("t3.small")])
     assert more["instances"] == {"r5.4xlarge": 1.008, "t3.small": pytest.approx(0.0208)}
-    assert module.asked == len(QUESTIONS) + 1
+    assert module.asked == len(QUERIES) + 1
 
     kept = json.loads(path.read_text(encoding="ascii"))
     for change in ({"since": time.time() - 24 * 60 * 60}, {"region": "eu-west-1"}):
         path.write_text(json.dumps({**kept, **change}), encoding="ascii")
         module.asked = 0
-        assert prices_of(module, QUESTIONS) == expected
-        assert module.asked == len(QUESTIONS)
+        assert prices_of(module, QUERIES) == expected
+        assert module.asked == len(QUERIES)

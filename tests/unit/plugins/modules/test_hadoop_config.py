@@ -32,15 +32,15 @@ def ndb(path: Path, **more: Any) -> dict[str, Any]:
     }
 
 
-def test_a_file_is_made_once_with_its_mode(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_file_is_created_once_with_its_mode(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "ndb-config.properties"
     planned = run(capsys, **ndb(path, _ansible_check_mode=True))
     assert planned["changed"]
     assert not path.exists()
-    made = run(capsys, **ndb(path))
-    assert made["changed"]
-    assert made["properties"] == ["com.mysql.clusterj.database", PASSWORD]
-    assert made["diff"] == planned["diff"]
+    created = run(capsys, **ndb(path))
+    assert created["changed"]
+    assert created["properties"] == ["com.mysql.clusterj.database", PASSWORD]
+    assert created["diff"] == planned["diff"]
     assert path.stat().st_mode & 0o777 == 0o640
     assert path.read_text(encoding="ascii") == f"com.mysql.clusterj.database=hops\n{PASSWORD}=hunter2hunter2\n"
     assert not run(capsys, **ndb(path))["changed"]
@@ -53,7 +53,7 @@ def test_another_mode_is_a_change(tmp_path: Path, capsys: pytest.CaptureFixture[
     assert path.stat().st_mode & 0o777 == 0o600
 
 
-def test_a_new_file_is_its_owners_alone(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_new_file_is_accessible_only_to_its_owner(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "ndb-config.properties"
     run(capsys, **ndb(path, mode=None))
     assert path.stat().st_mode & 0o777 == 0o600
@@ -72,7 +72,7 @@ def test_secrets_are_in_no_result_and_no_log(
     assert f"{PASSWORD}=(hidden), new" in result["diff"]["after"]
 
 
-def test_xml_keeps_what_is_not_given(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_xml_keeps_other_properties(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "core-site.xml"
     path.write_text(
         "<configuration>\n<!-- ours --><property><name>own</name><value>1</value></property>\n</configuration>\n",
@@ -92,7 +92,7 @@ def test_xml_keeps_what_is_not_given(tmp_path: Path, capsys: pytest.CaptureFixtu
         (b"<configuration>\xff</configuration>", "expected UTF-8: fix it or move it away"),
     ],
 )
-def test_a_file_that_cannot_be_read_is_left_alone(
+def test_a_file_that_cannot_be_read_is_unchanged(
     content: bytes, message: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     path = tmp_path / "hdfs-site.xml"
@@ -103,7 +103,7 @@ def test_a_file_that_cannot_be_read_is_left_alone(
     assert path.read_bytes() == content
 
 
-def test_a_missing_directory_is_said(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_missing_directory_is_reported(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "etc/hadoop/core-site.xml"
     assert run(capsys, path=str(path), format="xml", properties={}, _ansible_check_mode=True)["changed"]
     result = run(capsys, path=str(path), format="xml", properties={})
@@ -115,12 +115,12 @@ def test_several_files_are_written_at_once(tmp_path: Path, capsys: pytest.Captur
     files = [ndb(tmp_path / "ndb-config.properties"), site]
     planned = run(capsys, files=files, mode="0644", _ansible_check_mode=True)
     assert list(tmp_path.iterdir()) == []
-    made = run(capsys, files=files, mode="0644")
-    assert made["files"] == planned["files"] == {file["path"]: sorted(file["properties"]) for file in files}
+    created = run(capsys, files=files, mode="0644")
+    assert created["files"] == planned["files"] == {file["path"]: sorted(file["properties"]) for file in files}
     assert [(tmp_path / name).stat().st_mode & 0o777 for name in ("ndb-config.properties", "core-site.xml")] == [
         0o640,
         0o644,
     ]
-    assert "hunter2" not in json.dumps(made)
+    assert "hunter2" not in json.dumps(created)
     again = run(capsys, files=files, mode="0644")
     assert (again["changed"], again["diff"], list(again["files"].values())) == (False, [], [[], []])

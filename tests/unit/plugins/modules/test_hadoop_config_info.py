@@ -50,7 +50,7 @@ def test_a_file_is_compared_and_stays(tmp_path, capsys, text, expected, differs)
 
 
 @pytest.mark.parametrize("expected", [PROPERTIES, LINE, {"content": ""}, {"block": ""}, {"state": "file"}])
-def test_what_is_no_file_differs(tmp_path, capsys, expected):
+def test_a_path_that_is_not_a_file_differs(tmp_path, capsys, expected):
     paths = [str(tmp_path / "missing"), str(tmp_path)]
     assert run(hadoop_config_info, capsys, files=[{"path": path, **expected} for path in paths])["differing"] == paths
     assert list(tmp_path.iterdir()) == []

@@ -1,4 +1,4 @@
-"""The modules that ask a management server, where there is none, and the configuration where nothing is installed."""
+"""The modules that query a management server, without one, and the configuration before installation."""
 
 from __future__ import annotations
 
@@ -31,13 +31,13 @@ def config(root: Path, **more: Any) -> dict[str, Any]:
     }
 
 
-def test_info_reports_that_nobody_answers() -> None:
+def test_info_reports_that_no_server_responds() -> None:
     found = run_module(ndb_cluster_info, **NOBODY)
     assert "failed" not in found
     assert (found["nodes"], found["met"], found["config_generation"]) == ([], False, None)
 
 
-def test_info_fails_when_nobody_answers_in_time() -> None:
+def test_info_fails_if_no_server_responds_in_time() -> None:
     found = run_module(ndb_cluster_info, **NOBODY, wait_for="answering", timeout=0)
     assert found["failed"]
     assert "no management server responds (127.0.0.1:1:" in found["msg"]
@@ -47,7 +47,7 @@ def test_info_in_check_mode_does_not_fail() -> None:
     assert "failed" not in run_module(ndb_cluster_info, **NOBODY, wait_for="started", _ansible_check_mode=True)
 
 
-def test_info_tells_a_wrong_connectstring() -> None:
+def test_info_reports_a_wrong_connectstring() -> None:
     assert run_module(ndb_cluster_info, connectstring="host:port")["msg"].startswith("connectstring: 'host:port' found")
 
 
@@ -67,17 +67,19 @@ def test_a_first_configuration_is_planned_in_check_mode_with_its_diff(tmp_path: 
 
 
 @pytest.mark.parametrize(
-    ("changes", "said"),
+    ("changes", "message"),
     [
         ({"replicas": 3}, "2 data nodes found, expected a multiple of 3 replicas"),
         ({"memory_mb": 1024, "parameters": {"DataMemory": "2G"}}, "use a larger VM"),
         ({"deployments": 9000}, "expected at most 20320"),
     ],
 )
-def test_what_cannot_be_is_refused_in_one_line(tmp_path: Path, changes: dict[str, Any], said: str) -> None:
+def test_an_impossible_configuration_is_rejected_in_one_line(
+    tmp_path: Path, changes: dict[str, Any], message: str
+) -> None:
     found = run_module(ndb_config, **config(tmp_path, **changes))
     assert found["failed"]
-    assert said in found["msg"]
+    assert message in found["msg"]
     assert "\n" not in found["msg"]
     assert list(tmp_path.iterdir()) == []
 
@@ -97,14 +99,14 @@ def test_a_resized_vm_keeps_what_only_an_initial_restart_would_change(
     larger = {**before, "memory_mb": 131072, "cpus": 16}
     found = run_module(ndb_config, **larger, _ansible_check_mode=True)
     assert (found["parameters"]["NumCPUs"], found["restart"]) == ("8", "node")
-    said = capsys.readouterr().err
-    assert "keep NumCPUs=8 although 16 fits their VMs" in said
-    assert "keep FragmentLogFileSize=160M although 1G fits their VMs, and a full redo log aborts writes" in said
+    output = capsys.readouterr().err
+    assert "keep NumCPUs=8 although 16 fits their VMs" in output
+    assert "keep FragmentLogFileSize=160M although 1G fits their VMs, and a full redo log aborts writes" in output
     confirmed = run_module(ndb_config, **larger, confirm_restart="initial", _ansible_check_mode=True)
     assert (confirmed["parameters"]["NumCPUs"], confirmed["restart"]) == ("16", "initial")
     assert capsys.readouterr().err == ""
-    asked = run_module(ndb_config, **{**larger, "parameters": {"NumCPUs": 16}})
-    assert "NumCPUs: 8 -> 16 needs an initial restart" in asked["msg"]
+    requested = run_module(ndb_config, **{**larger, "parameters": {"NumCPUs": 16}})
+    assert "NumCPUs: 8 -> 16 needs an initial restart" in requested["msg"]
 
 
 def test_a_rerun_after_a_stop_changes_nothing(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -15,9 +15,9 @@ from tests.unit.plugins.modules.running import run
 FILES = [{"name": name, "content": content} for name, content in files().items()]
 
 
-def arguments(folder: Path, **more: Any) -> dict[str, Any]:
-    """Arguments for an SQL node that is not there."""
-    socket = str(folder / "nobody.sock")
+def arguments(directory: Path, **more: Any) -> dict[str, Any]:
+    """Arguments for an SQL node that does not exist."""
+    socket = str(directory / "nobody.sock")
     return {"login_socket": socket, "database": "hopsfs", "deployments": 3, "files": FILES, **more}
 
 

@@ -27,12 +27,12 @@ def unit(folder: Path) -> list[dict[str, Any]]:
     ]
 
 
-def test_all_is_made_once_and_check_mode_says_the_same(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_everything_is_created_once_and_check_mode_agrees(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     files = unit(tmp_path)
     planned = run(capsys, *files, _ansible_check_mode=True)
     assert list(tmp_path.iterdir()) == []
-    made = run(capsys, *files)
-    assert planned["changed_paths"] == made["changed_paths"] == [file["path"] for file in files]
+    created = run(capsys, *files)
+    assert planned["changed_paths"] == created["changed_paths"] == [file["path"] for file in files]
     assert (tmp_path / "data").stat().st_mode & 0o777 == 0o750
     assert (tmp_path / "units/one.service").read_text(encoding="utf-8") == "ä = {{ 1 }}\n"
     assert (tmp_path / "units/one.service").stat().st_mode & 0o777 == 0o640
@@ -40,7 +40,7 @@ def test_all_is_made_once_and_check_mode_says_the_same(tmp_path: Path, capsys: p
     assert (again["changed"], again["changed_paths"], again["diff"]) == (False, [], [])
 
 
-def test_only_what_differs_is_changed_and_shown(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_only_differing_files_are_changed_and_shown(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     directory, file = unit(tmp_path)
     run(capsys, directory, file)
     written = run(capsys, directory, {**file, "content": "new\n"})
@@ -50,7 +50,7 @@ def test_only_what_differs_is_changed_and_shown(tmp_path: Path, capsys: pytest.C
     assert [(shown["before"], shown["after"]) for shown in opened["diff"]] == [({"mode": "0750"}, {"mode": "0755"})]
 
 
-def test_a_link_gives_way_to_the_file_and_where_it_led_is_left_alone(
+def test_a_link_is_replaced_by_the_file_and_its_target_is_unchanged(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     (tmp_path / "theirs").write_text("theirs", encoding="ascii")
@@ -61,7 +61,7 @@ def test_a_link_gives_way_to_the_file_and_where_it_led_is_left_alone(
 
 
 @pytest.mark.parametrize(("state", "found"), [("file", "a directory"), ("directory", "not a directory")])
-def test_something_else_in_its_place_is_named(
+def test_another_file_type_at_the_path_is_reported(
     state: str, found: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     place = tmp_path / "place"

@@ -37,7 +37,7 @@ def config(root: Path, **more: Any) -> dict[str, Any]:
     }
 
 
-def test_info_without_a_condition_reports_what_is(capsys: pytest.CaptureFixture[str]) -> None:
+def test_info_without_a_condition_reports_the_state(capsys: pytest.CaptureFixture[str]) -> None:
     result = run(zookeeper_info, capsys, servers=NOBODY)
     assert "failed" not in result
     assert [server["state"] for server in result["servers"]] == ["unreachable"]
@@ -83,7 +83,7 @@ def test_config_is_written_once(tmp_path: Path, capsys: pytest.CaptureFixture[st
 
 
 @pytest.mark.skipif(Path.home() != Path("/root"), reason="files belong to root")
-def test_server_info_tells_whether_config_has_anything_to_do(
+def test_server_info_reports_whether_config_would_change_anything(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(basic.AnsibleModule, "run_command", lambda *_args, **_options: (0, "LoadState=not-found\n", ""))
@@ -134,7 +134,7 @@ def test_a_password_among_the_settings_is_written_and_shown_nowhere(
     assert "hunter2" not in str([results, logged, differences({"a.password": "hunter2"}, {})])
 
 
-def test_the_ensemble_is_asked_for_what_the_state_says() -> None:
+def test_the_ensemble_is_reconfigured_according_to_the_state() -> None:
     live = parse_members(LINE)
     present = zookeeper_ensemble.planner({"state": "present", "members": [LINE.replace("server.1", "server.2")]})
     absent = zookeeper_ensemble.planner({"state": "absent", "ids": [7]})

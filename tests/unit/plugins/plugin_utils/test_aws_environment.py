@@ -29,7 +29,7 @@ def test_precedence(files, variables, region):
     assert default_region(files | variables) == region
 
 
-def test_an_unreadable_file_is_named(files, tmp_path):
+def test_an_unreadable_file_is_reported(files, tmp_path):
     (tmp_path / "config").write_text("[default]\nregion = eu-west-1\n", encoding="utf-16")
     with pytest.raises(ValueError, match=str(tmp_path / "config")):
         default_region(files)

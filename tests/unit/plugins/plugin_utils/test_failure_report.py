@@ -15,7 +15,7 @@ def instance(state: str, instance_type: str = "x9.large") -> dict[str, Any]:
     return {"id": "i-1", "state": state, "instance_type": instance_type, "tags": {"Component": "ZooKeeperVM"}}
 
 
-def test_what_is_billed_is_listed_by_tier() -> None:
+def test_billed_resources_are_listed_by_tier() -> None:
     resources = {"instances": [instance("running"), instance("pending"), instance("stopped")], "nat_gateways": [{}]}
     assert billed_lines(resources, OWNER, PRICES) == [
         "The run did not finish. Deployment one in us-east-1 still costs $1.25 per hour ($30.00 per day),"
@@ -30,7 +30,7 @@ def test_an_instance_without_a_known_price_is_still_reported() -> None:
     assert lines[-1] == "  Not included, because the price is unknown: y9.large of ZooKeeper"
 
 
-def test_nothing_billed_is_nothing_to_report() -> None:
+def test_no_billed_resources_produce_no_report() -> None:
     assert billed_lines({"instances": [instance("stopped")]}, OWNER, PRICES) == []
 
 

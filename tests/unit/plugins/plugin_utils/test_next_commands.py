@@ -45,7 +45,7 @@ def test_an_installed_collection(started: str, tmp_path: Path, monkeypatch: pyte
     assert playbooks == [started, "lambdafs.cluster.stop", "lambdafs.cluster.teardown"]
 
 
-def test_what_selects_the_deployment_is_in_every_command_and_the_scope_only_in_the_first() -> None:
+def test_deployment_options_are_in_every_command_and_the_scope_only_in_the_first() -> None:
     first, stop, _teardown = commands(
         {"AWS_PROFILE": "work", "AWS_SECRET_ACCESS_KEY": "hunter2"},
         inventory=("my hosts",),

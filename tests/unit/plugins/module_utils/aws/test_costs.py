@@ -1,4 +1,4 @@
-"""What a deployment costs: while it runs, while it is stopped, and before it is made."""
+"""What a deployment costs: while it runs, while it is stopped, and before it is created."""
 
 from __future__ import annotations
 
@@ -79,18 +79,18 @@ def test_a_stopped_deployment_costs_volumes_and_services(state: str) -> None:
     )
 
 
-def test_nothing_costs_nothing() -> None:
+def test_an_empty_deployment_costs_nothing() -> None:
     costs = aws_costs({}, "us-east-1")
     assert (costs["per_hour"], costs["tiers"], costs["unknown"]) == (0, [], [])
 
 
-def test_a_kept_address_is_paid_for_once() -> None:
+def test_an_elastic_ip_is_billed_once() -> None:
     resources = deployment("running")
     resources["instances"][1]["public_ip_address"] = "198.51.100.7"
     assert by_tier(aws_costs(resources, "us-east-1", PRICES))["ZooKeeper"] == pytest.approx(1.01)
 
 
-def test_what_has_no_known_price_is_named_and_not_counted_as_nothing() -> None:
+def test_an_unknown_price_is_reported_and_not_counted_as_zero() -> None:
     resources = {
         "instances": [{**vm("zk", "ZooKeeperVM", "running"), "instance_type": "q9.large"}],
         "volumes": [volume("vol-1", 10, "zk", iops=9000), volume("vol-2", 10, "zk", volume_type="io2")],
@@ -110,13 +110,13 @@ def test_an_unknown_region_has_no_prices() -> None:
     assert len(costs["unknown"]) == 12
 
 
-def test_the_shipped_list_counts_where_aws_was_not_asked() -> None:
+def test_the_shipped_prices_apply_if_aws_was_not_queried() -> None:
     costs = aws_costs({"instances": [vm("zk", "ZooKeeperVM", "running")]}, "us-east-1", {})
     assert costs["per_hour"] == pytest.approx(1.008)
     assert costs["source"].startswith("the collection's price list of 20")
 
 
-def test_what_is_planned_costs_what_it_costs_once_it_is_there() -> None:
+def test_planned_costs_equal_actual_costs() -> None:
     plan = [
         {"name": "ZooKeeper", "count": 1, "instance_type": "r5.4xlarge", "volume_gib": "100", "public_address": 1},
         {"name": "NDB data nodes", "count": "1", "instance_type": "r5.4xlarge", "volume_gib": 300},
@@ -130,7 +130,7 @@ def test_what_is_planned_costs_what_it_costs_once_it_is_there() -> None:
     assert planned == pytest.approx({**there, "ZooKeeper": 1.015, "NDB data nodes": 1.03})
 
 
-def test_the_lines_for_a_reader() -> None:
+def test_cost_lines() -> None:
     assert cost_lines(aws_costs({"instances": [vm("zk", "ZooKeeperVM", "running")]}, "us-east-1", PRICES)) == [
         "Costs: $1.00 per hour, $24.00 per day, based on AWS's price list",
         "  ZooKeeper  $1.000",

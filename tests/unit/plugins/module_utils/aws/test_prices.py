@@ -1,4 +1,4 @@
-"""The shipped prices, and questions to a price list that answers as AWS's does."""
+"""The shipped prices, and queries to a fake of AWS's Price List API."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from typing import Any
 import boto3
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import (
-    OTHER_QUESTIONS,
-    ask,
-    asked_prices,
-    instance_question,
+    OTHER_QUERIES,
+    instance_query,
     on_demand_prices,
     price_of,
+    query_price,
+    query_prices,
     shipped_prices,
-    volume_question,
+    volume_query,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
 from botocore.exceptions import ClientError
@@ -31,7 +31,7 @@ REGIONS = shipped_prices()["regions"]
 
 
 def refuse(_environ: dict[str, Any], start_response: Any) -> list[bytes]:
-    """What the price list says to somebody who may not ask it."""
+    """The response of the price list to a caller without permission."""
     start_response("400 Bad Request", [("Content-Type", "application/x-amz-json-1.1")])
     return [json.dumps({"__type": "AccessDeniedException", "message": "no policy allows it"}).encode()]
 
@@ -51,9 +51,9 @@ def client(request: pytest.FixtureRequest) -> Iterator[Any]:
     server.server_close()
 
 
-def test_the_price_list_tells_what_a_deployment_needs(client: Any) -> None:
-    questions = [instance_question("r5.4xlarge"), volume_question("gp3"), *OTHER_QUESTIONS]
-    assert asked_prices(client, "us-east-1", questions) == {
+def test_the_price_list_returns_the_prices_that_a_deployment_needs(client: Any) -> None:
+    queries = [instance_query("r5.4xlarge"), volume_query("gp3"), *OTHER_QUERIES]
+    assert query_prices(client, "us-east-1", queries) == {
         "instances": {"r5.4xlarge": 1.008},
         "volumes": {"gp3": 0.08},
         "nat_gateway": 0.045,
@@ -63,23 +63,23 @@ def test_the_price_list_tells_what_a_deployment_needs(client: Any) -> None:
     }
 
 
-def test_what_the_price_list_lacks_is_left_out(client: Any) -> None:
-    assert asked_prices(client, "us-east-1", [instance_question("r5.17xlarge"), volume_question("io9")]) == {}
+def test_prices_missing_from_the_list_are_omitted(client: Any) -> None:
+    assert query_prices(client, "us-east-1", [instance_query("r5.17xlarge"), volume_query("io9")]) == {}
 
 
-def test_one_question_tells_all_regions(client: Any) -> None:
-    assert ask(client, instance_question("r5.large")) == {
+def test_one_query_returns_all_regions(client: Any) -> None:
+    assert query_price(client, instance_query("r5.large")) == {
         region: prices["instances"]["r5"] for region, prices in REGIONS.items()
     }
 
 
 @pytest.mark.parametrize("client", [refuse], indirect=True)
-def test_a_refusal_is_the_callers(client: Any) -> None:
+def test_an_api_error_is_raised_to_the_caller(client: Any) -> None:
     with pytest.raises(ClientError, match="no policy allows it"):
-        asked_prices(client, "us-east-1", OTHER_QUESTIONS)
+        query_prices(client, "us-east-1", OTHER_QUERIES)
 
 
-def test_what_is_free_of_charge_is_no_price() -> None:
+def test_a_zero_price_is_ignored() -> None:
     dimensions = {"free": {"pricePerUnit": {"USD": "0.0"}}, "rest": {"pricePerUnit": {"USD": "0.08"}}}
     assert on_demand_prices({"terms": {"OnDemand": {"one": {"priceDimensions": dimensions}}}}) == {0.08}
 
@@ -119,7 +119,7 @@ def test_special_prices_win_and_the_others_stay() -> None:
     assert merged(general, {"instances": {"r5": 4.0}}) == {"instances": {"r5": 4.0, "t3": 2.0}, "nat_gateway": 3.0}
 
 
-def test_the_shipped_list_is_whole() -> None:
+def test_the_shipped_list_is_complete() -> None:
     assert {"us-east-1", "us-west-2", "eu-west-1", "eu-central-1"} < REGIONS.keys()
     for prices in REGIONS.values():
         assert price_of(prices, "instances", "r5.4xlarge")

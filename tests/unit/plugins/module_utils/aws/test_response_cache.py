@@ -1,4 +1,4 @@
-"""A file of AWS's answers gives them back for a day, and is worth nothing where it is damaged."""
+"""Cached AWS responses are valid for a day; a damaged cache is ignored."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import json
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import KEPT_SECONDS, recall
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import TTL_SECONDS, load
 
 KEPT = {"region": "us-east-1", "since": 100, "prices": {"eks_cluster": 0.1}}
 
@@ -14,8 +14,8 @@ KEPT = {"region": "us-east-1", "since": 100, "prices": {"eks_cluster": 0.1}}
 @pytest.mark.parametrize(
     ("text", "now", "holds"),
     [
-        (json.dumps(KEPT), 100 + KEPT_SECONDS - 1, True),
-        (json.dumps(KEPT), 100 + KEPT_SECONDS, False),
+        (json.dumps(KEPT), 100 + TTL_SECONDS - 1, True),
+        (json.dumps(KEPT), 100 + TTL_SECONDS, False),
         (json.dumps(KEPT), 99, False),
         (json.dumps(KEPT | {"region": "eu-west-1"}), 100, False),
         (json.dumps(KEPT | {"since": "100"}), 100, False),
@@ -24,13 +24,13 @@ KEPT = {"region": "us-east-1", "since": 100, "prices": {"eks_cluster": 0.1}}
         *((text, 100, False) for text in ("", "{}", "[]", "null", "ä")),
     ],
 )
-def test_recall(tmp_path: Path, text: str, now: int, holds: bool) -> None:
+def test_cached_responses_are_loaded(tmp_path: Path, text: str, now: int, holds: bool) -> None:
     path = tmp_path / "prices.json"
     path.write_text(text, encoding="utf-8")
     nothing = {"region": "us-east-1", "since": now, "prices": {}}
-    assert recall(str(path), "us-east-1", now, "prices") == (KEPT if holds else nothing)
+    assert load(str(path), "us-east-1", now, "prices") == (KEPT if holds else nothing)
 
 
 @pytest.mark.parametrize("path", [None, "/nonexistent/prices.json"])
-def test_without_a_file_nothing_is_known(path: str | None) -> None:
-    assert recall(path, "us-east-1", 0, "prices")["prices"] == {}
+def test_without_a_file_the_cache_is_empty(path: str | None) -> None:
+    assert load(path, "us-east-1", 0, "prices")["prices"] == {}

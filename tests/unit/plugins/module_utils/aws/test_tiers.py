@@ -68,7 +68,7 @@ def test_every_file_lists_the_tier(tier: Tier) -> None:
     [("cache-{index}", {START}), ("", {SCALING_GROUPS, SCALING_OPTIONS})],
     ids=["instances", "Auto Scaling group"],
 )
-def test_each_file_that_lacks_a_tier_is_named(vm_name: str, files: set[str]) -> None:
+def test_each_file_that_lacks_a_tier_is_reported(vm_name: str, files: set[str]) -> None:
     missing = missing_entries(Tier("cache", "cache", "CacheVM", "cache", vm_name))
     assert {line.partition(":")[0] for line in missing} == {SETTINGS, INVENTORY, STOP, *files}
 

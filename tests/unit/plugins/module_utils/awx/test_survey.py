@@ -37,12 +37,12 @@ def test_the_description_is_plain_text() -> None:
     assert found["question_description"] == "Replaces other. One of a or b."
 
 
-def test_a_wrong_name_is_told() -> None:
+def test_an_unknown_name_is_reported() -> None:
     with pytest.raises(ValueError, match="lambdafs_zookeper_count has no argument spec"):
         awx_survey(["lambdafs_zookeper_count"], {})
 
 
-def test_every_setting_can_be_asked_for() -> None:
+def test_every_setting_can_be_a_survey_question() -> None:
     specs = yaml.safe_load((ROOT / "roles/settings/meta/argument_specs.yml").read_text(encoding="utf-8"))
     options = specs["argument_specs"]["settings"]["options"]
     for found in awx_survey(list(options), options)["spec"]:

@@ -277,7 +277,7 @@ def test_every_format_up_to_the_current_one_opens(number, problem):
     assert backup.problem.removesuffix(" of the collection") == problem
 
 
-def test_what_a_drill_left_in_format_1_is_not_restored():
+def test_drill_tables_in_format_1_are_not_restored():
     names = ("db", "drill_db", "drill_drill_db", "drill_press")
     tables = [{"database": name, "name": "t", "rows": 1} for name in names]
     backup = format_1(databases=dict.fromkeys(names, ""), tables=tables)

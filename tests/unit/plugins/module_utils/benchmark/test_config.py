@@ -36,7 +36,7 @@ def test_config_names_every_follower() -> None:
     }
 
 
-def test_config_of_hopsfs_has_only_what_its_branch_knows() -> None:
+def test_config_of_hopsfs_has_only_the_keys_of_its_branch() -> None:
     assert set(files.benchmark_config({**FACTS, "system": "hopsfs"})) == {
         "namenodeEndpoint",
         "hdfsConfigFile",
@@ -72,12 +72,12 @@ def test_the_default_workload_is_that_of_the_paper() -> None:
     assert files.workload_problems(defaults()) == []
 
 
-def test_further_properties_come_last() -> None:
+def test_extra_properties_come_last() -> None:
     workload = files.benchmark_workload({**defaults(), "workload_extra": {"benchmark.random.seed": 7}})
     assert list(workload.items())[-1] == ("benchmark.random.seed", "7")
 
 
-def test_an_operation_that_is_left_out_has_no_share() -> None:
+def test_an_operation_that_is_skipped_has_no_share() -> None:
     settings = {**defaults(), "workload_percentages": {"read": 60, "create": "40.00"}}
     assert files.workload_problems(settings) == []
     assert files.benchmark_workload(settings)["interleaved.mkdir.percentage"] == "0"
@@ -96,7 +96,7 @@ def test_an_operation_that_is_left_out_has_no_share() -> None:
         ({}, "add up to 0, expected 100"),
     ],
 )
-def test_shares_that_the_utility_would_refuse(shares: dict[str, Any], message: str) -> None:
+def test_shares_that_the_utility_would_reject(shares: dict[str, Any], message: str) -> None:
     assert any(message in problem for problem in files.share_problems(shares))
 
 
@@ -112,11 +112,11 @@ def test_shares_that_the_utility_would_refuse(shares: dict[str, Any], message: s
         ("workload_distribution", "NORMAL"),
     ],
 )
-def test_numbers_that_the_utility_would_refuse(setting: str, value: object) -> None:
+def test_numbers_that_the_utility_would_reject(setting: str, value: object) -> None:
     [problem] = files.workload_problems({**defaults(), setting: value})
     assert problem.startswith(f"benchmark_{setting} is {value!r}, expected ")
 
 
-def test_a_property_with_a_setting_is_not_taken_from_the_further_ones() -> None:
+def test_extra_properties_cannot_override_a_setting() -> None:
     [problem] = files.workload_problems({**defaults(), "workload_extra": {"num.worker.threads": 8}})
     assert "num.worker.threads, expected none of these" in problem

@@ -11,7 +11,7 @@ HOSTVARS = {
 }
 
 
-def test_tiers_are_told_by_number_type_and_image() -> None:
+def test_tiers_are_described_by_count_type_and_image() -> None:
     facts = {"benchmark": "write", "tiers": {"zookeeper": ["zookeeper-0", "zookeeper-1", "elsewhere"], "ndb_sql": []}}
     assert manifest.benchmark_manifest(facts, HOSTVARS) == {
         "format": 1,
@@ -23,7 +23,7 @@ def test_tiers_are_told_by_number_type_and_image() -> None:
     }
 
 
-def test_secrets_are_taken_out_at_any_depth() -> None:
+def test_secrets_are_removed_at_any_depth() -> None:
     settings = {
         "lambdafs_ndb_password": "hidden",
         "lambdafs_ndb_user": "hops",
@@ -41,7 +41,7 @@ def test_secrets_are_taken_out_at_any_depth() -> None:
     }
 
 
-def test_what_is_given_is_not_changed() -> None:
+def test_the_input_is_not_modified() -> None:
     given = {"tiers": {}, "settings": {"password": "hidden"}}
     manifest.benchmark_manifest(given, {})
     assert given == {"tiers": {}, "settings": {"password": "hidden"}}

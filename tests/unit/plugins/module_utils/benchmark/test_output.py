@@ -52,7 +52,7 @@ NUMBERS = st.floats(0, 1e9).map(lambda number: round(number, 4))
 @seed(20261222)
 @settings(deadline=None, max_examples=100)
 @given(st.lists(st.tuples(NUMBERS, NUMBERS, NUMBERS)), st.text())
-def test_what_is_printed_is_read_whatever_stands_around_it(rows: list[tuple[float, float, float]], noise: str) -> None:
+def test_results_are_parsed_despite_surrounding_output(rows: list[tuple[float, float, float]], noise: str) -> None:
     lines = [f"{throughput} 1 2 0.5 3 4 {latency} {seconds}" for throughput, latency, seconds in rows]
     text = "\n".join(
         ["throughput (ops/sec), cache hits, cache misses", *lines, "", noise.replace("throughput", "").replace("T", "")]

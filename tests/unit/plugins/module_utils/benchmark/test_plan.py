@@ -1,4 +1,4 @@
-"""Named benchmarks: menu numbers, answers, and what is refused."""
+"""Named benchmarks: menu numbers, answers, and invalid requests."""
 
 from __future__ import annotations
 
@@ -94,10 +94,10 @@ def test_a_benchmark_with_trials_has_a_throughput() -> None:
         ("random_workload", "lambdafs", {"workload_percentages": {"read": 99}}, "add up to 99, expected 100"),
     ],
 )
-def test_what_is_refused(name: str, system: str, changes: dict[str, Any], message: str) -> None:
+def test_invalid_requests_are_rejected(name: str, system: str, changes: dict[str, Any], message: str) -> None:
     [problem] = plans.benchmark_problems(name, system, settings(**changes))
     assert message in problem
 
 
-def test_a_setting_that_the_benchmark_does_not_ask_for_is_not_looked_at() -> None:
+def test_a_setting_that_the_benchmark_does_not_use_is_ignored() -> None:
     assert plans.benchmark_problems("prewarm", "lambdafs", settings(trials=0, directories=[])) == []

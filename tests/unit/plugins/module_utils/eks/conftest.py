@@ -8,6 +8,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks import common
 
 @pytest.fixture(autouse=True)
 def impatience(monkeypatch: pytest.MonkeyPatch) -> None:
-    """AWS answers at once here."""
+    """The fake of AWS responds immediately."""
     monkeypatch.setattr(common, "POLL_INTERVAL", 0.01)
     monkeypatch.setattr(common, "ROLE_INTERVAL", 0.01)

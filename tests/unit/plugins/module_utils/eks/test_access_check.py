@@ -10,15 +10,15 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_check import ask, make_token
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_check import create_token, query_access
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight import Access
 
 from tests.openwhisk.certificate import self_signed
-from tests.unit.plugins.eks_answers import NAME, recorded
+from tests.unit.plugins.eks_responses import NAME, recorded
 
 
 class Api(BaseHTTPRequestHandler):
-    """Answers a review with what the token says."""
+    """Responds to an access review according to the token."""
 
     def do_POST(self) -> None:
         review = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
@@ -33,12 +33,12 @@ class Api(BaseHTTPRequestHandler):
         self.wfile.write(json.dumps({"status": {"allowed": bearer == "admin"}}).encode())
 
     def log_message(self, *_arguments: Any) -> None:
-        """Say nothing."""
+        """Log nothing."""
 
 
 @pytest.fixture(scope="module")
 def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, Any]]:
-    """What DescribeCluster tells of a cluster whose API is served here over TLS."""
+    """The DescribeCluster response for a cluster whose API is served here over TLS."""
     certificate, key = self_signed(tmp_path_factory.mktemp("tls"))
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(certificate, key)
@@ -62,27 +62,27 @@ def described(endpoint: str, authority: bytes) -> dict[str, Any]:
         ("stranger", Access(401, words="Unauthorized")),
     ],
 )
-def test_the_answer_is_the_apis(cluster: dict[str, Any], token: str, expected: Access) -> None:
-    assert ask(cluster, token) == expected
+def test_the_access_is_what_the_api_reports(cluster: dict[str, Any], token: str, expected: Access) -> None:
+    assert query_access(cluster, token) == expected
 
 
-def test_an_api_with_another_authority_is_not_told_the_token(cluster: dict[str, Any], tmp_path: Path) -> None:
+def test_the_token_is_not_sent_to_an_api_with_another_ca(cluster: dict[str, Any], tmp_path: Path) -> None:
     other, _key = self_signed(tmp_path)
-    access = ask(described(cluster["endpoint"], other.read_bytes()), "admin")
+    access = query_access(described(cluster["endpoint"], other.read_bytes()), "admin")
     assert access.status == 0
     assert "CERTIFICATE_VERIFY_FAILED" in access.words
 
 
-def test_nobody_there_is_told(tmp_path: Path) -> None:
+def test_an_unreachable_api_is_reported(tmp_path: Path) -> None:
     certificate, _key = self_signed(tmp_path)
-    access = ask(described("https://127.0.0.1:1", certificate.read_bytes()), "admin")
+    access = query_access(described("https://127.0.0.1:1", certificate.read_bytes()), "admin")
     assert access.status == 0
     assert "refused" in access.words
 
 
-def test_a_token_is_a_signed_question_to_sts_for_one_cluster() -> None:
+def test_a_token_is_a_signed_sts_request_for_one_cluster() -> None:
     with recorded("sts") as sts:
-        token = make_token(sts, NAME)
+        token = create_token(sts, NAME)
     prefix, _, encoded = token.partition(".")
     url = base64.urlsafe_b64decode(encoded + "=" * (-len(encoded) % 4)).decode()
     assert prefix == "k8s-aws-v1"

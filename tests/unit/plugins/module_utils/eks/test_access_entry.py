@@ -6,7 +6,7 @@ import pytest
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_entry import ensure_entry, list_entries
 
-from tests.unit.plugins.eks_answers import ACCOUNT, NAME, TAGS, Exchange, recorded
+from tests.unit.plugins.eks_responses import ACCOUNT, NAME, TAGS, Exchange, recorded
 
 OPERATOR = f"arn:aws:iam::{ACCOUNT}:role/operator"
 ADMIN = "arn:aws:eks::aws:cluster-access-policy/AmazonEKSClusterAdminPolicy"
@@ -43,19 +43,19 @@ def described(policy: str = ADMIN, scope: dict[str, Any] | None = None, **differ
     ]
 
 
-def test_an_entry_that_is_as_wanted_is_left_alone() -> None:
+def test_a_matching_entry_is_unchanged() -> None:
     with recorded("eks", *described()) as client:
         result = ensure_entry(client, PARAMS, check_mode=False)
     assert (result.changed, result.before) == (False, result.after)
 
 
-def test_a_missing_one_is_made_with_its_policies() -> None:
-    made = {**NAMED, "type": "STANDARD", "tags": TAGS}
+def test_a_missing_entry_is_created_with_its_policies() -> None:
+    created = {**NAMED, "type": "STANDARD", "tags": TAGS}
     associated = {**NAMED, "policyArn": ADMIN, "accessScope": {"type": "cluster"}}
     with recorded(
         "eks",
         NOTHING,
-        ("create_access_entry", made, {"accessEntry": ENTRY}),
+        ("create_access_entry", created, {"accessEntry": ENTRY}),
         ("associate_access_policy", associated, {}),
         *described(),
     ) as client:
@@ -75,19 +75,19 @@ def test_policies_are_replaced_and_a_scope_is_changed() -> None:
         assert ensure_entry(client, PARAMS | {"policies": wanted}, check_mode=False).changed
 
 
-def test_policies_of_others_stay_when_asked() -> None:
+def test_foreign_policies_are_kept_on_request() -> None:
     params = PARAMS | {"purge_policies": False, "policies": []}
     with recorded("eks", *described(policy=VIEW)) as client:
         assert not ensure_entry(client, params, check_mode=False).changed
 
 
-def test_groups_change_with_the_name_that_there_is() -> None:
+def test_a_change_of_groups_keeps_the_user_name() -> None:
     update = {**NAMED, "kubernetesGroups": ["viewers"], "username": ENTRY["username"]}
     with recorded("eks", *described(), ("update_access_entry", update, {}), *described()) as client:
         assert ensure_entry(client, PARAMS | {"kubernetes_groups": ["viewers"]}, check_mode=False).changed
 
 
-def test_another_type_is_refused() -> None:
+def test_another_type_is_rejected() -> None:
     with (
         recorded("eks", *described(type="EC2_LINUX")) as client,
         pytest.raises(AnsibleAWSError, match="has type EC2_LINUX, which cannot be changed; expected STANDARD"),

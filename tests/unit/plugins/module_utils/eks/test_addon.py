@@ -11,7 +11,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.addon import 
     list_addons,
 )
 
-from tests.unit.plugins.eks_answers import NAME, ROLE, TAGS, Exchange, addon, recorded, update
+from tests.unit.plugins.eks_responses import NAME, ROLE, TAGS, Exchange, addon, recorded, update
 
 DRIVER = "aws-ebs-csi-driver"
 PARAMS: dict[str, Any] = {
@@ -39,20 +39,20 @@ def described(**differences: Any) -> Exchange:
 @pytest.mark.parametrize(
     "text", ['{"controller":{"extraVolumeTags":{"Project":"LambdaFS"}}}', addon()["configurationValues"]]
 )
-def test_an_addon_that_is_as_wanted_is_left_alone_however_its_json_is_spelled(text: str) -> None:
+def test_a_matching_addon_is_unchanged_whatever_its_json_formatting(text: str) -> None:
     with recorded("eks", described(configurationValues=text)) as client:
         assert not ensure_addon(client, PARAMS, check_mode=False).changed
 
 
-def test_a_missing_one_is_made() -> None:
-    made = ("create_addon", creation(PARAMS), {"addon": addon(status="CREATING")})
-    with recorded("eks", NOTHING, made, described(status="CREATING")) as client:
+def test_a_missing_addon_is_created() -> None:
+    created = ("create_addon", creation(PARAMS), {"addon": addon(status="CREATING")})
+    with recorded("eks", NOTHING, created, described(status="CREATING")) as client:
         assert ensure_addon(client, PARAMS, check_mode=False).changed
     assert creation(PARAMS)["resolveConflicts"] == "OVERWRITE"
     assert "addonVersion" not in creation(PARAMS)
 
 
-def test_an_update_names_everything_since_eks_forgets_the_rest() -> None:
+def test_an_update_sends_all_fields_because_eks_resets_the_rest() -> None:
     (call,) = changes(addon(), PARAMS | {"version": "v1.55.0-eksbuild.1", "configuration_values": None})
     assert call.arguments == {
         **NAMED,
@@ -63,26 +63,26 @@ def test_an_update_names_everything_since_eks_forgets_the_rest() -> None:
     }
 
 
-def test_a_configuration_that_is_no_json_is_replaced() -> None:
+def test_a_configuration_that_is_not_json_is_replaced() -> None:
     (call,) = changes(addon(configurationValues="controller: {}"), PARAMS)
     assert call.operation == "update_addon"
 
 
 def test_an_update_is_waited_for() -> None:
-    asked = {"updateId": "u-1", "name": NAME, "addonName": DRIVER}
+    requested = {"updateId": "u-1", "name": NAME, "addonName": DRIVER}
     with recorded(
         "eks",
         described(),
         described(),
         ("update_addon", None, update("InProgress")),
-        ("describe_update", asked, update()),
+        ("describe_update", requested, update()),
         described(status="UPDATING"),
         described(),
     ) as client:
         assert ensure_addon(client, PARAMS | {"version": "v2", "wait": True}, check_mode=False).changed
 
 
-def test_one_that_stays_degraded_is_told_with_its_cause() -> None:
+def test_a_degraded_addon_is_reported_with_its_cause() -> None:
     issues = {"issues": [{"code": "InsufficientNumberOfReplicas", "message": "no nodes"}]}
     degraded = described(status="DEGRADED", health=issues)
     with (
@@ -97,7 +97,7 @@ def test_check_mode_only_reads() -> None:
         assert ensure_addon(client, PARAMS, check_mode=True).changed
 
 
-def test_deleting_may_keep_what_runs() -> None:
+def test_deleting_can_preserve_the_running_pods() -> None:
     gone = ("delete_addon", {**NAMED, "preserve": True}, {"addon": addon(status="DELETING")})
     with recorded("eks", described(), gone) as client:
         assert ensure_addon(client, PARAMS | {"state": "absent", "preserve": True}, check_mode=False).changed

@@ -11,7 +11,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.cluster impor
     list_clusters,
 )
 
-from tests.unit.plugins.eks_answers import ARN, NAME, ROLE, TAGS, Exchange, cluster, recorded, update
+from tests.unit.plugins.eks_responses import ARN, NAME, ROLE, TAGS, Exchange, cluster, recorded, update
 
 PARAMS: dict[str, Any] = {
     "name": NAME,
@@ -39,36 +39,36 @@ def described(**differences: Any) -> Exchange:
     return ("describe_cluster", {"name": NAME}, {"cluster": cluster(**differences)})
 
 
-def test_a_cluster_that_is_as_wanted_is_left_alone() -> None:
+def test_a_matching_cluster_is_unchanged() -> None:
     with recorded("eks", described()) as client:
         result = ensure_cluster(client, PARAMS, check_mode=False)
     assert (result.changed, result.before) == (False, result.after)
 
 
-def test_what_is_not_asked_for_is_left_alone() -> None:
+def test_unspecified_options_are_unchanged() -> None:
     optional = ("version", "security_groups", "endpoint_public_access", "logging", "authentication_mode", "tags")
     params = PARAMS | dict.fromkeys((*optional, "endpoint_private_access", "public_access_cidrs"))
     with recorded("eks", described(version="1.29", tags={"more": "tags"})) as client:
         assert not ensure_cluster(client, params, check_mode=False).changed
 
 
-def test_a_missing_cluster_is_made_and_not_waited_for() -> None:
-    made = ("create_cluster", creation(PARAMS), {"cluster": cluster(status="CREATING")})
-    with recorded("eks", NOTHING, made, described(status="CREATING")) as client:
+def test_a_missing_cluster_is_created_without_waiting() -> None:
+    created = ("create_cluster", creation(PARAMS), {"cluster": cluster(status="CREATING")})
+    with recorded("eks", NOTHING, created, described(status="CREATING")) as client:
         result = ensure_cluster(client, PARAMS, check_mode=False)
     assert result.changed
     assert result.as_dict("cluster")["cluster"]["status"] == "CREATING"
     assert "logging" not in creation(PARAMS)
 
 
-def test_a_made_cluster_is_waited_for() -> None:
-    made = ("create_cluster", None, {"cluster": cluster(status="CREATING")})
-    with recorded("eks", NOTHING, made, described(status="CREATING"), described()) as client:
+def test_a_new_cluster_is_waited_for() -> None:
+    created = ("create_cluster", None, {"cluster": cluster(status="CREATING")})
+    with recorded("eks", NOTHING, created, described(status="CREATING"), described()) as client:
         result = ensure_cluster(client, PARAMS | {"wait": True}, check_mode=False)
     assert result.as_dict("cluster")["cluster"]["status"] == "ACTIVE"
 
 
-def test_an_answer_that_was_lost_is_no_error() -> None:
+def test_a_lost_response_is_not_an_error() -> None:
     taken = ("create_cluster", None, "ResourceInUseException: Cluster already exists")
     with recorded("eks", NOTHING, taken, described(), described()) as client:
         assert ensure_cluster(client, PARAMS, check_mode=False).changed
@@ -86,15 +86,15 @@ def test_an_answer_that_was_lost_is_no_error() -> None:
         "IAM role's policy must include the `ec2:DescribeSubnets` action",
     ],
 )
-def test_a_role_that_eks_does_not_know_yet_is_asked_for_again(words: str) -> None:
+def test_creation_is_retried_until_the_role_has_propagated(words: str) -> None:
     unknown = ("create_cluster", None, f"InvalidParameterException: {words}")
-    made = ("create_cluster", None, {"cluster": cluster(status="CREATING")})
-    with recorded("eks", NOTHING, unknown, made, described(status="CREATING")) as client:
+    created = ("create_cluster", None, {"cluster": cluster(status="CREATING")})
+    with recorded("eks", NOTHING, unknown, created, described(status="CREATING")) as client:
         assert ensure_cluster(client, PARAMS, check_mode=False).changed
 
 
 @pytest.mark.parametrize("words", ["The subnet ID 'subnet-0a' does not exist", "unsupported Kubernetes version 1.24"])
-def test_what_no_waiting_mends_is_told_at_once(words: str) -> None:
+def test_a_permanent_error_is_reported_at_once(words: str) -> None:
     wrong = ("create_cluster", None, f"InvalidParameterException: {words}")
     with recorded("eks", NOTHING, wrong) as client, pytest.raises(AnsibleAWSError, match=words):
         ensure_cluster(client, PARAMS, check_mode=False)
@@ -155,15 +155,15 @@ def test_every_kind_of_change_is_a_call_of_its_own_and_the_version_comes_last() 
 
 
 def test_an_update_is_waited_for_before_the_next() -> None:
-    asked = {"updateId": "u-1", "name": NAME}
+    requested = {"updateId": "u-1", "name": NAME}
     with recorded(
         "eks",
         described(),
         described(status="UPDATING"),
         described(),
         ("update_cluster_config", None, update("InProgress")),
-        ("describe_update", asked, update("InProgress")),
-        ("describe_update", asked, update()),
+        ("describe_update", requested, update("InProgress")),
+        ("describe_update", requested, update()),
         ("update_cluster_version", None, update("InProgress")),
         described(status="UPDATING"),
     ) as client:
@@ -171,7 +171,7 @@ def test_an_update_is_waited_for_before_the_next() -> None:
     assert result.changed
 
 
-def test_an_update_that_fails_is_told_in_the_words_of_eks() -> None:
+def test_a_failed_update_is_reported_with_the_eks_message() -> None:
     error = {"errorCode": "SubnetNotFound", "errorMessage": "no such subnet"}
     with (
         recorded(
@@ -194,16 +194,16 @@ def test_an_update_that_fails_is_told_in_the_words_of_eks() -> None:
         ({"role_arn": f"{ROLE}-other"}, "cannot be changed; expected .*-other"),
     ],
 )
-def test_what_aws_never_does_is_refused_before_any_call(difference: dict[str, str], words: str) -> None:
+def test_an_unsupported_change_is_rejected_before_any_call(difference: dict[str, str], words: str) -> None:
     with recorded("eks", described()) as client, pytest.raises(AnsibleAWSError, match=words):
         ensure_cluster(client, PARAMS | difference, check_mode=False)
 
 
-def test_a_cluster_that_does_not_come_up_says_why() -> None:
+def test_a_failed_creation_reports_its_cause() -> None:
     failed = described(status="FAILED", health={"issues": [{"code": "AccessDenied", "message": "no role"}]})
-    made = ("create_cluster", None, {"cluster": cluster(status="CREATING")})
+    created = ("create_cluster", None, {"cluster": cluster(status="CREATING")})
     with (
-        recorded("eks", NOTHING, made, failed) as client,
+        recorded("eks", NOTHING, created, failed) as client,
         pytest.raises(AnsibleAWSError, match=r"is FAILED \(AccessDenied: no role\).*expected ACTIVE"),
     ):
         ensure_cluster(client, PARAMS | {"wait": True}, check_mode=False)
@@ -218,14 +218,14 @@ def test_deleting_waits_until_the_cluster_is_gone() -> None:
         assert not ensure_cluster(client, params, check_mode=False).changed
 
 
-def test_all_clusters_are_listed_page_after_page_and_a_vanished_one_is_left_out() -> None:
+def test_listing_paginates_and_skips_a_deleted_cluster() -> None:
     with recorded("eks", ("list_clusters", {}, {"clusters": [], "nextToken": "t"}), LAST_PAGE, described()) as client:
         assert [found["name"] for found in list_clusters(client, {"names": []})] == [NAME]
     with recorded("eks", NOTHING) as client:
         assert list_clusters(client, {"names": [NAME]}) == []
 
 
-def test_a_refusal_is_told_with_its_call() -> None:
+def test_an_error_names_its_call() -> None:
     denied = ("describe_cluster", {"name": NAME}, "AccessDeniedException: not you")
     with recorded("eks", denied) as client, pytest.raises(AnsibleAWSError, match=r"call describe_cluster.*not you"):
         ensure_cluster(client, PARAMS, check_mode=False)

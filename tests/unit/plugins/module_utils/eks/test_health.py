@@ -19,12 +19,12 @@ def node(name: str, ready: str, group: str = "core-nodes") -> dict[str, Any]:
     }
 
 
-def test_what_is_active_is_no_problem() -> None:
+def test_active_resources_have_no_problems() -> None:
     addon = {"addon_name": "coredns", "status": "ACTIVE"}
     assert eks_problems([GROUP], [addon], ["core-nodes"], ["coredns"]) == []
 
 
-def test_what_is_missing_or_unwell_is_a_line_each() -> None:
+def test_each_missing_or_unhealthy_resource_is_one_line() -> None:
     issue = {"code": "AccessDenied", "message": "no role"}
     addon = {"addon_name": "coredns", "status": "DEGRADED", "health": {"issues": [issue]}}
     assert eks_problems([], [addon], ["core-nodes"], ["coredns"]) == [
@@ -34,11 +34,11 @@ def test_what_is_missing_or_unwell_is_a_line_each() -> None:
     ]
 
 
-def test_enough_ready_nodes_are_no_problem() -> None:
+def test_enough_ready_nodes_are_not_a_problem() -> None:
     assert node_problems([node("a", "True"), node("b", "True"), node("c", "Unknown")], [GROUP]) == []
 
 
-def test_too_few_ready_nodes_are_named() -> None:
+def test_too_few_ready_nodes_are_reported() -> None:
     (line,) = node_problems([node("a", "True"), node("b", "False"), node("c", "True", "others")], [GROUP])
     assert line.startswith("node group core-nodes has 1 ready nodes; not ready: b; expected 2; see kubectl describe")
 

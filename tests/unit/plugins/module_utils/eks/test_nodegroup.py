@@ -12,7 +12,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup imp
     list_nodegroups,
 )
 
-from tests.unit.plugins.eks_answers import NAME, ROLE, TAGS, Exchange, nodegroup, recorded, update
+from tests.unit.plugins.eks_responses import NAME, ROLE, TAGS, Exchange, nodegroup, recorded, update
 
 PARAMS: dict[str, Any] = {
     "cluster_name": NAME,
@@ -50,15 +50,15 @@ def sizes(desired: int, least: int = 0, most: int = 6) -> dict[str, int]:
     return {"minSize": least, "maxSize": most, "desiredSize": desired}
 
 
-def test_a_node_group_that_is_as_wanted_is_left_alone() -> None:
+def test_a_matching_node_group_is_unchanged() -> None:
     with recorded("eks", described()) as client:
         result = ensure_nodegroup(client, PARAMS, check_mode=False)
     assert (result.changed, result.before) == (False, result.after)
 
 
-def test_a_missing_one_is_made_and_remembers_its_size() -> None:
-    made = ("create_nodegroup", creation(PARAMS), {"nodegroup": nodegroup(status="CREATING")})
-    with recorded("eks", NOTHING, made, described(status="CREATING")) as client:
+def test_a_missing_node_group_is_created_and_records_its_size() -> None:
+    created = ("create_nodegroup", creation(PARAMS), {"nodegroup": nodegroup(status="CREATING")})
+    with recorded("eks", NOTHING, created, described(status="CREATING")) as client:
         assert ensure_nodegroup(client, PARAMS, check_mode=False).changed
     assert creation(PARAMS)["tags"] == {**TAGS, "DesiredSize": "3"}
 
@@ -69,7 +69,7 @@ def test_a_missing_one_is_made_and_remembers_its_size() -> None:
         (3, "3", 3, 3),
         (5, "3", 3, 5),  # an autoscaler's
         (5, "3", 4, 4),  # the setting was changed
-        (5, None, 3, 3),  # nobody remembers
+        (5, None, 3, 3),  # no size was recorded
         (5, "3", None, 5),
         (9, "3", 3, 6),  # never outside the range
     ],
@@ -88,18 +88,18 @@ def test_a_start_restores_a_size_that_was_lowered(live: int, expected: int) -> N
     assert desired_size(PARAMS | {"restore_size": True}, found) == expected
 
 
-def test_without_a_tag_the_size_is_always_the_one_asked_for() -> None:
+def test_without_a_tag_the_requested_size_applies() -> None:
     assert desired_size(PARAMS | {"desired_size_tag": ""}, nodegroup(scalingConfig=sizes(5))) == 3
 
 
-def test_a_changed_size_is_asked_for_before_it_is_remembered() -> None:
+def test_a_changed_size_is_requested_before_it_is_recorded() -> None:
     calls = changes(nodegroup(), PARAMS | {"desired_size": 4})
     assert [call.operation for call in calls] == ["update_nodegroup_config", "tag_resource"]
     assert calls[0].arguments["scalingConfig"] == sizes(4)
     assert calls[1].arguments["tags"] == {"DesiredSize": "4"}
 
 
-def test_labels_taints_and_pace_change_in_one_call() -> None:
+def test_labels_taints_and_update_config_change_in_one_call() -> None:
     there = {"key": "old", "value": "x", "effect": "NO_SCHEDULE"}
     kept = {"key": "kept", "value": "a", "effect": "NO_EXECUTE"}
     params = PARAMS | {
@@ -119,7 +119,7 @@ def test_labels_taints_and_pace_change_in_one_call() -> None:
     }
 
 
-def test_the_version_follows_and_tags_are_removed_only_when_asked() -> None:
+def test_the_version_is_updated_and_tags_are_removed_only_on_request() -> None:
     tagged = nodegroup(tags={**TAGS, "DesiredSize": "3", "Other": "x", "aws:made": "by"})
     (version,) = changes(tagged, PARAMS | {"version": "1.35"})
     assert version.arguments == {**NAMED, "version": "1.35", "force": False}
@@ -127,7 +127,7 @@ def test_the_version_follows_and_tags_are_removed_only_when_asked() -> None:
     assert tags.arguments["tagKeys"] == ["Other"]
 
 
-def test_what_aws_never_changes_is_refused_with_what_there_is() -> None:
+def test_an_immutable_change_is_rejected_with_the_current_value() -> None:
     with (
         recorded("eks", described()) as client,
         pytest.raises(AnsibleAWSError, match=r"has disk_size 64, instance_types \['r5.xlarge'\], which cannot be"),
@@ -135,14 +135,14 @@ def test_what_aws_never_changes_is_refused_with_what_there_is() -> None:
         ensure_nodegroup(client, PARAMS | {"disk_size": 99, "instance_types": ["m5.large"]}, check_mode=False)
 
 
-def test_an_update_is_carried_out_and_waited_for() -> None:
-    asked = {"updateId": "u-1", "name": NAME, "nodegroupName": "core-nodes"}
+def test_an_update_is_applied_and_waited_for() -> None:
+    requested = {"updateId": "u-1", "name": NAME, "nodegroupName": "core-nodes"}
     with recorded(
         "eks",
         described(status="UPDATING"),
         described(status="DEGRADED"),
         ("update_nodegroup_config", {**NAMED, "scalingConfig": sizes(3, most=9)}, update("InProgress")),
-        ("describe_update", asked, update()),
+        ("describe_update", requested, update()),
         described(),
     ) as client:
         assert ensure_nodegroup(client, PARAMS | {"max_size": 9, "wait": True}, check_mode=False).changed
@@ -168,9 +168,13 @@ def test_node_groups_of_a_cluster_that_does_not_exist_are_none() -> None:
 
 
 def test_a_new_group_gets_its_disk_from_the_launch_template_and_records_the_size() -> None:
-    made = creation({**PARAMS, "launch_template": "ours"})
-    assert (made["launchTemplate"], made["tags"]["DiskSize"], "diskSize" in made) == ({"name": "ours"}, "64", False)
-    found = nodegroup(diskSize=None, launchTemplate={"name": "ours"}, tags=made["tags"])
+    created = creation({**PARAMS, "launch_template": "ours"})
+    assert (created["launchTemplate"], created["tags"]["DiskSize"], "diskSize" in created) == (
+        {"name": "ours"},
+        "64",
+        False,
+    )
+    found = nodegroup(diskSize=None, launchTemplate={"name": "ours"}, tags=created["tags"])
     assert changes(found, {**PARAMS, "purge_tags": True}) == []
     with pytest.raises(AnsibleAWSError, match="has disk_size 64, which cannot be changed"):
         changes(found, {**PARAMS, "disk_size": 128})

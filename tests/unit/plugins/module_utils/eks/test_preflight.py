@@ -19,13 +19,13 @@ VERSIONS = [
 SESSION = "arn:aws:sts::1:assumed-role/ops/me@example.com"
 
 
-def test_a_version_that_is_offered_is_no_problem() -> None:
+def test_a_supported_version_is_accepted() -> None:
     assert version_problem("1.35", VERSIONS, "us-east-1") is None
     assert version_warning("1.35", VERSIONS) is None
 
 
 @pytest.mark.parametrize("version", ["1.24", "2.0"])
-def test_a_version_that_is_not_offered_is_named_with_those_that_are(version: str) -> None:
+def test_an_unsupported_version_is_reported_with_the_supported_ones(version: str) -> None:
     assert version_problem(version, VERSIONS, "us-east-1") == (
         f"lambdafs_eks_version {version} is not offered by EKS in us-east-1; expected one of 1.35, 1.9; "
         "set lambdafs_eks_version"
@@ -33,11 +33,11 @@ def test_a_version_that_is_not_offered_is_named_with_those_that_are(version: str
     assert version_warning("2.0", VERSIONS) is None
 
 
-def test_a_version_that_costs_more_is_worth_a_word() -> None:
+def test_a_version_in_extended_support_is_a_warning() -> None:
     assert "charges a higher hourly price" in (version_warning("1.9", VERSIONS) or "")
 
 
-def test_a_new_cluster_cannot_know_access_by_a_config_map_alone() -> None:
+def test_a_new_cluster_cannot_use_only_config_map_authentication() -> None:
     assert "nodes cannot join a new cluster" in (authentication_problem("CONFIG_MAP") or "")
     assert authentication_problem("API_AND_CONFIG_MAP") is None
 
@@ -47,7 +47,7 @@ def test_the_role_behind_a_session_is_the_principal() -> None:
     assert principal_of("arn:aws:iam::1:user/ann") == "arn:aws:iam::1:user/ann"
 
 
-def test_a_principal_without_access_is_named_in_the_words_of_eks() -> None:
+def test_a_principal_without_access_is_reported_with_the_eks_message() -> None:
     problem = access_problem("eks", SESSION, Access(401), ["arn:aws:iam::1:role/boss"])
     assert problem == (
         "Your current IAM principal doesn't have access to Kubernetes objects on this cluster: arn:aws:iam::1:role/ops "
@@ -58,11 +58,11 @@ def test_a_principal_without_access_is_named_in_the_words_of_eks() -> None:
 
 
 @pytest.mark.parametrize("access", [Access(201, allowed=False), Access(403)])
-def test_a_principal_that_may_not_do_everything(access: Access) -> None:
+def test_a_principal_with_limited_access(access: Access) -> None:
     assert "lacks administrator access" in (access_problem("eks", SESSION, access, []) or "")
 
 
-def test_an_administrator_is_no_problem_and_silence_is_a_warning() -> None:
+def test_an_administrator_passes_and_no_response_is_a_warning() -> None:
     silence = Access(0, words="timed out")
     assert access_problem("eks", SESSION, Access(201, allowed=True), []) is None
     assert access_warning("eks", Access(201, allowed=True)) is None

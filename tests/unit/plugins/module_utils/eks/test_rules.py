@@ -53,5 +53,5 @@ def test_a_bad_setting_is_one_line(changed: dict[str, Any], expected: str) -> No
     assert expected in problem
 
 
-def test_a_tier_that_is_left_out_has_no_problem() -> None:
+def test_a_disabled_tier_has_no_problems() -> None:
     assert settings_rules.settings_problems(GOOD | {"lambdafs_eks": False, "lambdafs_eks_version": "x"}) == []

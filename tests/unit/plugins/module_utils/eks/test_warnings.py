@@ -20,7 +20,7 @@ def test_the_end_of_standard_support_is_announced_60_days_ahead(days_left: int, 
     assert warning is None if words is None else words in str(warning)
 
 
-def test_only_an_api_that_all_addresses_reach_is_a_warning() -> None:
+def test_only_an_api_open_to_all_addresses_is_a_warning() -> None:
     assert "set lambdafs_eks_endpoint_cidrs" in str(endpoint_warning("one", ["203.0.113.0/24", "0.0.0.0/0"]))
     assert endpoint_warning("one", ["203.0.113.0/24", "10.0.0.0/20"]) is None
 

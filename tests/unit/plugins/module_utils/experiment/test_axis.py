@@ -65,7 +65,7 @@ def test_an_axis_that_cannot_be_measured_is_rejected(text, expected):
     assert expected in problem
 
 
-def test_a_setting_of_the_benchmarks_leaves_the_deployment_alone():
+def test_a_benchmark_setting_does_not_change_the_deployment():
     found = points(LAMBDAFS + "settings: {threads: 9}\naxis: {threads: ['2', 4]}")
     assert [point["runs"][0]["settings"]["threads"] for point in found] == [4, 2]
     assert not any(point["reconfigure"] or point["properties"] or point["variables"] for point in found)
@@ -155,12 +155,12 @@ def test_ten_times_the_runs_and_trials_take_at_most_ten_times_the_work(tmp_path)
     """Counts function calls, which unlike seconds do not depend on the machine's load."""
 
     def cost(name, values, trials):
-        folder = measured(tmp_path / name, f"{LAMBDAFS}axis: {{threads: {list(range(1, values + 1))}}}")
-        for run in folder.glob("runs/*"):
+        directory = measured(tmp_path / name, f"{LAMBDAFS}axis: {{threads: {list(range(1, values + 1))}}}")
+        for run in directory.glob("runs/*"):
             (run / "follower-i-1.log").write_text(trial(9, 0) * trials, encoding="utf-8")
         tracemalloc.start()
         with cProfile.Profile() as profile:
-            assert len(report_of([folder])[0]) == values
+            assert len(report_of([directory])[0]) == values
         peak = tracemalloc.get_traced_memory()[1]
         tracemalloc.stop()
         return pstats.Stats(profile).total_calls, peak

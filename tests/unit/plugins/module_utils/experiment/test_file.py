@@ -34,7 +34,7 @@ def problems(text: str | bytes) -> list[str]:
     return caught.value.problems
 
 
-def test_what_the_file_leaves_out_has_defaults() -> None:
+def test_omitted_keys_have_defaults() -> None:
     found = read_experiment(FILE.encode(), "some/reads.yml")
     assert (found["name"], found["clients"], found["repetitions"], found["warmups"]) == ("reads", [1, 4], 3, 1)
     assert found["operations"]["write"] == {
@@ -50,7 +50,7 @@ def test_what_the_file_leaves_out_has_defaults() -> None:
     assert (found["operations"]["stat"]["threads"], found["operations"]["stat"]["shuffle"]) == (8, True)
 
 
-def test_operations_may_be_a_list_of_names_and_a_number_stand_for_a_list() -> None:
+def test_operations_may_be_a_list_of_names_and_a_number_may_replace_a_list() -> None:
     found = read_experiment(b"operations: [write, random_workload]\nclients: 2\n", "x.yml")
     assert (list(found["operations"]), found["clients"]) == (["write", "random_workload"], [2])
     assert found["operations"]["random_workload"]["workload_percentages"]["read"] == 71.84
@@ -62,7 +62,7 @@ def test_a_file_that_was_saved_on_windows_is_the_same(encoding: str) -> None:
     assert read_experiment(saved, "x.yml") == read_experiment(FILE.encode(), "x.yml")
 
 
-def test_another_encoding_is_named() -> None:
+def test_another_encoding_is_reported() -> None:
     (problem,) = problems("name: Größe\n".encode("cp1252"))
     assert problem == "x.yml has byte 0xf6 at 8, expected UTF-8: save it in that encoding"
 
@@ -191,7 +191,7 @@ VALUES: st.SearchStrategy[Any] = st.recursive(
         VALUES,
     )
 )
-def test_any_value_is_taken_or_refused_by_name(content: dict[str, Any]) -> None:
+def test_any_value_is_accepted_or_rejected_by_name(content: dict[str, Any]) -> None:
     try:
         found = read_experiment(yaml_dump({"operations": "write", "clients": 1} | content).encode(), "x.yml")
     except ExperimentError as error:

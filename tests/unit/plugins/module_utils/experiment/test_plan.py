@@ -1,4 +1,4 @@
-"""The runs of an experiment, and what is left of them beside a folder of results."""
+"""The runs of an experiment, and which are pending given a directory of results."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def definition(text: bytes = FILE) -> dict[str, Any]:
 
 
 def leave(folder: Path, run: dict[str, Any], minute: int, *problems: str) -> Path:
-    """What the role benchmark leaves of a run that took a minute."""
+    """The files that the role benchmark writes for a run of one minute."""
     own = folder / "runs" / f"2026-12-22T10{minute:02}00Z-{run['benchmark']}"
     own.mkdir(parents=True)
     outcome = {"phase": "ended", "problems": list(problems), "ended": f"2026-12-22T10:{minute + 1:02}:00Z"}
@@ -38,7 +38,7 @@ def runs(plan: dict[str, Any]) -> list[dict[str, Any]]:
     return [run for part in plan["systems"].values() for size in part["sizes"] for run in size["runs"]]
 
 
-def test_everything_is_left_of_an_experiment_without_results(tmp_path: Path) -> None:
+def test_all_runs_are_pending_without_results(tmp_path: Path) -> None:
     plan = plan_of(definition(), read_results(tmp_path))
     assert {key: plan[key] for key in ("total", "done", "left", "warmups", "preparations", "failed")} == {
         "total": 16,
@@ -73,7 +73,7 @@ def test_a_run_with_a_problem_or_without_a_manifest_is_repeated(tmp_path: Path) 
     assert plan_of(definition(), read_results(tmp_path))["done"] == 2
 
 
-def test_other_settings_or_another_deployment_are_measured_anew_and_another_timeout_is_not(tmp_path: Path) -> None:
+def test_other_settings_or_another_deployment_repeat_a_run_but_another_timeout_does_not(tmp_path: Path) -> None:
     for minute, run in enumerate(all_measurements(definition())):
         leave(tmp_path, run, minute)
     results = read_results(tmp_path)
@@ -89,14 +89,12 @@ def test_other_settings_or_another_deployment_are_measured_anew_and_another_time
 @seed(1)
 @settings(max_examples=50, deadline=None)
 @given(st.sets(st.integers(0, 15)))
-def test_what_is_done_and_what_is_left_are_all_there_is(
-    tmp_path_factory: pytest.TempPathFactory, done: set[int]
-) -> None:
-    folder = tmp_path_factory.mktemp("results")
+def test_every_run_is_either_done_or_pending(tmp_path_factory: pytest.TempPathFactory, done: set[int]) -> None:
+    directory = tmp_path_factory.mktemp("results")
     wanted = list(all_measurements(definition()))
     for number in done:
-        leave(folder, wanted[number], number)
-    plan = plan_of(definition(), read_results(folder))
+        leave(directory, wanted[number], number)
+    plan = plan_of(definition(), read_results(directory))
     left = [run["labels"] for run in runs(plan) if run["labels"]["repetition"]]
     assert len(left) == plan["left"] == 16 - len(done)
     assert [
@@ -104,7 +102,7 @@ def test_what_is_done_and_what_is_left_are_all_there_is(
     ] == []
 
 
-def test_a_series_by_namenode_deployments_begins_with_the_most_and_is_told_from_one_that_uses_all(
+def test_a_series_by_namenode_deployments_starts_with_the_largest_and_has_its_own_keys(
     tmp_path: Path,
 ) -> None:
     text = b"clients: 2\nsystems: lambdafs\nrepetitions: 1\noperations: write\n"
@@ -119,7 +117,7 @@ def test_a_series_by_namenode_deployments_begins_with_the_most_and_is_told_from_
     assert plan_of(all_four, [])["systems"]["lambdafs"]["sizes"][0]["properties"] == {}
 
 
-def test_paths_are_those_that_the_preparations_left(tmp_path: Path) -> None:
+def test_paths_come_from_the_preparation_runs(tmp_path: Path) -> None:
     for minute, run in enumerate(plan_of(definition(), [])["systems"]["hopsfs"]["prepare"]):
         output = leave(tmp_path, run, minute) / "output"
         output.mkdir()
@@ -131,7 +129,7 @@ def test_paths_are_those_that_the_preparations_left(tmp_path: Path) -> None:
     assert len(plan_of(definition(), results)["systems"]["lambdafs"]["prepare"]) == 2
 
 
-def test_what_runs_took_tells_how_long_the_rest_takes(tmp_path: Path) -> None:
+def test_past_runs_estimate_the_remaining_time(tmp_path: Path) -> None:
     one = definition(b"clients: [0, 2]\nrepetitions: 1\nwarmups: 0\noperations: write\nsystems: lambdafs\n")
     wanted = list(all_measurements(one))
     unknown = estimate(plan_of(one, []), [], {})

@@ -1,4 +1,4 @@
-"""Table, manifest and figure of experiments, from folders as runs leave them."""
+"""Table, manifest and figure of experiments, from the directories that runs write."""
 
 from __future__ import annotations
 
@@ -72,27 +72,27 @@ def test_the_table_has_a_row_for_each_run(tmp_path: Path) -> None:
     assert manifest["experiments"][0]["definition"]["operations"]["write"]["threads"] == 4
 
 
-def test_a_run_that_failed_is_in_no_mean_and_named(tmp_path: Path) -> None:
-    folder = measured(tmp_path / "one", TEXT)
-    file = folder / "runs" / "run-001" / "manifest.json"
+def test_a_failed_run_is_reported_and_excluded_from_the_mean(tmp_path: Path) -> None:
+    directory = measured(tmp_path / "one", TEXT)
+    file = directory / "runs" / "run-001" / "manifest.json"
     failed = json.loads(file.read_text(encoding="utf-8"))
     failed["outcome"]["problems"] = ["Lost connection to follower"]
     file.write_text(json.dumps(failed), encoding="utf-8")
-    rows, manifest = report_of([folder], PRICES)
+    rows, manifest = report_of([directory], PRICES)
     assert len(rows) == 15
     assert "run-001" not in {row.run for row in rows}
     assert manifest["experiments"][0]["runs_that_failed"] == ["run-001"]
     assert manifest["experiments"][0]["runs_without_result"] == 1
 
 
-def test_a_folder_without_results_is_refused(tmp_path: Path) -> None:
+def test_a_directory_without_results_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(ExperimentError, match=r"experiment\.json cannot be read, expected"):
         report_of([tmp_path])
-    folder = measured(tmp_path / "one", TEXT)
-    for file in folder.glob("runs/*/manifest.json"):
+    directory = measured(tmp_path / "one", TEXT)
+    for file in directory.glob("runs/*/manifest.json"):
         file.unlink()
     with pytest.raises(ExperimentError, match="has no run with a result, expected some"):
-        report_of([folder])
+        report_of([directory])
 
 
 def drawn(images: dict[str, bytes]) -> set[str]:
@@ -117,7 +117,7 @@ def test_the_figure_has_both_systems_and_is_the_same_for_the_same_results(tmp_pa
     assert experiment_figure.images_of(rows) == images
 
 
-def test_several_experiments_share_a_figure_and_the_mean_stands_in_for_percentiles(tmp_path: Path) -> None:
+def test_several_experiments_share_a_figure_and_the_mean_replaces_missing_percentiles(tmp_path: Path) -> None:
     one = measured(tmp_path / "one", TEXT)
     other = measured(tmp_path / "a-$b$", "operations: write\nclients: 5\nsystems: hopsfs\nname: other\n")
     rows, _ = report_of([one, other])
@@ -126,7 +126,7 @@ def test_several_experiments_share_a_figure_and_the_mean_stands_in_for_percentil
     assert {"lambdafs-latency_mean_ms", "hopsfs-latency_mean_ms"} <= found
 
 
-def test_a_series_by_namenode_deployments_is_drawn_by_them_and_with_none_by_clients(tmp_path: Path) -> None:
+def test_a_series_is_plotted_by_namenode_deployments_or_else_by_clients(tmp_path: Path) -> None:
     text = "operations: write\nsystems: lambdafs\n"
     several = measured(tmp_path / "deployments", text + "clients: 2\nnamenode_deployments: [1, 2, 4]\n")
     rows, _ = report_of([several])
@@ -140,7 +140,7 @@ def texts(figure: Any) -> str:
     return " ".join(text.get_text() for text in figure.findobj(lambda artist: hasattr(artist, "get_text")))
 
 
-def test_missing_matplotlib_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_missing_matplotlib_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     assert experiment_figure.figure_problem() == ""
     monkeypatch.setattr(experiment_figure, "HAS_MATPLOTLIB", False)
     assert experiment_figure.images_of([]) == {}
@@ -155,29 +155,29 @@ def change_manifests(folder: Path, **changes: Any) -> None:
         file.write_text(json.dumps(json.loads(file.read_text(encoding="utf-8")) | changes), encoding="utf-8")
 
 
-def test_failures_are_a_column_and_a_stored_run_with_too_many_is_in_no_mean(tmp_path: Path) -> None:
-    folder = measured(tmp_path / "one", TEXT)
-    (folder / "runs/run-000/follower-i-1.log").write_text(trial(0, 65536), encoding="utf-8")
-    (folder / "runs/run-001/follower-i-1.log").write_text(trial(999, 1), encoding="utf-8")
-    rows, manifest = report_of([folder])
+def test_failures_are_a_column_and_a_stored_run_with_too_many_is_excluded_from_the_mean(tmp_path: Path) -> None:
+    directory = measured(tmp_path / "one", TEXT)
+    (directory / "runs/run-000/follower-i-1.log").write_text(trial(0, 65536), encoding="utf-8")
+    (directory / "runs/run-001/follower-i-1.log").write_text(trial(999, 1), encoding="utf-8")
+    rows, manifest = report_of([directory])
     assert (rows[0].run, rows[0].successful_ops, rows[0].failed_ops, rows[1].failed_ops) == ("run-001", 999, 1, None)
     assert manifest["experiments"][0]["problems"]["run-000"][0].startswith("65536 of 65536 operations failed")
 
 
-def test_the_warm_up_trial_is_in_no_mean(tmp_path: Path) -> None:
-    folder = measured(tmp_path / "one", ONE_RUN + "systems: lambdafs")
-    change_manifests(folder, plan={"warmup_trials": 1})
+def test_the_warm_up_trial_is_excluded_from_the_mean(tmp_path: Path) -> None:
+    directory = measured(tmp_path / "one", ONE_RUN + "systems: lambdafs")
+    change_manifests(directory, plan={"warmup_trials": 1})
     log = "".join(LOG.format(throughput=throughput) for throughput in (1, 500, 700))
-    (folder / "runs/run-000/leader.log").write_text(log, encoding="utf-8")
-    (row,), _ = report_of([folder])
+    (directory / "runs/run-000/leader.log").write_text(log, encoding="utf-8")
+    (row,), _ = report_of([directory])
     assert (row.throughput_ops_per_s, row.trials, row.warmup_trials) == (600, 2, 1)
 
 
 @pytest.mark.parametrize(("requests", "busy"), [(500, 1.5), (50_000, 4)])
 def test_namenodes_are_billed_per_lifetime_and_per_use(tmp_path: Path, requests: int, busy: float) -> None:
     latency = LATENCY | {"count": requests}
-    folder = measured(tmp_path / "one", ONE_RUN, latency_ms=latency, live_namenodes=[3, None, 5])
-    (lambdafs, hopsfs), _ = report_of([folder], PRICES)
+    directory = measured(tmp_path / "one", ONE_RUN, latency_ms=latency, live_namenodes=[3, None, 5])
+    (lambdafs, hopsfs), _ = report_of([directory], PRICES)
     one = (5 * 0.03827 + 12 * 0.00512) / 0.36  # 100 operations a second are 0.36 million an hour
     assert lambdafs.live_namenodes == 4
     assert lambdafs.lifetime_usd_per_million_ops == pytest.approx(4 * one, abs=1e-5)
@@ -220,9 +220,9 @@ def test_two_directories_of_one_experiment_are_not_averaged(tmp_path: Path) -> N
 
 
 def test_a_caveat_is_in_the_title_and_in_the_legend(tmp_path: Path) -> None:
-    folder = measured(tmp_path / "one", ONE_RUN)
-    assert "Not representative" not in texts(experiment_figure.figure_of(report_of([folder])[0]))
-    change_manifests(folder, caveat="emulated lab")
-    (legend,) = experiment_figure.figure_of(report_of([folder])[0]).legends
+    directory = measured(tmp_path / "one", ONE_RUN)
+    assert "Not representative" not in texts(experiment_figure.figure_of(report_of([directory])[0]))
+    change_manifests(directory, caveat="emulated lab")
+    (legend,) = experiment_figure.figure_of(report_of([directory])[0]).legends
     assert legend.get_title().get_text() == "Not representative of λFS or HopsFS: emulated lab"
     assert [text.get_text() for text in legend.texts] == ["λFS (emulated lab)", "HopsFS (emulated lab)"]

@@ -107,9 +107,9 @@ def test_a_run_without_the_raw_files_has_no_figure(tmp_path: Path) -> None:
 def test_memory_does_not_grow_with_the_number_of_requests(tmp_path: Path) -> None:
     peaks = []
     for copies in (1000, 10_000):
-        folder = workload(tmp_path / f"of-{copies}", copies)
+        directory = workload(tmp_path / f"of-{copies}", copies)
         tracemalloc.start()
-        assert read(folder)[0].latencies["stat"].total() == 3 * copies
+        assert read(directory)[0].latencies["stat"].total() == 3 * copies
         peaks.append(tracemalloc.get_traced_memory()[1])
         tracemalloc.stop()
     assert peaks[1] < 2 * peaks[0]

@@ -22,7 +22,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
         ([], "namenode"),
     ],
 )
-def test_a_distribution_is_asked_for_its_namenode(tmp_path: Path, classes: list[str], command: str) -> None:
+def test_the_namenode_class_is_read_from_the_distribution(tmp_path: Path, classes: list[str], command: str) -> None:
     jars = tmp_path / "share/hadoop/hdfs"
     jars.mkdir(parents=True)
     (jars / "broken.jar").write_bytes(b"no archive")

@@ -6,10 +6,10 @@ import xml.etree.ElementTree as ElementTree
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import (
     UnreadableFile,
+    diff_text,
     edit,
     is_secret,
     parse,
-    shown,
 )
 
 SITE = """<?xml version="1.0" encoding="UTF-8"?>
@@ -102,7 +102,7 @@ def test_every_element_of_a_repeated_property_is_set() -> None:
         ("<project/>", "its root element is 'project', expected 'configuration'"),
     ],
 )
-def test_what_is_no_configuration_is_refused(text: str, message: str) -> None:
+def test_an_invalid_configuration_is_rejected(text: str, message: str) -> None:
     with pytest.raises(UnreadableFile, match=message):
         edit(text, "xml", {"a": "1"})
 
@@ -155,7 +155,7 @@ def test_a_properties_file_without_properties_of_ours_gets_them(text: str | None
     assert after.startswith("# only a comment\n" if text and text.startswith("#") else "a=1\n")
 
 
-def test_a_broken_escape_is_refused() -> None:
+def test_a_broken_escape_is_rejected() -> None:
     with pytest.raises(UnreadableFile, match=r"without four hexadecimal digits: '\\\\u12'"):
         parse("a=\\u12", "properties")
 
@@ -164,6 +164,6 @@ def test_secrets_are_known_by_name_and_hidden() -> None:
     assert is_secret("io.hops.metadata.ndb.mysqlserver.password")
     assert is_secret("serverless.openwhisk.auth")
     assert not is_secret("hadoop.security.authentication")
-    assert shown({"b.password": "hunter", "a": "1"}) == "a=1\nb.password=(hidden)\n"
-    assert shown({"b.password": "hunter"}, {"b.password": "hunter"}) == "b.password=(hidden)\n"
-    assert shown({"b.password": "hunter"}, {"b.password": "other"}) == "b.password=(hidden), new\n"
+    assert diff_text({"b.password": "hunter", "a": "1"}) == "a=1\nb.password=(hidden)\n"
+    assert diff_text({"b.password": "hunter"}, {"b.password": "hunter"}) == "b.password=(hidden)\n"
+    assert diff_text({"b.password": "hunter"}, {"b.password": "other"}) == "b.password=(hidden), new\n"

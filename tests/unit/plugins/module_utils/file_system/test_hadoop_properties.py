@@ -63,11 +63,11 @@ def test_a_client_has_every_property_that_lambdafs_reads() -> None:
 
 
 def test_a_client_agrees_with_the_deployment() -> None:
-    made = hadoop_properties(FACTS, "hdfs_site", "client")
-    assert made["serverless.deployments.max"] == "20"
-    assert made["serverless.zookeepers.hosts"] == "10.0.8.233:2181,10.0.4.113:2181"
-    assert made["serverless.endpoint"] == FACTS["endpoint"]
-    assert made["dfs.storage.driver.configfile"] == "/opt/hadoop-lambdafs/etc/hadoop/ndb-config.properties"
+    created = hadoop_properties(FACTS, "hdfs_site", "client")
+    assert created["serverless.deployments.max"] == "20"
+    assert created["serverless.zookeepers.hosts"] == "10.0.8.233:2181,10.0.4.113:2181"
+    assert created["serverless.endpoint"] == FACTS["endpoint"]
+    assert created["dfs.storage.driver.configfile"] == "/opt/hadoop-lambdafs/etc/hadoop/ndb-config.properties"
 
 
 def total_actions(made: dict[str, str]) -> int:
@@ -80,18 +80,18 @@ def total_actions(made: dict[str, str]) -> int:
 
 @pytest.mark.parametrize("role", ["client", "namenode"])
 @pytest.mark.parametrize("deployments", [1, 2, 20])
-def test_lambdafs_counts_the_deployments_that_there_are(deployments: int, role: str) -> None:
+def test_lambdafs_counts_the_existing_deployments(deployments: int, role: str) -> None:
     assert total_actions(hadoop_properties({**FACTS, "deployments": deployments}, "hdfs_site", role)) == deployments
 
 
 @pytest.mark.parametrize(("deployments", "write_only"), [(1, 0), (2, 1), (3, 2), (20, 2)])
-def test_a_deployment_is_left_for_reads(deployments: int, write_only: int) -> None:
+def test_one_deployment_is_reserved_for_reads(deployments: int, write_only: int) -> None:
     for role in ("client", "namenode"):
-        made = hadoop_properties({**FACTS, "deployments": deployments}, "hdfs_site", role)
-        assert made["num.write-only.deployments"] == str(write_only)
+        created = hadoop_properties({**FACTS, "deployments": deployments}, "hdfs_site", role)
+        assert created["num.write-only.deployments"] == str(write_only)
 
 
-def test_clients_and_namenodes_agree_on_what_both_act_on() -> None:
+def test_clients_and_namenodes_agree_on_shared_properties() -> None:
     client, namenode = (hadoop_properties(FACTS, "hdfs_site", role) for role in ("client", "namenode"))
     differing = {name for name in client if client[name] != namenode[name]}
     assert differing == {
@@ -102,7 +102,7 @@ def test_clients_and_namenodes_agree_on_what_both_act_on() -> None:
 
 
 def test_a_namenode_has_the_values_of_its_image() -> None:
-    made = hadoop_properties(FACTS, "hdfs_site", "namenode")
+    created = hadoop_properties(FACTS, "hdfs_site", "namenode")
     expected = {
         "serverless.consistency.usendb": "false",
         "serverless.metadatacache.capacity": "800000",
@@ -120,17 +120,17 @@ def test_a_namenode_has_the_values_of_its_image() -> None:
         "dfs.replication": "1",
         "serverless.default.loglevel": "INFO",
     }
-    assert {name: made[name] for name in expected} == expected
-    assert set(made) >= READ_BY_LAMBDAFS
+    assert {name: created[name] for name in expected} == expected
+    assert set(created) >= READ_BY_LAMBDAFS
 
 
 def test_hopsfs_knows_its_namenodes() -> None:
-    made = hadoop_properties({**FACTS, "namenodes": ["10.0.1.8:8020", "10.0.1.9:8020"]}, "hdfs_site", "hopsfs")
-    assert made["dfs.namenodes.rpc.addresses"] == "10.0.1.8:8020,10.0.1.9:8020"
-    assert made["dfs.storage.driver.configfile"] == "ndb-config.properties"
-    assert made["metadatacache.enabled"] == "true"
-    assert made["metadatacache.capacity"] == "825000"
-    assert not [name for name in made if name.startswith("serverless.")]
+    created = hadoop_properties({**FACTS, "namenodes": ["10.0.1.8:8020", "10.0.1.9:8020"]}, "hdfs_site", "hopsfs")
+    assert created["dfs.namenodes.rpc.addresses"] == "10.0.1.8:8020,10.0.1.9:8020"
+    assert created["dfs.storage.driver.configfile"] == "ndb-config.properties"
+    assert created["metadatacache.enabled"] == "true"
+    assert created["metadatacache.capacity"] == "825000"
+    assert not [name for name in created if name.startswith("serverless.")]
 
 
 @pytest.mark.parametrize(
@@ -142,8 +142,8 @@ def test_hopsfs_knows_its_namenodes() -> None:
     ],
 )
 def test_hopsfs_namenodes_name_themselves_and_clients_the_first(own: str, namenodes: list[str], address: str) -> None:
-    made = hadoop_properties({"own_address": own, "namenodes": namenodes}, "core_site", "hopsfs")
-    assert made == {
+    created = hadoop_properties({"own_address": own, "namenodes": namenodes}, "core_site", "hopsfs")
+    assert created == {
         "fs.default.name": f"hdfs://{address}:8020",
         "hadoop.security.authentication": "simple",
         "hadoop.security.authorization": "false",
@@ -186,23 +186,23 @@ def test_ndb_config(role: str, pool: str, sessions: str) -> None:
         ("ndb_password", "ndb_config", "io.hops.metadata.ndb.mysqlserver.password"),
     ],
 )
-def test_what_is_not_known_is_left_as_it_is(fact: str, kind: str, name: str) -> None:
+def test_unknown_values_are_not_changed(fact: str, kind: str, name: str) -> None:
     assert name in hadoop_properties(FACTS, kind, "client")
     assert name not in hadoop_properties({**FACTS, fact: ""}, kind, "client")
 
 
-def test_extra_properties_win_and_null_leaves_one_out() -> None:
+def test_extra_properties_win_and_null_omits_one() -> None:
     extra = {
         "serverless.tcp.port": 6100,
         "serverless.udp.enabled": True,
         "serverless.udp.port": None,
         "own": ["a", "b"],
     }
-    made = hadoop_properties({**FACTS, "extra": extra}, "hdfs_site", "client")
-    assert made["serverless.tcp.port"] == "6100"
-    assert made["serverless.udp.enabled"] == "true"
-    assert "serverless.udp.port" not in made
-    assert made["own"] == "a,b"
+    created = hadoop_properties({**FACTS, "extra": extra}, "hdfs_site", "client")
+    assert created["serverless.tcp.port"] == "6100"
+    assert created["serverless.udp.enabled"] == "true"
+    assert "serverless.udp.port" not in created
+    assert created["own"] == "a,b"
 
 
 @pytest.mark.parametrize(
@@ -214,6 +214,6 @@ def test_extra_properties_win_and_null_leaves_one_out() -> None:
         ({}, "core_site", "client", "the fact 'own_address' is missing, expected it for core_site of client"),
     ],
 )
-def test_wrong_requests_are_refused(facts: dict[str, Any], kind: str, role: str, message: str) -> None:
+def test_wrong_requests_are_rejected(facts: dict[str, Any], kind: str, role: str, message: str) -> None:
     with pytest.raises(AnsibleFilterError, match=message):
         hadoop_properties(facts, kind, role)

@@ -26,18 +26,18 @@ RUNNING = "LoadState=loaded\nActiveState=active\nMainPID=42\n"
 
 
 def wanted(root: Path) -> Wanted:
-    """Nothing given but where things may be."""
+    """Only the search paths are given."""
     return Wanted("auto", root / "image", root / "archive", "auto", None, None, "openjdk-8-jdk-headless")
 
 
 def program(path: Path) -> Path:
-    """Make an empty program."""
+    """Create an empty program."""
     path.parent.mkdir(parents=True, exist_ok=True)
     path.touch(mode=0o755)
     return path
 
 
-def test_hadoop_of_the_image_goes_before_the_archive(tmp_path: Path) -> None:
+def test_hadoop_in_the_image_takes_precedence_over_the_archive(tmp_path: Path) -> None:
     assert (choose_method(wanted(tmp_path)), hadoop_home(wanted(tmp_path))) == ("archive", tmp_path / "archive")
     program(tmp_path / "image/bin/hdfs")
     assert (choose_method(wanted(tmp_path)), hadoop_home(wanted(tmp_path))) == ("preinstalled", tmp_path / "image")
@@ -56,7 +56,7 @@ def test_java_8_has_its_home_above_jre(tmp_path: Path) -> None:
     assert find_java(None, str(program(tmp_path / "jvm/jre/bin/java"))) == tmp_path / "jvm"
 
 
-def test_a_home_that_is_given_has_to_have_java(tmp_path: Path) -> None:
+def test_a_given_home_must_contain_java(tmp_path: Path) -> None:
     assert find_java(tmp_path / "jvm", "/usr/bin/java") is None
     program(tmp_path / "jvm/bin/java")
     assert find_java(tmp_path / "jvm", None) == tmp_path / "jvm"
@@ -78,7 +78,7 @@ def test_a_packages_java_is_found_by_its_version(package: str, home: str | None,
     assert packaged_java(package, tmp_path) == (tmp_path / home if home else None)
 
 
-def test_a_jdk_archive_goes_before_what_there_is_and_that_before_a_package(tmp_path: Path) -> None:
+def test_a_jdk_archive_takes_precedence_over_an_installed_jdk_and_that_over_a_package(tmp_path: Path) -> None:
     plain = wanted(tmp_path)
     assert choose_jdk(plain, None) == "package"
     assert choose_jdk(plain, tmp_path) == "preinstalled"
@@ -86,7 +86,7 @@ def test_a_jdk_archive_goes_before_what_there_is_and_that_before_a_package(tmp_p
     assert choose_jdk(replace(plain, jdk="package"), tmp_path) == "package"
 
 
-def test_links_that_lead_elsewhere_are_found(tmp_path: Path) -> None:
+def test_links_with_another_target_are_found(tmp_path: Path) -> None:
     directory = tmp_path / "hadoop-1"
     directory.mkdir()
     links = {name: str(tmp_path / name) for name in ("right", "other", "dangling", "missing")}
@@ -101,11 +101,11 @@ def test_links_that_lead_elsewhere_are_found(tmp_path: Path) -> None:
     ("capabilities", "container", "own"),
     [("000001ffffffffff", False, True), ("000001ffffffffff", True, False), ("00000000a80425fb", False, False)],
 )
-def test_a_clock_is_the_vms_own_unless_it_is_a_container(capabilities: str, container: bool, own: bool) -> None:
+def test_a_vm_has_its_own_clock_unless_it_is_a_container(capabilities: str, container: bool, own: bool) -> None:
     assert may_set_clock(f"Name:\tsystemd\nCapEff:\t{capabilities}\n", container) is own
 
 
-def test_the_time_service_that_runs_is_named() -> None:
+def test_the_time_service_that_runs_is_reported() -> None:
     running = {"systemd-timesyncd.service"}
     assert time_service(lambda unit: RUNNING if unit in running else STOPPED) == "systemd-timesyncd.service"
     assert time_service(lambda _unit: STOPPED) == ""

@@ -7,7 +7,7 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_basic_test import (
     Verdict,
     class_path,
-    judge,
+    evaluate,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.logged_program import CannotStart, Ran
 from ansible_collections.lambdafs.cluster.plugins.modules import hopsfs_basic_test
@@ -26,12 +26,12 @@ def program(path: Path, code: str) -> Path:
 
 
 def test_successes_are_counted() -> None:
-    assert judge(Ran(0, False, ("x", GOOD, "", GOOD))) == Verdict(2)
+    assert evaluate(Ran(0, False, ("x", GOOD, "", GOOD))) == Verdict(2)
 
 
 def test_the_first_error_is_shown_with_the_lines_around_it() -> None:
     lines = ("a", "b", "c", "", 'Directory "/" contains 2 files.', BAD, "Something is going wrong!", "d", "e", "f", BAD)
-    verdict = judge(Ran(0, False, (GOOD, *lines)))
+    verdict = evaluate(Ran(0, False, (GOOD, *lines)))
     assert verdict.successes == 1
     assert verdict.problem == (
         '2 checks reported [ERROR], output around the first: c | Directory "/" contains 2 files. | '
@@ -40,7 +40,7 @@ def test_the_first_error_is_shown_with_the_lines_around_it() -> None:
 
 
 @pytest.mark.parametrize(
-    ("ran", "said"),
+    ("ran", "message"),
     [
         (
             Ran(1, False, (GOOD, "Error while deleting")),
@@ -50,8 +50,8 @@ def test_the_first_error_is_shown_with_the_lines_around_it() -> None:
         (Ran(0, False, ("bye",)), "it exited without printing [SUCCESS], last lines: bye"),
     ],
 )
-def test_another_end_is_no_success(ran: Ran, said: str) -> None:
-    assert judge(ran).problem.startswith(said)
+def test_any_other_exit_is_a_failure(ran: Ran, message: str) -> None:
+    assert evaluate(ran).problem.startswith(message)
 
 
 def test_the_class_path_is_the_distributions(tmp_path: Path) -> None:
@@ -59,7 +59,7 @@ def test_the_class_path_is_the_distributions(tmp_path: Path) -> None:
     assert class_path(str(hdfs), {"A": "/lib/*"}) == "/lib/* classpath"
 
 
-def test_a_distribution_without_class_path_is_told(tmp_path: Path) -> None:
+def test_a_distribution_without_class_path_is_reported(tmp_path: Path) -> None:
     with pytest.raises(CannotStart, match="hdfs classpath cannot be run"):
         class_path(str(tmp_path / "hdfs"), {})
     hdfs = program(tmp_path / "hdfs", "import sys; sys.exit('JAVA_HOME is not set')")
@@ -102,6 +102,6 @@ def test_nothing_is_run_in_check_mode(tmp_path: Path) -> None:
     assert list(tmp_path.glob("*.log")) == []
 
 
-def test_a_number_of_files_that_the_test_would_ask_again_for_is_refused(tmp_path: Path) -> None:
+def test_an_invalid_number_of_files_is_rejected(tmp_path: Path) -> None:
     found = run_module(hopsfs_basic_test, **arguments(tmp_path, ""), files=101)
     assert found["msg"] == "files is 101, expected 1 to 100: correct it"

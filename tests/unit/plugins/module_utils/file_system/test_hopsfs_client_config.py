@@ -49,13 +49,13 @@ def test_fault_tolerant_deployments_count_unless_switched_off(more: dict[str, st
     assert client_config(PATH, {**HDFS_SITE, **more}).deployments == count
 
 
-def test_the_code_has_fault_tolerant_deployments_where_the_file_is_silent() -> None:
+def test_fault_tolerant_deployments_use_the_default_if_the_file_sets_none() -> None:
     silent = {name: value for name, value in HDFS_SITE.items() if "fault" not in name}
     assert client_config(PATH, silent).deployments == 22
 
 
 @pytest.mark.parametrize(
-    ("name", "value", "said"),
+    ("name", "value", "message"),
     [
         ("serverless.deployments.max", "", "/c/f: serverless.deployments.max is not set, expected 1 to 10000"),
         ("serverless.deployments.max", "x", "serverless.deployments.max is x"),
@@ -63,8 +63,8 @@ def test_the_code_has_fault_tolerant_deployments_where_the_file_is_silent() -> N
         ("serverless.tcp.port", "70000", "serverless.tcp.port is 70000, expected 1 to 65535"),
     ],
 )
-def test_what_the_client_cannot_use_is_named(name: str, value: str, said: str) -> None:
-    with pytest.raises(WrongConfig, match=said):
+def test_unusable_settings_are_reported(name: str, value: str, message: str) -> None:
+    with pytest.raises(WrongConfig, match=message):
         client_config(PATH, {**HDFS_SITE, name: value})
 
 
@@ -75,12 +75,12 @@ def test_the_database_is_read_and_its_password_is_not_shown() -> None:
 
 
 @pytest.mark.parametrize("name", [name for name in NDB if not name.endswith("port")])
-def test_a_missing_setting_of_the_database_is_named(name: str) -> None:
+def test_a_missing_setting_of_the_database_is_reported(name: str) -> None:
     with pytest.raises(WrongConfig, match=f"/c/f: {name} is not set"):
         database_config(PATH, {**NDB, name: ""})
 
 
-def test_a_database_whose_name_needs_quoting_is_refused() -> None:
+def test_a_database_whose_name_needs_quoting_is_rejected() -> None:
     with pytest.raises(WrongConfig, match="database is 'a`b', expected letters"):
         database_config(PATH, {**NDB, "com.mysql.clusterj.database": "a`b"})
 
@@ -98,7 +98,7 @@ def test_the_driver_file_is_the_one_that_hdfs_site_names(tmp_path: Path) -> None
     assert read_database_config(tmp_path).user == "hops"
 
 
-def test_a_file_that_is_no_xml_is_named(tmp_path: Path) -> None:
+def test_a_file_that_is_not_xml_is_reported(tmp_path: Path) -> None:
     (tmp_path / "hdfs-site.xml").write_text("<configuration>")
     with pytest.raises(WrongConfig, match=r"hdfs-site\.xml cannot be read"):
         read_client_config(tmp_path)

@@ -1,4 +1,4 @@
-"""Formatting: what decides, what its output tells, and that one process does it at a time."""
+"""Formatting: the decision, the evaluation of its output, and the lock."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsf
     error_lines,
     held_file,
     is_needed,
-    judge,
+    require_success,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_namespace import (
     Namespace,
@@ -38,7 +38,7 @@ STORAGE = b"\x14\xff\xff\xff\xc4\x14\x00\x00\x00\x00\x16\x28CID-5f0c1c1e-9d0a-4f
 
 
 @pytest.mark.parametrize("namespace", [STORED, USED, ROOT_ALONE])
-def test_what_is_formatted_stays(namespace: Namespace) -> None:
+def test_a_formatted_database_is_unchanged(namespace: Namespace) -> None:
     assert namespace.formatted
     assert is_needed(namespace, False, "") is False
     assert is_needed(namespace, False, "HopsFS") is False
@@ -46,7 +46,7 @@ def test_what_is_formatted_stays(namespace: Namespace) -> None:
 
 @pytest.mark.parametrize("namespace", [EMPTY, CUT_OFF, CUT_OFF_ROOT])
 @pytest.mark.parametrize("other", ["", "HopsFS"])
-def test_what_holds_nothing_is_formatted_for_one_system_or_two(namespace: Namespace, other: str) -> None:
+def test_an_empty_database_is_formatted_for_one_system_or_two(namespace: Namespace, other: str) -> None:
     assert is_needed(namespace, False, other) is True
 
 
@@ -73,7 +73,7 @@ def test_inodes_that_no_format_accounts_for_are_not_erased(namespace: Namespace,
         is_needed(namespace, False, "")
 
 
-def test_a_database_without_schema_is_refused() -> None:
+def test_a_database_without_schema_is_rejected() -> None:
     missing = missing_tables(["hdfs_inodes", "other"])
     assert missing == ("hdfs_variables", "lambdafs_schema_lock")
     with pytest.raises(Refused, match="database d lacks hdfs_variables, lambdafs_schema_lock, expected the metadata"):
@@ -88,7 +88,7 @@ def test_the_state_is_read_from_one_row() -> None:
 
 
 @pytest.mark.parametrize("storage", [None, b"", b"\x14\x00\x00\x00\x00"])
-def test_a_default_variable_is_no_id(storage: bytes | None) -> None:
+def test_a_default_variable_is_not_an_id(storage: bytes | None) -> None:
     assert not namespace_of("d", (0, 0, 0, storage, "somebody")).formatted
 
 
@@ -118,22 +118,22 @@ def test_errors_are_found_in_the_output(line: str) -> None:
         "ERROR StatusLogger No Log4j 2 configuration file found. Using default configuration",
     ],
 )
-def test_ordinary_lines_are_no_errors(line: str) -> None:
+def test_ordinary_lines_are_not_errors(line: str) -> None:
     assert error_lines([line]) == []
 
 
-def test_lines_that_are_known_not_to_matter_are_left_out() -> None:
+def test_known_harmless_lines_are_ignored() -> None:
     lines = ["x ERROR known thing", "x ERROR other"]
     assert error_lines(lines, ["known .*", "nothing"]) == ["x ERROR other"]
-    judge(Ran(0, False, (lines[0],)), STORED, "/log", ["known"])
+    require_success(Ran(0, False, (lines[0],)), STORED, "/log", ["known"])
 
 
-def test_a_good_run_is_not_complained_about() -> None:
-    judge(Ran(0, False, ("INFO done",)), STORED, "/log")
+def test_a_successful_run_raises_no_error() -> None:
+    require_success(Ran(0, False, ("INFO done",)), STORED, "/log")
 
 
 @pytest.mark.parametrize(
-    ("ran", "after", "said"),
+    ("ran", "after", "message"),
     [
         (Ran(0, False, ("x ERROR no contact",)), STORED, r"its output contains 1 error lines \(x ERROR no contact\)"),
         (Ran(1, False, ()), STORED, "it exited with code 1"),
@@ -141,17 +141,17 @@ def test_a_good_run_is_not_complained_about() -> None:
         (Ran(0, False, ()), EMPTY, "database d contains neither a root inode nor a file system ID"),
     ],
 )
-def test_each_sign_of_failure_is_told_with_the_log(ran: Ran, after: Namespace, said: str) -> None:
-    with pytest.raises(FormatFailed, match=f"{said}.*read /log, fix the cause"):
-        judge(ran, after, "/log")
+def test_each_sign_of_failure_is_reported_with_the_log(ran: Ran, after: Namespace, message: str) -> None:
+    with pytest.raises(FormatFailed, match=f"{message}.*read /log, fix the cause"):
+        require_success(ran, after, "/log")
 
 
-def test_a_diff_tells_state_and_inodes() -> None:
+def test_a_diff_reports_state_and_inodes() -> None:
     assert describe(EMPTY) == "database d: not formatted, 0 inodes\n"
     assert describe(USED) == "database d: formatted, 9 inodes\n"
 
 
-def test_a_lock_is_refused_while_another_holds_it(tmp_path: Path) -> None:
+def test_a_lock_is_rejected_while_another_holds_it(tmp_path: Path) -> None:
     path = tmp_path / "lock"
     with (
         held_file(path, 0),
@@ -163,7 +163,7 @@ def test_a_lock_is_refused_while_another_holds_it(tmp_path: Path) -> None:
         assert descriptor > 0
 
 
-def test_a_program_that_outlives_the_run_goes_on_to_hold_the_lock(tmp_path: Path) -> None:
+def test_a_program_that_outlives_the_run_keeps_the_lock(tmp_path: Path) -> None:
     path = tmp_path / "lock"
     with held_file(path, 0) as descriptor:
         program = subprocess.Popen(

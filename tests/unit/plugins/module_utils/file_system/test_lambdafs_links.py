@@ -43,49 +43,49 @@ def test_a_fault_is_one_line() -> None:
     assert str(Fault("a → b", "x", "y", "do z")) == "link 'a → b': found x, expected y: do z"
 
 
-def test_names_are_cut_short() -> None:
+def test_long_lists_of_names_are_truncated() -> None:
     assert some(["a", "b"]) == "a, b"
     assert some([str(number) for number in range(20)]) == "0, 1, 2, 3, 4 and 15 more"
 
 
-def test_the_number_of_deployments_has_to_be_the_clusters() -> None:
+def test_the_number_of_deployments_must_match_the_cluster() -> None:
     config = ClientConfig(5, ("z:2181",), "http://x/namenode", True, 6000)
     assert config_fault(config, 5) == []
     assert "for 5 deployments, expected 20: run the configure" in lines(config_fault(config, 20))[0]
 
 
-def test_a_zookeeper_server_without_session_is_named() -> None:
+def test_a_zookeeper_server_without_session_is_reported() -> None:
     assert zookeeper_fault("10.0.8.233:2181", "") == []
     (line,) = lines(zookeeper_fault("10.0.8.233:2181", "connection refused"))
     assert line.startswith("link 'driver → ZooKeeper 10.0.8.233:2181': found connection refused, expected a session:")
 
 
-def test_missing_znodes_are_named() -> None:
+def test_missing_znodes_are_reported() -> None:
     assert tree_fault(["/namenode0"], {"/namenode0", "/other"}) == []
     (line,) = lines(tree_fault(["/namenode7", "/namenode7/ACK"], {"/namenode7"}))
     assert "'driver → ZooKeeper's tree': found no /namenode7/ACK, expected all 2 znodes" in line
 
 
 @pytest.mark.parametrize(
-    ("view", "said"),
+    ("view", "message"),
     [
         (View(MANAGER, "Connection refused"), "found Connection refused, expected a response: start ndb_mgmd"),
         (View(MANAGER, nodes=(Node(3, "datanode", "no_contact"),)), "found 0 of 1 data nodes started"),
     ],
 )
-def test_a_management_server_that_does_not_serve_is_named(view: View, said: str) -> None:
+def test_a_management_server_that_does_not_serve_is_reported(view: View, message: str) -> None:
     (line,) = lines(management_fault(view))
     assert "link 'driver → NDB management server 10.0.0.1:1186'" in line
-    assert said in line
+    assert message in line
 
 
-def test_a_running_cluster_is_well() -> None:
+def test_a_running_cluster_is_healthy() -> None:
     nodes = (Node(3, "datanode", "started"), Node(4, "datanode", "no_contact"), Node(1, "mgmd", "connected"))
     assert management_fault(View(MANAGER, nodes=nodes)) == []
 
 
 @pytest.mark.parametrize(
-    ("number", "said"),
+    ("number", "message"),
     [
         (1045, "expected a login as hops with the password of /c/ndb.properties: run the configure stage"),
         (1044, "expected access to database d for hops: run the configure stage"),
@@ -93,14 +93,14 @@ def test_a_running_cluster_is_well() -> None:
         (2003, "expected a login: start mysqld"),
     ],
 )
-def test_what_mysqld_refuses_tells_what_is_wrong(number: int, said: str) -> None:
+def test_mysqld_errors_are_explained(number: int, message: str) -> None:
     (line,) = lines(login_fault(DATABASE, number, "words"))
     assert line.startswith("link 'driver → mysqld 10.0.0.7:3306': found words, ")
-    assert said in line
+    assert message in line
     assert "s3cret" not in line
 
 
-def test_a_database_has_to_have_tables_and_be_formatted() -> None:
+def test_a_database_must_have_tables_and_be_formatted() -> None:
     assert namespace_fault(DATABASE, Namespace("d", root=True, inodes=1)) == []
     assert (
         "found no table d.hdfs_inodes, expected"
@@ -120,7 +120,7 @@ def test_actions_with_the_same_problem_share_a_line() -> None:
     assert "correct serverless.endpoint" in lines(action_faults({"n": "no response from elb: refused"}))[0]
 
 
-def test_every_namenode_that_answered_has_to_connect() -> None:
+def test_every_namenode_that_responded_must_connect() -> None:
     assert callback_fault("10.0.0.9", 6000, 20, 20, 15) == []
     (line,) = lines(callback_fault("10.0.0.9", 6001, 19, 20, 15))
     assert "'NameNode → driver 10.0.0.9:6001': found 19 connections from 20 NameNodes within 15 s" in line
@@ -135,7 +135,7 @@ def test_a_request_has_both_forms() -> None:
     assert json.loads(body_of("r1", Caller("10.0.0.9", 0)))["value"]["TCP_PORT"] == []
 
 
-def test_an_answer_of_a_batch_or_of_one_request_is_good() -> None:
+def test_a_batch_response_and_a_single_response_are_accepted() -> None:
     result = {"DUPLICATE-REQUEST": False, "op": "prewarm"}
     answers: list[dict[str, Any]] = [
         {"r1": result},
@@ -148,7 +148,7 @@ def test_an_answer_of_a_batch_or_of_one_request_is_good() -> None:
 
 
 @pytest.mark.parametrize(
-    ("answer", "said"),
+    ("answer", "message"),
     [
         ({"RESULT": None, "EXCEPTIONS": ["no table\n d.x"]}, "no table d.x"),
         ({"RESULT": None, "EXCEPTIONS": {"a": "one", "b": "two"}}, "one; two"),
@@ -168,15 +168,15 @@ def test_an_answer_of_a_batch_or_of_one_request_is_good() -> None:
         (["x"], "a response that is not from a NameNode"),
     ],
 )
-def test_what_an_answer_says_is_wrong(answer: object, said: str) -> None:
-    assert problem_of(json.dumps(answer).encode(), "r1").startswith(said)
+def test_an_error_in_a_response_is_reported(answer: object, message: str) -> None:
+    assert problem_of(json.dumps(answer).encode(), "r1").startswith(message)
 
 
-def test_an_answer_that_is_no_json() -> None:
+def test_a_response_that_is_not_json() -> None:
     assert problem_of(b"<html>", "r1") == "a response that is not JSON, b'<html>'"
 
 
-def test_an_account_that_may_not_ask_for_memory_is_named() -> None:
+def test_an_account_that_may_not_query_memory_is_reported() -> None:
     (line,) = lines([memory_fault(DATABASE, "SELECT command denied")])
     assert line.startswith("link 'NameNodes → ndbinfo of mysqld 10.0.0.7:3306': found SELECT command denied, expected")
     assert line.endswith("SELECT on ndbinfo for hops, without which no NameNode starts: run --tags ndb")

@@ -38,7 +38,7 @@ def config(endpoint: str, port: int = 0, tcp: bool = True) -> ClientConfig:
 
 @contextmanager
 def openwhisk(answer: Handler) -> Iterator[str]:
-    """An API whose answers are made by a function of the action's name and the invocation's value."""
+    """An API whose responses come from a function of the action's name and the invocation's value."""
 
     class Api(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
@@ -77,7 +77,7 @@ def lines(endpoint: str, **more: Any) -> list[str]:
     return [str(fault) for fault in probe_namenodes(config(endpoint, **more), wanted(timeout=0.5)).faults]
 
 
-def test_namenodes_that_answer_and_connect_back_are_well() -> None:
+def test_namenodes_that_respond_and_connect_back_are_healthy() -> None:
     def answer(_action: str, value: dict[str, Any]) -> tuple[int, Any]:
         connect_back(value)
         return good(value)
@@ -88,13 +88,13 @@ def test_namenodes_that_answer_and_connect_back_are_well() -> None:
     assert seen.tcp_port > 0
 
 
-def test_a_client_without_tcp_waits_for_nobody() -> None:
+def test_a_client_without_tcp_waits_for_no_connection() -> None:
     with openwhisk(lambda _action, value: good(value)) as endpoint:
         seen = probe_namenodes(config(endpoint, tcp=False), wanted())
     assert (seen.faults, seen.tcp_port, seen.connections) == ([], 0, 0)
 
 
-def test_an_action_that_is_missing_and_one_that_fails_are_named() -> None:
+def test_an_action_that_is_missing_and_one_that_fails_are_reported() -> None:
     def answer(action: str, value: dict[str, Any]) -> tuple[int, Any]:
         if action == "namenode1":
             return 404, {"error": "The requested resource does not exist.", "code": "x"}
@@ -117,26 +117,26 @@ def test_an_action_that_is_missing_and_one_that_fails_are_named() -> None:
         pytest.param((202, {"activationId": "0123456789abcdef"}), id="a start that takes longer than OpenWhisk waits"),
     ],
 )
-def test_a_namenode_without_an_answer_yet_is_asked_again(first: tuple[int, Any]) -> None:
-    asked: list[str] = []
+def test_a_namenode_that_has_not_responded_is_retried(first: tuple[int, Any]) -> None:
+    requested: list[str] = []
 
     def answer(action: str, value: dict[str, Any]) -> tuple[int, Any]:
-        asked.append(action)
-        return good(value) if asked.count(action) > 1 else first
+        requested.append(action)
+        return good(value) if requested.count(action) > 1 else first
 
     with openwhisk(answer) as endpoint:
         assert lines(endpoint, tcp=False) == []
-    assert sorted(asked) == sorted(["namenode0", "namenode1", "namenode2"] * 2)
+    assert sorted(requested) == sorted(["namenode0", "namenode1", "namenode2"] * 2)
 
 
-def test_namenodes_that_do_not_connect_back_are_told() -> None:
+def test_namenodes_that_do_not_connect_back_are_reported() -> None:
     with openwhisk(lambda _action, value: good(value)) as endpoint:
         (line,) = lines(endpoint)
     assert "link 'NameNode → driver 127.0.0.1:" in line
     assert "found 0 connections from 3 NameNodes within 0.5 s" in line
 
 
-def test_a_namenode_that_says_that_it_cannot_connect_back_is_no_fault_of_its_action() -> None:
+def test_a_failed_callback_is_not_blamed_on_the_action() -> None:
     def answer(action: str, value: dict[str, Any]) -> tuple[int, Any]:
         if action == "namenode0":
             where = f"{value['clientInternalIp']}:{value['TCP_PORT'][0]}"
@@ -149,14 +149,14 @@ def test_a_namenode_that_says_that_it_cannot_connect_back_is_no_fault_of_its_act
     assert "found 2 connections from 3 NameNodes" in line
 
 
-def test_an_api_that_does_not_answer_is_named_once() -> None:
+def test_an_api_that_does_not_answer_is_reported_once() -> None:
     with socket.create_server((ADDRESS, 0)) as closed:
         port = closed.getsockname()[1]
     (line,) = lines(f"http://{ADDRESS}:{port}/namenode", tcp=False)
     assert line.startswith("link 'driver → OpenWhisk action namenode0, namenode1, namenode2': found no response from")
 
 
-def test_an_endpoint_that_is_no_url_is_told() -> None:
+def test_an_endpoint_that_is_not_a_url_is_reported() -> None:
     (line,) = lines("elb/namenode", tcp=False)
     assert "serverless.endpoint is 'elb/namenode'" in line
 
@@ -176,7 +176,7 @@ def test_the_next_free_port_is_taken_as_the_client_does() -> None:
             socket.create_connection((ADDRESS, listener.port), 10)
 
 
-def test_a_zookeeper_server_that_refuses_or_says_nothing() -> None:
+def test_a_zookeeper_server_that_refuses_or_does_not_respond() -> None:
     with socket.create_server((ADDRESS, 0)) as server:
         port = server.getsockname()[1]
         assert probe_zookeeper_server(f"{ADDRESS}:{port}", 0.5) == "an open port but no session within 0.5 s"
@@ -184,7 +184,7 @@ def test_a_zookeeper_server_that_refuses_or_says_nothing() -> None:
     assert probe_zookeeper_server("zookeeper", 0.5) == "the address 'zookeeper'"
 
 
-def write_files(folder: Path, endpoint: str) -> None:
+def write_files(directory: Path, endpoint: str) -> None:
     properties = {
         "serverless.deployments.max": "3",
         "serverless.use-fault-tolerant-deployments": "false",
@@ -195,8 +195,8 @@ def write_files(folder: Path, endpoint: str) -> None:
     text = "".join(
         f"<property><name>{name}</name><value>{value}</value></property>" for name, value in properties.items()
     )
-    (folder / "hdfs-site.xml").write_text(f"<configuration>{text}</configuration>", encoding="utf-8")
-    (folder / "ndb-config.properties").write_text(
+    (directory / "hdfs-site.xml").write_text(f"<configuration>{text}</configuration>", encoding="utf-8")
+    (directory / "ndb-config.properties").write_text(
         "com.mysql.clusterj.connectstring=127.0.0.1:1\ncom.mysql.clusterj.database=d\n"
         "io.hops.metadata.ndb.mysqlserver.host=127.0.0.1\nio.hops.metadata.ndb.mysqlserver.port=1\n"
         "io.hops.metadata.ndb.mysqlserver.username=hops\nio.hops.metadata.ndb.mysqlserver.password=s3cret\n",
@@ -219,7 +219,7 @@ def test_the_module_tries_all_links_and_names_every_broken_one(tmp_path: Path) -
     assert "s3cret" not in found["msg"]
 
 
-def test_the_module_tells_missing_files(tmp_path: Path) -> None:
+def test_the_module_reports_missing_files(tmp_path: Path) -> None:
     found = run_module(lambdafs_probe, conf_dir=str(tmp_path), address=ADDRESS, deployments=3)
     assert "link 'driver → its configuration': found " in found["msg"]
     assert "hdfs-site.xml is missing" in found["msg"]

@@ -5,8 +5,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view 
     Cluster,
     Configurations,
     as_summary,
-    complaints,
     node_groups,
+    unmet_conditions,
     wait_for,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Address, Node, View
@@ -39,13 +39,13 @@ SILENT = Cluster((View(MANAGER, "timed out"),))
     ],
 )
 def test_conditions(condition: str, node_ids: list[int], expected: list[str]) -> None:
-    found = complaints(CLUSTER, condition, node_ids)
+    found = unmet_conditions(CLUSTER, condition, node_ids)
     assert len(found) == len(expected)
     assert all(part in sentence for part, sentence in zip(expected, found, strict=True))
 
 
-def test_no_condition_is_met_when_nobody_answers() -> None:
-    assert complaints(SILENT, "stopped", []) == [
+def test_no_condition_is_met_if_no_server_responds() -> None:
+    assert unmet_conditions(SILENT, "stopped", []) == [
         "no management server responds (10.0.0.1:1186: timed out), expected at least one"
     ]
 
@@ -55,7 +55,7 @@ def test_waiting_ends_with_the_condition() -> None:
     assert wait_for(lambda: next(answers), "answering", [], timeout=5) == (CLUSTER, [])
 
 
-def test_groups_hold_the_nodes_in_contact() -> None:
+def test_groups_contain_the_connected_nodes() -> None:
     assert node_groups((*NODES, Node(6, "datanode", "started"))) == {"0": [3, 4], "none": [6]}
 
 

@@ -34,7 +34,7 @@ NodeId1=1
 """
 
 
-def test_what_is_rendered_is_read_back() -> None:
+def test_a_rendered_file_is_parsed_back() -> None:
     found = parse(render(NODES, LAYOUT, {"DataMemory": "80M"}, {4}))
     assert found[1] == ConfiguredNode(
         1, "mgmd", {"hostname": "10.0.0.1", "portnumber": "1186", "datadir": "/var/lib/m", "arbitrationrank": "1"}
@@ -62,7 +62,7 @@ def test_the_printed_form_is_read_as_well() -> None:
     assert found[3].values == {"hostname": "10.0.0.3", "datamemory": "83886080"}
 
 
-def test_equal_numbers_are_no_change() -> None:
+def test_equal_numbers_are_not_a_change() -> None:
     assert (
         changes(
             {3: parse(PRINTED)[3]},
@@ -73,7 +73,7 @@ def test_equal_numbers_are_no_change() -> None:
     )
 
 
-def test_a_change_of_all_nodes_is_told_once_with_its_restart() -> None:
+def test_a_change_of_all_nodes_is_reported_once_with_its_restart() -> None:
     before = parse(render(NODES, LAYOUT, {"DataMemory": "80M", "NumCPUs": "4"}))
     after = parse(render(NODES, LAYOUT, {"DataMemory": "96M", "NumCPUs": "8"}))
     names = {"datamemory": "DataMemory", "numcpus": "NumCPUs"}
@@ -90,7 +90,7 @@ def test_a_node_group_and_an_address_of_a_slot_need_no_restart() -> None:
     assert {change.restart for change in changes(before, after, {})} == {"none"}
 
 
-def test_nodes_that_come_and_go_are_changes() -> None:
+def test_added_and_removed_nodes_are_changes() -> None:
     found = changes({3: ConfiguredNode(3, "datanode")}, {4: ConfiguredNode(4, "datanode")}, {})
     assert [(change.name, change.before, change.after, change.node_ids) for change in found] == [
         ("node", "datanode", "", (3,)),

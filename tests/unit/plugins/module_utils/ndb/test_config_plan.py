@@ -11,9 +11,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file i
     render,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_plan import (
-    newcomers,
-    restart_refusals,
-    shape_refusals,
+    new_node_ids,
+    restart_problems,
+    shape_problems,
 )
 
 NAMES = {"numcpus": "NumCPUs", "hostname": "HostName", "noofreplicas": "NoOfReplicas"}
@@ -43,19 +43,19 @@ def refused(
     allowed: str = "node",
 ) -> list[str]:
     found = changes(before, after, NAMES) if before else []
-    return shape_refusals(before, after, replicas, in_contact) + restart_refusals(found, allowed)
+    return shape_problems(before, after, replicas, in_contact) + restart_problems(found, allowed)
 
 
-def test_a_first_start_has_no_newcomers_and_no_refusals() -> None:
-    assert newcomers(nodes(*FOUR), {}, []) == set()
+def test_a_first_start_has_no_new_nodes_and_no_problems() -> None:
+    assert new_node_ids(nodes(*FOUR), {}, []) == set()
     assert refused({}, configuration(*FOUR)) == []
 
 
-def test_nodes_that_the_cluster_does_not_have_are_newcomers_until_they_have_a_group() -> None:
-    assert newcomers(nodes(*FOUR), configuration(*TWO), [3, 4]) == {5, 6}
+def test_added_nodes_are_new_until_they_have_a_group() -> None:
+    assert new_node_ids(nodes(*FOUR), configuration(*TWO), [3, 4]) == {5, 6}
     grown = configuration(*FOUR, new=frozenset({5, 6}))
-    assert newcomers(nodes(*FOUR), grown, [3, 4]) == {5, 6}
-    assert newcomers(nodes(*FOUR), grown, [3, 4, 5, 6]) == set()
+    assert new_node_ids(nodes(*FOUR), grown, [3, 4]) == {5, 6}
+    assert new_node_ids(nodes(*FOUR), grown, [3, 4, 5, 6]) == set()
 
 
 def test_growing_is_allowed() -> None:
@@ -63,7 +63,7 @@ def test_growing_is_allowed() -> None:
 
 
 @pytest.mark.parametrize(
-    ("before", "after", "said"),
+    ("before", "after", "message"),
     [
         (configuration(*FOUR), configuration(*TWO), "expected data node 5, 6 as well"),
         (configuration(*TWO), configuration((3, "a"), (5, "b")), "data node 4 at b would get ID 5"),
@@ -75,13 +75,13 @@ def test_growing_is_allowed() -> None:
         (configuration(*TWO), configuration(*TWO, cpus=8), "ndb_mgmd_confirm_restart=initial"),
     ],
 )
-def test_what_a_running_cluster_cannot_take_is_refused(
-    before: dict[int, ConfiguredNode], after: dict[int, ConfiguredNode], said: str
+def test_changes_that_a_running_cluster_cannot_apply_are_rejected(
+    before: dict[int, ConfiguredNode], after: dict[int, ConfiguredNode], message: str
 ) -> None:
-    assert any(said in sentence for sentence in refused(before, after))
+    assert any(message in sentence for sentence in refused(before, after))
 
 
-def test_replicas_cannot_change_whatever_is_confirmed() -> None:
+def test_replicas_cannot_change_even_if_confirmed() -> None:
     (sentence,) = refused(configuration(*TWO), configuration(*TWO, replicas=1), replicas=1, allowed="initial")
     assert sentence.startswith("1 replicas requested but the cluster was created with 2, expected 2")
 
@@ -92,12 +92,12 @@ def test_confirmed_restarts_are_allowed() -> None:
     assert refused(configuration(*TWO), configuration(*TWO, cpus=8), allowed="system") != []
 
 
-def test_a_newcomer_that_never_started_may_go() -> None:
+def test_a_new_node_that_never_started_may_be_removed() -> None:
     grown = configuration(*FOUR, new=frozenset({5, 6}))
     assert refused(grown, configuration(*TWO)) == []
     assert refused(grown, configuration(*TWO), in_contact=(5,)) != []
 
 
-def test_two_addresses_that_changed_places_are_told() -> None:
+def test_swapped_addresses_are_reported() -> None:
     sentences = refused(configuration(*TWO), configuration((3, "b"), (4, "a")), allowed="system")
     assert len(sentences) == 2

@@ -73,12 +73,12 @@ def choose(
         pytest.param([ROOT, disk("/dev/sdx"), disk("/dev/loop0", type="loop")], "", id="no disks"),
     ],
 )
-def test_the_data_volume_is_one_that_lasts(devices: list[dict[str, Any]], chosen: str) -> None:
+def test_the_data_volume_is_persistent(devices: list[dict[str, Any]], chosen: str) -> None:
     assert choose(*devices) == (chosen, "")
 
 
 @pytest.mark.parametrize("store", [disk("/dev/nvme1n1", STORE), disk("/dev/xvdb")], ids=["by model", "by mapping"])
-def test_an_instance_store_alone_is_refused_unless_it_is_named(store: dict[str, Any]) -> None:
+def test_an_instance_store_alone_is_rejected_unless_it_is_reported(store: dict[str, Any]) -> None:
     with pytest.raises(ValueError, match=rf"{store['path']}: found no blank disk other than instance store"):
         choose(ROOT, store)
     assert choose(ROOT, store, device=store["path"]) == (store["path"], "")
@@ -97,7 +97,7 @@ def test_two_disks_without_content_are_an_error() -> None:
 
 
 @pytest.mark.parametrize("device", ["auto", "/dev/nvme1n1"])
-def test_what_udev_does_not_know_is_found_on_the_disk(device: str) -> None:
+def test_a_file_system_unknown_to_udev_is_found_on_the_disk(device: str) -> None:
     with pytest.raises(ValueError, match="/dev/nvme1n1 contains gpt, PMBR, which udev has not detected"):
         choose(ROOT, disk("/dev/nvme1n1", EBS), device=device, signatures="gpt\nPMBR\n")
 
@@ -117,7 +117,7 @@ def test_a_new_disk_never_hides_data_that_is_on_another_volume() -> None:
         ("/dev/nvme0n1p1", "contains ext4, expected a blank disk"),
     ],
 )
-def test_a_named_device_must_be_there_and_without_content(device: str, message: str) -> None:
+def test_a_named_device_must_exist_and_be_empty(device: str, message: str) -> None:
     with pytest.raises(ValueError, match=message):
         choose(ROOT, disk("/dev/nvme1n1", EBS), device=device)
 

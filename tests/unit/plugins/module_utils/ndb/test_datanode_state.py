@@ -8,7 +8,7 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import datanode_state as state
 
 
-def test_an_empty_directory_is_no_data(tmp_path: Path) -> None:
+def test_an_empty_directory_has_no_data(tmp_path: Path) -> None:
     assert not state.has_file_system(tmp_path, 3)
     (tmp_path / "ndb_3_fs").mkdir()
     assert not state.has_file_system(tmp_path, 3)

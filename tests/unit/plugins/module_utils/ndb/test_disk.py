@@ -41,7 +41,7 @@ def test_defaults_of_ndb_count_where_nothing_is_given() -> None:
     assert disk_of({"RecoveryWork": "25", "DataMemory": "8G"}).checkpoints == 10 * GIB
 
 
-def test_the_filter_tells_the_sum() -> None:
+def test_the_filter_returns_the_sum() -> None:
     found = ndb_needed_disk({"DataMemory": "8G", "RedoBuffer": ""}, 32768, 8, 20)
     assert found == {"data_memory": "8G", "checkpoints_gib": 13, "redo_log_gib": 8, "backup_gib": 0, "needed_gib": 22}
     with pytest.raises(AnsibleFilterError, match="use a larger VM"):

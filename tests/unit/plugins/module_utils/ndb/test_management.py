@@ -52,7 +52,7 @@ ANSWERS = {
 
 @pytest.fixture
 def server() -> Iterator[Address]:
-    """A management server that knows few commands, in the words of the real one."""
+    """A management server that supports a few commands, with the responses of the real one."""
 
     def serve() -> None:
         connection, _peer = listener.accept()
@@ -79,7 +79,7 @@ def test_nodes_are_read_from_the_status() -> None:
 
 
 @pytest.mark.parametrize("group", [65536, -256])
-def test_a_node_group_that_is_none(group: int) -> None:
+def test_a_node_without_a_node_group(group: int) -> None:
     (node,) = parse_status(["node.5.type: NDB", "node.5.status: STARTED", f"node.5.node_group: {group}"])
     assert node.started
     assert node.node_group is None
@@ -95,7 +95,7 @@ def test_a_connectstring_names_servers() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "host:", ":1186", "host:port"])
-def test_a_wrong_connectstring_is_told(text: str) -> None:
+def test_a_wrong_connectstring_is_reported(text: str) -> None:
     with pytest.raises(ValueError, match="expected"):
         parse_connectstring(text)
 
@@ -108,7 +108,7 @@ def test_commands_and_their_results(server: Address) -> None:
         assert management.status()[0].start_phase == 5
 
 
-def test_a_refusal_holds_the_words_of_the_server(server: Address) -> None:
+def test_an_error_contains_the_servers_message(server: Address) -> None:
     with Management(server, 2) as management:
         with pytest.raises(ManagementError, match=r"rejected reload config: Could not load configuration from '/x'"):
             management.reload_config("/x")
@@ -116,7 +116,7 @@ def test_a_refusal_holds_the_words_of_the_server(server: Address) -> None:
             management.start_node(3)
 
 
-def test_a_server_that_does_not_answer_is_a_view_with_the_reason() -> None:
+def test_a_server_that_does_not_respond_is_a_view_with_the_reason() -> None:
     view = look(Address("127.0.0.1", 1), 1)
     assert not view.answers
     assert "refused" in view.detail
@@ -156,7 +156,7 @@ def test_a_configuration_without_generation_is_an_error(broken: bytes) -> None:
         unpack(broken)
 
 
-def test_a_data_node_is_restarted_for_what_it_reads_alone() -> None:
+def test_a_data_node_is_restarted_only_for_parameters_that_it_reads() -> None:
     assert not needs_restart(configuration(), configuration(generation=2))
     assert not needs_restart(configuration(group=65536), configuration())
     assert needs_restart(configuration(), configuration(memory=96))

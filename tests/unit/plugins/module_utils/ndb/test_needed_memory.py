@@ -11,6 +11,6 @@ def test_more_data_memory_needs_more() -> None:
     assert large - small == 7 * 1024
 
 
-def test_a_value_out_of_range_is_said() -> None:
+def test_a_value_out_of_range_is_reported() -> None:
     with pytest.raises(AnsibleFilterError, match="DataMemory is '8X', expected"):
         ndb_needed_memory({"DataMemory": "8X"}, 20)

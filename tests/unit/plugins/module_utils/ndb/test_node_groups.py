@@ -26,7 +26,7 @@ FIXED = Place("h", "c", "", False, 1)
 INDEX = Place("h", "c", "uh", False, 1)
 
 
-def test_groups_are_made_of_started_nodes_without_one() -> None:
+def test_groups_are_created_from_started_nodes_without_one() -> None:
     assert new_groups(OLD, 2) == []
     assert new_groups([*OLD, *NEW], 2) == [[5, 6]]
     more = [Node(7, "datanode", "started"), Node(8, "datanode", "started")]
@@ -34,18 +34,18 @@ def test_groups_are_made_of_started_nodes_without_one() -> None:
 
 
 @pytest.mark.parametrize(
-    ("newcomers", "said"),
+    ("newcomers", "message"),
     [
         ([NEW[0], Node(6, "datanode", "no_contact")], "data node 6 is no_contact, expected started"),
         ([NEW[0]], "data nodes 5 have no node group, expected a multiple of 2"),
     ],
 )
-def test_groups_are_not_made_before_all_are_there(newcomers: list[Node], said: str) -> None:
-    with pytest.raises(NotReady, match=said):
+def test_groups_are_not_created_until_all_nodes_have_started(newcomers: list[Node], message: str) -> None:
+    with pytest.raises(NotReady, match=message):
         new_groups([*OLD, *newcomers], 2)
 
 
-def test_rows_of_the_query_are_places() -> None:
+def test_query_rows_are_parsed_as_placements() -> None:
     rows: list[list[Any]] = [
         [b"sys/def/22/uh$unique", "h/def/c", "SPECIFIC", 1],
         ["h/def/a", None, "FOR_RP_BY_LDM", 1],
@@ -57,7 +57,7 @@ def test_rows_of_the_query_are_places() -> None:
     assert INDEX.name == "h.c index uh"
 
 
-def test_what_is_behind_is_sorted_by_what_can_be_done() -> None:
+def test_pending_tables_are_sorted_by_the_possible_action() -> None:
     found = sort_out([MOVED, Place("h", "b", "", True, 1), FIXED, INDEX], 2)
     assert [place.table for place in found.to_move] == ["b"]
     assert (found.fixed, found.indexes) == ([FIXED], [INDEX])
@@ -67,7 +67,7 @@ def test_names_are_quoted() -> None:
     assert statement(Place("h", "a`b", "", True, 1)).startswith("ALTER TABLE `h`.`a``b` ALGORITHM=INPLACE, REORGANIZE")
 
 
-def test_tables_are_moved_until_none_is_behind() -> None:
+def test_tables_are_moved_until_none_is_pending() -> None:
     answers = iter([[BEHIND, FIXED], [MOVED, FIXED]])
     sent: list[str] = []
 
@@ -79,7 +79,7 @@ def test_tables_are_moved_until_none_is_behind() -> None:
     assert (moved, left.fixed, len(sent)) == (["h.a"], [FIXED], 1)
 
 
-def test_a_table_that_ndb_does_not_move_is_told_and_no_error() -> None:
+def test_a_table_that_ndb_cannot_move_is_reported_without_an_error() -> None:
     moved, left = move_all(lambda: [BEHIND], lambda _statement: False, 2)
     assert (moved, left.fixed, left.to_move) == ([], [BEHIND], [])
 
@@ -89,6 +89,6 @@ def test_nothing_to_do_is_one_query() -> None:
     assert move_all(lambda: next(answers), pytest.fail, 2)[0] == []
 
 
-def test_a_table_that_is_behind_after_its_move_is_an_error() -> None:
+def test_a_table_still_pending_after_its_move_is_an_error() -> None:
     with pytest.raises(NotReady, match=r"h\.a still not on all 2 node groups"):
         move_all(lambda: [BEHIND], lambda _statement: True, 2)

@@ -55,7 +55,7 @@ def test_a_cluster_has_no_problem(nodes: list[dict[str, Any]]) -> None:
 
 
 @pytest.mark.parametrize(
-    ("nodes", "replicas", "said"),
+    ("nodes", "replicas", "message"),
     [
         (of(0, 2, 1), 2, ["0 management servers found, expected 1 or 2"]),
         (of(1, 3, 1), 2, ["3 data nodes found, expected a multiple of 2 replicas"]),
@@ -70,10 +70,12 @@ def test_a_cluster_has_no_problem(nodes: list[dict[str, Any]]) -> None:
         ([node("mgmd", 0, host="10.3.0.1"), *of(0, 2, 0)], 2, ["mgmd-0 is on a data node's host 10.3.0.1"]),
     ],
 )
-def test_problems_are_told_in_one_sentence_each(nodes: list[dict[str, Any]], replicas: int, said: list[str]) -> None:
+def test_problems_are_reported_in_one_sentence_each(
+    nodes: list[dict[str, Any]], replicas: int, message: list[str]
+) -> None:
     found = problems(nodes, replicas)
-    assert len(found) == len(said)
-    assert all(part in sentence for part, sentence in zip(said, found, strict=True))
+    assert len(found) == len(message)
+    assert all(part in sentence for part, sentence in zip(message, found, strict=True))
 
 
 def test_a_shared_arbitrator_can_be_allowed() -> None:

@@ -49,7 +49,7 @@ def test_sizes_get_the_largest_unit(number: int, text: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "value", "said"),
+    ("name", "value", "message"),
     [
         ("DataMemory", "8GB", "DataMemory is '8GB', expected 1M to 16384G with the unit K, M or G"),
         ("DataMemory", "1K", "DataMemory is 1K, expected 1M to"),
@@ -61,8 +61,8 @@ def test_sizes_get_the_largest_unit(number: int, text: str) -> None:
         ("nooffragmentlogparts", 18, "expected 4, 6, 8"),
     ],
 )
-def test_values_out_of_range_are_refused(name: str, value: object, said: str) -> None:
-    with pytest.raises(InvalidParameter, match=said):
+def test_values_out_of_range_are_rejected(name: str, value: object, message: str) -> None:
+    with pytest.raises(InvalidParameter, match=message):
         as_text(name, value)
 
 
@@ -99,7 +99,7 @@ def test_the_strongest_restart_counts() -> None:
 
 
 @pytest.mark.parametrize("deployments", [1, 20, 200, 1000])
-def test_limits_have_room_for_the_schema(deployments: int) -> None:
+def test_limits_are_large_enough_for_the_schema(deployments: int) -> None:
     room = max(deployments, 200)
     limits = schema_limits(deployments)
     assert limits["MaxNoOfTables"] >= 77 + 2 * room + 9
@@ -112,7 +112,7 @@ def test_growing_to_200_deployments_changes_no_limit() -> None:
     assert schema_limits(20) == schema_limits(200) != schema_limits(201)
 
 
-def test_more_deployments_than_ndb_holds_are_refused() -> None:
+def test_more_deployments_than_ndb_holds_are_rejected() -> None:
     with pytest.raises(InvalidParameter, match="expected at most 20320"):
         schema_limits(5000)
 
@@ -154,22 +154,22 @@ def test_transaction_memory_takes_the_place_of_index_operations() -> None:
     assert "MaxNoOfConcurrentIndexOperations" not in values
 
 
-def test_memory_is_reckoned_as_it_was_measured() -> None:
+def test_the_memory_estimate_matches_measurements() -> None:
     """A data node with these parameters had 451 MB resident."""
     _values, needed = data_node_parameters(SMALL, 16384, 2, 20)
     assert 430 * MIB < needed < 500 * MIB
 
 
 @pytest.mark.parametrize(
-    ("given", "memory_mb", "said"),
+    ("given", "memory_mb", "message"),
     [
         ({"DataMemory": "12G"}, 8192, "expected at most the 7680 MiB available on its VM of 8192 MiB"),
         ({"SharedGlobalMemory": "900M"}, 1024, "use a larger VM, or set smaller buffers"),
         ({"NodeGroup": 1, "HostName": "x"}, 8192, "HostName, NodeGroup set, expected none of these"),
     ],
 )
-def test_what_does_not_fit_is_refused(given: dict[str, Any], memory_mb: int, said: str) -> None:
-    with pytest.raises(InvalidParameter, match=said):
+def test_a_configuration_that_does_not_fit_is_rejected(given: dict[str, Any], memory_mb: int, message: str) -> None:
+    with pytest.raises(InvalidParameter, match=message):
         data_node_parameters(given, memory_mb, 2, 20)
 
 
@@ -178,5 +178,5 @@ def test_without_a_vm_nothing_is_sized() -> None:
     assert set(values) == set(schema_limits(20))
 
 
-def test_every_range_is_one() -> None:
+def test_every_range_is_valid() -> None:
     assert [name for name, known in PARAMETERS.items() if known.low > known.high] == []

@@ -62,7 +62,7 @@ def test_packing_needs_little_more_disk_than_the_part_even_if_it_does_not_compre
     assert (tmp_path / "out/BACKUP-7/PART-1/x.Data").read_bytes() == data
 
 
-def test_a_part_is_packed_once_and_never_from_what_an_interruption_left(tmp_path):
+def test_a_part_is_packed_once_and_never_from_leftovers_of_an_interruption(tmp_path):
     part = SavedPart(tmp_path, tmp_path / "marks", 7)
     written(tmp_path / "BACKUP")
     assert part.pack(no_progress) == part.pack(no_progress)
@@ -134,7 +134,7 @@ def test_staging_resumes_and_verifies(tmp_path, share):
     assert parts.prepare(0) == {files[2]["name"]: 0}
 
 
-def test_a_disk_without_room_for_the_unpacked_parts_is_refused(tmp_path, share):
+def test_a_disk_too_small_for_the_unpacked_parts_is_rejected(tmp_path, share):
     with pytest.raises(PartError, match="share of the backup"):
         share[0].prepare(shutil.disk_usage(tmp_path).total)
 
@@ -181,7 +181,7 @@ def test_a_program_that_cannot_run_fails_the_trial_run(tmp_path, share, content,
     program.write_text(content, encoding="ascii")
     program.chmod(mode)
     with pytest.raises(PartError, match=words):
-        share[0].rehearse(str(program), "127.0.0.1:9", no_progress)
+        share[0].dry_run(str(program), "127.0.0.1:9", no_progress)
 
 
 class Unreliable(BaseHTTPRequestHandler):
@@ -221,7 +221,7 @@ def test_a_download_continues_where_the_connection_broke(tmp_path, server):
     assert ((tmp_path / "piece").read_bytes(), server.seen) == (DATA, [0, 20_000, 40_000])
 
 
-def test_an_upload_is_repeated_unless_it_is_refused(tmp_path, server):
+def test_an_upload_is_retried_unless_it_is_rejected(tmp_path, server):
     (tmp_path / "piece").write_bytes(DATA)
     _part_http.upload(tmp_path / "piece", server.url, {})
     assert server.seen == [DATA, DATA]

@@ -1,4 +1,4 @@
-"""Where NDB's programs are, and what they lack."""
+"""Where NDB's binaries are, and which libraries they lack."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def program(path: Path) -> Path:
     return path
 
 
-def test_auto_takes_what_the_image_has_unless_an_archive_is_named(tmp_path: Path) -> None:
+def test_auto_uses_the_images_binaries_unless_an_archive_is_given(tmp_path: Path) -> None:
     ndbmtd = program(tmp_path / "bin/ndbmtd")
     mysqld = program(tmp_path / "mysql/bin/mysqld")
     assert server.find_installation(layout(tmp_path), ["ndbmtd", "mysqld"]).method == "archive"
@@ -28,14 +28,14 @@ def test_auto_takes_what_the_image_has_unless_an_archive_is_named(tmp_path: Path
     assert (found.method, found.path_of("ndbmtd"), found.path_of("mysqld")) == ("preinstalled", ndbmtd, mysqld)
 
 
-def test_auto_takes_the_archive_when_the_image_lacks_a_program(tmp_path: Path) -> None:
+def test_auto_uses_the_archive_if_the_image_lacks_a_binary(tmp_path: Path) -> None:
     program(tmp_path / "bin/ndbmtd")
     found = server.find_installation(layout(tmp_path), ["ndbmtd", "mysqld"])
     assert (found.method, found.path_of("ndbmtd")) == ("archive", tmp_path / "archive/bin/ndbmtd")
     assert not found.has("ndbmtd")
 
 
-def test_auto_takes_the_packages_otherwise(tmp_path: Path) -> None:
+def test_auto_uses_the_packages_otherwise(tmp_path: Path) -> None:
     found = server.find_installation(layout(tmp_path, archive=False), ["ndbmtd"])
     assert (found.method, found.path_of("ndbmtd")) == ("package", Path("/usr/sbin/ndbmtd"))
 
@@ -52,7 +52,7 @@ def test_plugins_are_where_the_installation_has_them(tmp_path: Path) -> None:
     assert found.plugin_dir == tmp_path / "archive/lib/mysql/plugin"
 
 
-def test_the_distribution_is_read_as_files_have_it() -> None:
+def test_the_distribution_is_read_from_files() -> None:
     assert server.distribution(UBUNTU) == ("ubuntu", "noble")
     assert server.distribution('ID="debian"\n\n# VERSION_CODENAME=no\n') == ("debian", "")
 
@@ -82,7 +82,7 @@ def test_a_profile_counts_where_apparmor_is_in_use(
     assert server.apparmor_profile(Path("/opt/mysql/bin/mysqld")) == ""
 
 
-def test_scripts_are_no_binaries(tmp_path: Path) -> None:
+def test_scripts_are_not_binaries(tmp_path: Path) -> None:
     (tmp_path / "script").write_bytes(b"#!/bin/sh\n")
     (tmp_path / "elf").write_bytes(b"\x7fELF\x02")
     assert not server.is_binary(tmp_path / "script")

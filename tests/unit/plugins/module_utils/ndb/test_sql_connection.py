@@ -16,7 +16,7 @@ from tests.unit.handshake import shake_hands
 
 
 def certificate(name: str, key: ec.EllipticCurvePrivateKey, issuer: str, signer: ec.EllipticCurvePrivateKey) -> bytes:
-    """A certificate as mysqld makes them at its first start: it says whether it is a CA's, and no more."""
+    """A certificate as mysqld creates it at its first start: its only extension marks it as a CA or not."""
     now = datetime.now(UTC)
     return (
         x509.CertificateBuilder()
@@ -60,7 +60,7 @@ def strict_python(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.usefixtures("strict_python")
-def test_a_certificate_that_mysqld_made_is_trusted_by_its_ca_alone(server: ssl.SSLContext, tmp_path: Path) -> None:
+def test_a_certificate_created_by_mysqld_is_trusted_only_by_its_ca(server: ssl.SSLContext, tmp_path: Path) -> None:
     shake_hands(server, tls_context(str(tmp_path / "ca.pem")), "any")
 
     stranger = ec.generate_private_key(ec.SECP256R1())

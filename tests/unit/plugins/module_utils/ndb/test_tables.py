@@ -20,13 +20,13 @@ FOREIGN = "CONSTRAINT `of_host` FOREIGN KEY (`host`) REFERENCES `hosts` (`host`)
 names = st.text(st.characters(exclude_characters="\n\r", exclude_categories=["Cs"]), min_size=1, max_size=12)
 
 
-def test_only_what_rows_could_violate_meanwhile_is_put_off() -> None:
+def test_only_keys_that_a_partial_load_could_violate_are_deferred() -> None:
     bare, unique, foreign = split_create(CREATE)
     assert (unique, foreign) == ([UNIQUE], [FOREIGN])
     assert bare == CREATE.replace(f"  {UNIQUE},\n", "").replace(f"  {FOREIGN},\n", "")
 
 
-def test_keys_are_added_that_are_missing_with_foreign_keys_last() -> None:
+def test_missing_keys_are_added_with_foreign_keys_last() -> None:
     wanted = [Table("db", "storages", CREATE), Table("db", "t", CREATE)]
     bare = [Table("db", "storages", split_create(CREATE)[0]), Table("db", "t", CREATE.replace(f"  {FOREIGN},\n", ""))]
     assert missing_keys(wanted, bare) == [
@@ -40,7 +40,7 @@ def test_keys_are_added_that_are_missing_with_foreign_keys_last() -> None:
 @seed(1)
 @settings(max_examples=200, deadline=None)
 @given(st.lists(st.tuples(st.sampled_from(["column", "KEY", "UNIQUE KEY", "FOREIGN KEY", "CHECK"]), names), min_size=1))
-def test_nothing_is_lost_whatever_names_there_are(parts: list[tuple[str, str]]) -> None:
+def test_no_definition_is_lost_for_any_names(parts: list[tuple[str, str]]) -> None:
     def line(kind: str, name: str) -> str:
         quoted = f"`{name.replace('`', '``')}`"
         forms = {

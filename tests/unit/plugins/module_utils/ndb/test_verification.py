@@ -13,7 +13,7 @@ def test_a_healthy_cluster_has_no_problems():
     assert schema_problems(SCHEMA) == []
 
 
-def test_every_unhealthy_node_is_named():
+def test_every_unhealthy_node_is_reported():
     data_nodes = {"met": False, "msg": "3 is down", "newcomer_ids": [5], "outdated_ids": [4]}
     assert node_problems(data_nodes, {"met": False, "msg": "145 is down"}) == [
         "3 is down",
@@ -23,7 +23,7 @@ def test_every_unhealthy_node_is_named():
     ]
 
 
-def test_every_problem_of_a_schema_is_named():
+def test_every_problem_of_a_schema_is_reported():
     table = TABLE | {"engine": "InnoDB", "fragments": 0}
     schema = SCHEMA | {"missing": ["leases"], "drift": {"blocks": []}, "tables": [table], "version": None}
     assert schema_problems(schema) == [

@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.versions import upgrade_refusals
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.versions import upgrade_problems
 
 
 @pytest.mark.parametrize(
@@ -19,12 +19,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.versions impo
         ([""], "9.7.4"),
     ],
 )
-def test_a_cluster_goes_to_the_next_release(running: list[str], wanted: str) -> None:
-    assert upgrade_refusals(running, wanted) == []
+def test_an_upgrade_to_the_next_release_is_allowed(running: list[str], wanted: str) -> None:
+    assert upgrade_problems(running, wanted) == []
 
 
 @pytest.mark.parametrize(
-    ("running", "wanted", "said"),
+    ("running", "wanted", "message"),
     [
         (["8.0.26"], "9.7.4", "NDB 8.0.26 is running and 9.7.4 is requested, expected 8.4 between them"),
         (["8.0.26", "8.4.7"], "9.7.4", "NDB 8.0.26 is running"),
@@ -36,6 +36,6 @@ def test_a_cluster_goes_to_the_next_release(running: list[str], wanted: str) -> 
         (["8.0.18"], "8.4.7", "upgrade to the newest NDB 8.0 first"),
     ],
 )
-def test_no_release_is_skipped_and_none_goes_back(running: list[str], wanted: str, said: str) -> None:
-    (line,) = upgrade_refusals(running, wanted)
-    assert said in line
+def test_skipped_releases_and_downgrades_are_rejected(running: list[str], wanted: str, message: str) -> None:
+    (line,) = upgrade_problems(running, wanted)
+    assert message in line

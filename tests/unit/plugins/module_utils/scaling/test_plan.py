@@ -39,13 +39,13 @@ def tier(**more: Any) -> dict[str, Any]:
 
 def as_aws_tells(data: dict[str, Any]) -> dict[str, Any]:
     """A template's data with tags in lists and with what AWS adds."""
-    told = copy.deepcopy(data)
-    told["metadata_options"] |= {"http_put_response_hop_limit": 1, "state": "applied"}
-    told["tag_specifications"] = [
+    reported = copy.deepcopy(data)
+    reported["metadata_options"] |= {"http_put_response_hop_limit": 1, "state": "applied"}
+    reported["tag_specifications"] = [
         {**entry, "tags": [{"key": key, "value": value} for key, value in entry["tags"].items()]}
-        for entry in told["tag_specifications"]
+        for entry in reported["tag_specifications"]
     ]
-    return told
+    return reported
 
 
 def template(version: int = 1, **more: Any) -> dict[str, Any]:
@@ -97,15 +97,15 @@ def plan(
     return scaling_plan([one or tier()], found, NETWORK, TAGS)
 
 
-def test_an_empty_account_gets_a_template_and_a_group_of_no_vms() -> None:
-    made = plan()
-    assert [one["name"] for one in made["templates"]] == ["lambda_fs_clients"]
-    (asked,) = made["groups"]
-    assert (asked["min_size"], asked["desired_capacity"], asked["max_size"]) == (0, 0, 8)
-    assert asked["subnets"] == ["subnet-a", "subnet-b"]
-    assert {"Cluster": "one", "propagate_at_launch": False} in asked["tags"]
-    assert made["wait"] == made["problems"] == made["stale"] == []
-    assert made["changes"] == [
+def test_an_empty_account_gets_a_template_and_an_empty_group() -> None:
+    created = plan()
+    assert [one["name"] for one in created["templates"]] == ["lambda_fs_clients"]
+    (requested,) = created["groups"]
+    assert (requested["min_size"], requested["desired_capacity"], requested["max_size"]) == (0, 0, 8)
+    assert requested["subnets"] == ["subnet-a", "subnet-b"]
+    assert {"Cluster": "one", "propagate_at_launch": False} in requested["tags"]
+    assert created["wait"] == created["problems"] == created["stale"] == []
+    assert created["changes"] == [
         "lambda_fs_clients: create the launch template with ami-1",
         "lambda_fs_clients_ags: create the Auto Scaling group with 0 VMs",
     ]
@@ -127,7 +127,7 @@ def test_a_template_gives_vms_and_volumes_their_tags_and_safe_settings() -> None
 
 
 @pytest.mark.parametrize("count", ["", "2"])
-def test_what_is_as_wanted_needs_nothing(count: str) -> None:
+def test_a_matching_tier_needs_no_change(count: str) -> None:
     found = plan(tier(count=count), [template()], [group(2)])
     assert found["members"] == 2
     assert found["present"] == {"client_lambdafs": "lambda_fs_clients_ags"}
@@ -135,7 +135,7 @@ def test_what_is_as_wanted_needs_nothing(count: str) -> None:
     assert not any(rest.values()), rest
 
 
-def test_keys_that_aws_or_somebody_adds_to_a_template_are_no_difference() -> None:
+def test_keys_added_to_a_template_by_others_are_not_drift() -> None:
     live = template()
     live["latest"] |= {"user_data": "IyEvYmluL3No", "ebs_optimized": True}
     assert plan(templates=[live], groups=[group()])["templates"] == []
@@ -153,30 +153,30 @@ def test_keys_that_aws_or_somebody_adds_to_a_template_are_no_difference() -> Non
         ),
     ],
 )
-def test_a_changed_setting_makes_a_version_that_the_group_takes(change: dict[str, Any], line: str) -> None:
-    made = plan(tier(**change), [template()], [group(2)])
-    assert [one["name"] for one in made["templates"]] == ["lambda_fs_clients"]
-    assert f"lambda_fs_clients: {line}" in made["changes"]
-    (asked,) = made["groups"]
-    assert "desired_capacity" not in asked
-    assert "lambda_fs_clients_ags: use a new version of lambda_fs_clients" in made["changes"]
+def test_a_changed_setting_creates_a_template_version_for_the_group(change: dict[str, Any], line: str) -> None:
+    created = plan(tier(**change), [template()], [group(2)])
+    assert [one["name"] for one in created["templates"]] == ["lambda_fs_clients"]
+    assert f"lambda_fs_clients: {line}" in created["changes"]
+    (requested,) = created["groups"]
+    assert "desired_capacity" not in requested
+    assert "lambda_fs_clients_ags: use a new version of lambda_fs_clients" in created["changes"]
 
 
-def test_vms_that_an_older_template_launched_are_named_and_can_be_replaced() -> None:
-    made = plan(templates=[template(version=2)], groups=[group(2, version=2, instances=[member(0), member(1, 2)])])
-    assert made["changes"] == []
-    assert made["stale"] == [
+def test_vms_that_an_older_template_launched_are_reported_and_can_be_replaced() -> None:
+    created = plan(templates=[template(version=2)], groups=[group(2, version=2, instances=[member(0), member(1, 2)])])
+    assert created["changes"] == []
+    assert created["stale"] == [
         "i-0 of lambda_fs_clients_ags was launched from version 1 of lambda_fs_clients, new VMs use version 2; it is "
         "kept: add client_lambdafs to aws_scaling_refresh to replace it"
     ]
-    assert made["refresh"] == {"client_lambdafs": "lambda_fs_clients_ags"}
+    assert created["refresh"] == {"client_lambdafs": "lambda_fs_clients_ags"}
 
 
-def test_a_template_that_is_to_change_makes_every_vm_an_old_one_but_those_that_leave() -> None:
+def test_a_template_change_outdates_every_vm_that_is_not_terminating() -> None:
     members = [member(0), member(1), member(2, state="Terminating:Wait")]
-    made = plan(tier(instance_type="c5.large"), [template()], [group(2, instances=members)])
-    assert [line.split()[0] for line in made["stale"]] == ["i-0", "i-1"]
-    assert "new VMs use a new version" in made["stale"][0]
+    created = plan(tier(instance_type="c5.large"), [template()], [group(2, instances=members)])
+    assert [line.split()[0] for line in created["stale"]] == ["i-0", "i-1"]
+    assert "new VMs use a new version" in created["stale"][0]
 
 
 @pytest.mark.parametrize(
@@ -187,38 +187,38 @@ def test_a_template_that_is_to_change_makes_every_vm_an_old_one_but_those_that_l
         {"launch_template": None, "launch_configuration_name": "old"},
     ],
 )
-def test_a_group_is_brought_back_to_the_latest_version_of_its_template(launched: dict[str, Any]) -> None:
-    made = plan(templates=[template()], groups=[group(**launched)])
-    assert made["changes"] == ["lambda_fs_clients_ags: use version 1 of lambda_fs_clients"]
-    assert len(made["groups"]) == 1
+def test_a_group_is_reset_to_the_latest_version_of_its_template(launched: dict[str, Any]) -> None:
+    created = plan(templates=[template()], groups=[group(**launched)])
+    assert created["changes"] == ["lambda_fs_clients_ags: use version 1 of lambda_fs_clients"]
+    assert len(created["groups"]) == 1
 
 
 @pytest.mark.parametrize(("size", "count"), [(0, "3"), (3, "0"), (3, "1")])
 def test_a_count_scales_the_group_and_is_waited_for(size: int, count: str) -> None:
-    made = plan(tier(count=count), [template()], [group(size)])
-    assert made["templates"] == []
-    assert made["groups"][0]["desired_capacity"] == int(count)
-    assert made["changes"] == [f"lambda_fs_clients_ags: desired_capacity changes from {size} to {count}"]
-    assert made["wait"] == ["lambda_fs_clients_ags"]
+    created = plan(tier(count=count), [template()], [group(size)])
+    assert created["templates"] == []
+    assert created["groups"][0]["desired_capacity"] == int(count)
+    assert created["changes"] == [f"lambda_fs_clients_ags: desired_capacity changes from {size} to {count}"]
+    assert created["wait"] == ["lambda_fs_clients_ags"]
 
 
-def test_without_a_count_a_group_keeps_the_size_that_somebody_gave_it() -> None:
-    made = plan(templates=[template()], groups=[group(5)])
-    assert made["groups"] == made["changes"] == made["wait"] == []
+def test_without_a_count_a_group_keeps_its_current_size() -> None:
+    created = plan(templates=[template()], groups=[group(5)])
+    assert created["groups"] == created["changes"] == created["wait"] == []
 
 
-def test_vms_on_their_way_are_waited_for_without_a_change() -> None:
+def test_pending_vms_are_waited_for_without_a_change() -> None:
     members = [member(0), member(1, state="Pending")]
-    made = plan(tier(count="2"), [template()], [group(2, instances=members)])
-    assert made["changes"] == []
-    assert made["wait"] == ["lambda_fs_clients_ags"]
+    created = plan(tier(count="2"), [template()], [group(2, instances=members)])
+    assert created["changes"] == []
+    assert created["wait"] == ["lambda_fs_clients_ags"]
 
 
-def test_an_update_keeps_what_was_set_by_hand() -> None:
-    made = plan(tier(count="3"), [template()], [group(1, min_size=1)])
-    (asked,) = made["groups"]
-    assert asked["min_size"] == 1
-    assert asked["kept"] == {
+def test_an_update_keeps_manual_settings() -> None:
+    created = plan(tier(count="3"), [template()], [group(1, min_size=1)])
+    (requested,) = created["groups"]
+    assert requested["min_size"] == 1
+    assert requested["kept"] == {
         "health_check_type": "EC2",
         "health_check_period": 120,
         "default_cooldown": 60,
@@ -230,23 +230,23 @@ def test_an_update_keeps_what_was_set_by_hand() -> None:
 
 
 def test_other_subnets_and_a_smaller_maximum_change_the_group() -> None:
-    made = plan(tier(max_count=4), [template()], [group(vpc_zone_identifier="subnet-a")])
-    assert made["changes"] == [
+    created = plan(tier(max_count=4), [template()], [group(vpc_zone_identifier="subnet-a")])
+    assert created["changes"] == [
         "lambda_fs_clients_ags: max_size changes from 8 to 4",
         "lambda_fs_clients_ags: subnets change from subnet-a to subnet-a, subnet-b",
     ]
 
 
 def stopped(live: dict[str, Any]) -> dict[str, Any]:
-    """A group after what scaling_stop asks for."""
+    """A group after the changes of scaling_stop."""
     launched = {**live["launch_template"], "launch_template_name": "lambda_fs_clients"}
-    made = scaling_stop([{**live, "launch_template": launched}])
-    (asked,) = made["groups"]
-    assert made["wait"] == ["lambda_fs_clients_ags"]
-    assert asked["kept"]["suspend_processes"] == ["AZRebalance"]
-    sizes = {key: asked[key] for key in ("min_size", "max_size", "desired_capacity")}
+    created = scaling_stop([{**live, "launch_template": launched}])
+    (requested,) = created["groups"]
+    assert created["wait"] == ["lambda_fs_clients_ags"]
+    assert requested["kept"]["suspend_processes"] == ["AZRebalance"]
+    sizes = {key: requested[key] for key in ("min_size", "max_size", "desired_capacity")}
     assert set(sizes.values()) == {0}
-    (tag,) = asked["tags"]
+    (tag,) = requested["tags"]
     return live | sizes | {"instances": [], "tags": live["tags"] | {"SizeBeforeStop": tag["SizeBeforeStop"]}}
 
 
@@ -260,28 +260,28 @@ def stopped(live: dict[str, Any]) -> dict[str, Any]:
     ],
     ids=["as it was", "another count", "none", "a smaller maximum"],
 )
-def test_a_stopped_group_gets_back_what_it_had_unless_told_otherwise(
+def test_a_stopped_group_gets_its_previous_size_unless_a_count_is_given(
     one: dict[str, Any], sizes: tuple[int, int, int]
 ) -> None:
     live = stopped(group(3, min_size=2))
     assert scaling_stop([live])["groups"] == scaling_stop([live])["wait"] == []
-    made = plan(tier(**one), [template()], [live])
-    (asked,) = made["groups"]
-    assert (asked["min_size"], asked["desired_capacity"], asked["max_size"]) == sizes
-    assert made["problems"] == []
+    created = plan(tier(**one), [template()], [live])
+    (requested,) = created["groups"]
+    assert (requested["min_size"], requested["desired_capacity"], requested["max_size"]) == sizes
+    assert created["problems"] == []
 
 
-def test_a_group_that_was_started_and_then_scaled_to_none_stays_so() -> None:
+def test_a_group_scaled_to_zero_after_a_start_stays_at_zero() -> None:
     live = stopped(group(3)) | {"max_size": 8}
     assert plan(templates=[template()], groups=[live])["groups"] == []
 
 
-def test_tags_that_are_missing_are_given() -> None:
-    made = plan(templates=[template(tags=dict(TAGS))], groups=[group(tags=dict(TAGS))])
+def test_missing_tags_are_added() -> None:
+    created = plan(templates=[template(tags=dict(TAGS))], groups=[group(tags=dict(TAGS))])
     missing = {"Component": "LambdaFSClientVM"}
-    assert made["retag"] == [{"id": TEMPLATE_ID, "tags": missing}]
-    assert made["templates"] == []
-    assert made["changes"][-1] == f"lambda_fs_clients_ags: set the tags {missing}"
+    assert created["retag"] == [{"id": TEMPLATE_ID, "tags": missing}]
+    assert created["templates"] == []
+    assert created["changes"][-1] == f"lambda_fs_clients_ags: set the tags {missing}"
 
 
 @pytest.mark.parametrize(
@@ -302,36 +302,36 @@ def test_tags_that_are_missing_are_given() -> None:
         ({}, {"state": "Delete in progress"}, "in state Delete in progress, expected it to be active or absent"),
     ],
 )
-def test_sizes_that_cannot_be_had_are_refused(one: dict[str, Any], live: dict[str, Any] | None, line: str) -> None:
+def test_impossible_sizes_are_rejected(one: dict[str, Any], live: dict[str, Any] | None, line: str) -> None:
     groups = [] if live is None else [group(**live)]
     (problem,) = plan(tier(**one), [template()], groups)["problems"]
     assert line in problem
 
 
 def test_a_smaller_maximum_is_no_problem_when_the_count_scales_the_group_down() -> None:
-    made = plan(tier(count="4", max_count=4), [template()], [group(6)])
-    assert made["problems"] == []
-    assert made["wait"] == ["lambda_fs_clients_ags"]
+    created = plan(tier(count="4", max_count=4), [template()], [group(6)])
+    assert created["problems"] == []
+    assert created["wait"] == ["lambda_fs_clients_ags"]
 
 
 @pytest.mark.parametrize(
     ("kind", "name"), [("launch template", "lambda_fs_clients"), ("auto-scaling group", "lambda_fs_clients_ags")]
 )
-def test_a_name_that_somebody_else_has_is_refused(kind: str, name: str) -> None:
+def test_a_name_used_by_a_foreign_resource_is_rejected(kind: str, name: str) -> None:
     (problem,) = plan(taken=[{"kind": kind, "name": name, "tags": {"Cluster": "two"}}])["problems"]
     assert problem.startswith(f"Found {kind} {name} with the tags {{'Cluster': 'two'}}, expected the name to be unused")
 
 
-def test_a_tier_without_an_image_is_left_alone() -> None:
-    made = plan(tier(image={"id": "", "root_device_name": ""}))
-    assert made["templates"] == made["groups"] == []
-    assert made["skipped"] == [
+def test_a_tier_without_an_image_is_unchanged() -> None:
+    created = plan(tier(image={"id": "", "root_device_name": ""}))
+    assert created["templates"] == created["groups"] == []
+    assert created["skipped"] == [
         "client_lambdafs: found no AMI, so its Auto Scaling group is left unchanged: set lambdafs_client_ami"
     ]
 
 
-def test_data_as_botocore_tells_it_is_the_data_that_was_sent() -> None:
-    told = {
+def test_data_returned_by_botocore_equals_the_data_sent() -> None:
+    reported = {
         "ImageId": "ami-1",
         "InstanceType": "r5.4xlarge",
         "KeyName": "one-key",
@@ -350,7 +350,7 @@ def test_data_as_botocore_tells_it_is_the_data_that_was_sent() -> None:
             for kind in ("instance", "volume")
         ],
     }
-    live = comparable(camel_dict_to_snake_dict(told))
+    live = comparable(camel_dict_to_snake_dict(reported))
     assert differences(comparable(template_data(tier(), NETWORK, TAGS)), live) == []
 
 
@@ -362,7 +362,7 @@ def test_data_as_botocore_tells_it_is_the_data_that_was_sent() -> None:
         ([{"a": 1}, {"a": 2}], [{"a": 1}, {"a": 3}], ["k.1.a changes from 3 to 2"]),
     ],
 )
-def test_differences_name_the_place(wanted: Any, live: Any, texts: list[str]) -> None:
+def test_differences_name_their_path(wanted: Any, live: Any, texts: list[str]) -> None:
     assert differences(wanted, live, "k") == texts
 
 

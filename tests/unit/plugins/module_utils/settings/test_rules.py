@@ -121,7 +121,7 @@ def test_each_wrong_setting_is_one_line(changed: dict[str, Any], expected: str) 
 
 
 @pytest.mark.parametrize("password", ["short", "with space in it", "quo'te-in-it-here"])
-def test_a_password_that_cannot_be_written_is_refused_and_not_shown(password: str) -> None:
+def test_a_password_that_cannot_be_written_is_rejected_and_not_shown(password: str) -> None:
     (problem,) = settings_rules.settings_problems(GOOD | {"lambdafs_ndb_password": password})
     assert "lambdafs_ndb_password is invalid (value hidden); expected 12 to 79" in problem
     assert password not in problem
@@ -132,7 +132,7 @@ def test_every_problem_is_reported_at_once() -> None:
     assert len(settings_rules.settings_problems(GOOD | changed)) == 3
 
 
-def test_addresses_beyond_the_count_are_not_looked_at() -> None:
+def test_addresses_beyond_the_count_are_ignored() -> None:
     addresses = [*GOOD["lambdafs_zookeeper_private_ips"], "192.0.2.1"]
     assert settings_rules.settings_problems(GOOD | {"lambdafs_zookeeper_private_ips": addresses}) == []
 
@@ -189,7 +189,7 @@ def test_unknown_names(name: str, expected: str) -> None:
         "aws_region",
     ],
 )
-def test_names_that_are_left_alone(name: str) -> None:
+def test_unrelated_names_are_ignored(name: str) -> None:
     assert settings_rules.unknown_name_problems([name], KNOWN, PREFIXES) == []
 
 
@@ -213,11 +213,11 @@ def test_value_problem(spec: dict[str, Any], expected: str) -> None:
     assert settings_rules.value_problem("x", 4, spec) == expected
 
 
-def test_an_empty_value_is_named() -> None:
+def test_an_empty_value_is_reported() -> None:
     assert settings_rules.value_problem("x", "", {"type": "int"}) == "x is empty; expected an integer; correct it"
 
 
-def test_blanks_around_a_value_are_seen() -> None:
+def test_whitespace_around_a_value_is_detected() -> None:
     assert settings_rules.value_problem("x", "3 ", {"type": "str"}) == "x is '3 '; expected str; correct it"
 
 
@@ -239,7 +239,7 @@ def test_blanks_around_a_value_are_seen() -> None:
         ("anything", "str", True, True),
     ],
 )
-def test_what_is_read_alike_everywhere(value: object, kind: str, everywhere: bool, in_files: bool) -> None:
+def test_unambiguous_values_are_accepted(value: object, kind: str, everywhere: bool, in_files: bool) -> None:
     assert settings_rules.is_misread(value, kind, written=False) is not everywhere
     assert settings_rules.is_misread(value, kind, written=True) is not in_files
 

@@ -33,16 +33,16 @@ def test_a_list_as_people_type_it(text: str) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "  ", "[]", "\r\n", ","])
-def test_nothing_is_an_empty_list(text: str) -> None:
+def test_no_value_is_an_empty_list(text: str) -> None:
     assert as_list(text) == []
 
 
-def test_what_is_no_text_stays() -> None:
+def test_a_value_that_is_not_a_string_is_unchanged() -> None:
     assert as_list(NETWORKS) is NETWORKS
     assert as_list("[10.0.0.1/32") == "[10.0.0.1/32"
 
 
-def test_items_of_a_dictionary_are_texts_unless_yaml_changed_them() -> None:
+def test_dictionary_items_are_strings_unless_yaml_changed_them() -> None:
     text = "{cost: 42, since: 2026-01-02, note: , 7: a, backup: yes, release: 1.10}"
     expected = {"cost": "42", "since": "2026-01-02", "note": "", "7": "a", "backup": True, "release": 1.1}
     assert as_dict(text) == expected
@@ -62,15 +62,18 @@ def test_a_dictionary_as_people_type_it(text: str) -> None:
     assert as_dict(text) == {"team": "storage", "cost": "42"}
 
 
-def test_a_text_that_is_no_dictionary_stays() -> None:
+def test_a_string_that_is_not_a_dictionary_is_unchanged() -> None:
     assert as_dict("storage") == "storage"
     assert as_dict("") == {}
 
 
-def test_what_was_written_is_read_again() -> None:
-    chance = random.Random(5)  # noqa: S311 - picks texts, guards nothing
+def test_a_written_value_is_parsed_back() -> None:
+    probability = random.Random(5)  # noqa: S311 - picks texts, guards nothing
     for _ in range(200):
-        items = ["".join(chance.choices("abz0189.-/:_", k=chance.randint(1, 12))) for _ in range(chance.randint(1, 6))]
+        items = [
+            "".join(probability.choices("abz0189.-/:_", k=probability.randint(1, 12)))
+            for _ in range(probability.randint(1, 6))
+        ]
         assert as_list(json.dumps(items)) == items
         items = [item.lstrip("-") or "a" for item in items]
-        assert as_list(chance.choice([",", ", ", "\n", "\r\n", " "]).join(items)) == items
+        assert as_list(probability.choice([",", ", ", "\n", "\r\n", " "]).join(items)) == items

@@ -51,7 +51,7 @@ def test_other_text_is_rejected(text, message):
 @seed(1)
 @settings(max_examples=60, database=None, deadline=None)
 @given(st.dictionaries(st.from_regex(r"\w[\w. -]{0,20}\w", fullmatch=True), st.binary(min_size=32, max_size=32)))
-def test_what_is_written_is_read(digests):
+def test_written_checksums_are_parsed_back(digests):
     checksums = {name: f"sha256:{digest.hex()}" for name, digest in digests.items()}
     assert parse_checksums(bundle.format_checksums(checksums).encode(), "file") == checksums
 
@@ -100,7 +100,7 @@ def test_a_url(tmp_path):
         (["jdk.tar.gz"], "lists no Hadoop archive"),
     ],
 )
-def test_misnamed_archives_are_named(tmp_path, names, message):
+def test_misnamed_archives_are_reported(tmp_path, names, message):
     write(tmp_path, *names)
     with pytest.raises(BundleError, match=message):
         bundle.read_bundle(str(tmp_path))
@@ -113,7 +113,7 @@ def test_a_url_with_credentials_is_rejected_and_not_shown(url):
     assert "hunter2" not in str(caught.value)
 
 
-def test_what_is_no_bundle(tmp_path):
+def test_an_invalid_bundle_is_rejected(tmp_path):
     with pytest.raises(BundleError, match="expected a directory or an http"):
         bundle.read_bundle("s3://bucket/software")
     with pytest.raises(BundleError, match="No such file or directory"):

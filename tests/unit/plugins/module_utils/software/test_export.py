@@ -1,4 +1,4 @@
-"""A driver's software becomes a bundle without its secrets, and a bundle changes wholly or not at all."""
+"""A driver's software becomes a bundle without its secrets, and a bundle changes atomically."""
 
 import os
 import tarfile
@@ -82,12 +82,12 @@ def test_a_file_whose_secrets_cannot_be_removed_is_not_exported(driver, tmp_path
 
 
 @pytest.mark.parametrize("part", ["hadoop_home", "java_home", "library_path"])
-def test_what_a_deployment_needs_must_be_there(driver, tmp_path, part):
+def test_required_software_must_exist(driver, tmp_path, part):
     with pytest.raises(bundle.BundleError, match=f"found no .* in {tmp_path}, expected"):
         packing.plan(replace(driver, **{part: [tmp_path] if part == "library_path" else tmp_path}))
 
 
-def test_what_is_optional_is_a_warning(driver, tmp_path):
+def test_missing_optional_software_is_a_warning(driver, tmp_path):
     contents, warnings = packing.plan(replace(driver, system="hopsfs", benchmark_dir=tmp_path / "none"))
     assert list(contents) == ["hadoop-hopsfs.tar.gz", "jdk-hopsfs.tar.gz", "ndb-client-hopsfs.tar.gz"]
     assert warnings == [f"{tmp_path}/none does not exist, so benchmark-hopsfs.tar.gz is not exported"]

@@ -51,13 +51,13 @@ def test_other_images_may_have_the_software_unless_archives_are_demanded():
     assert files_of(problems(images, jdk="archive")) == ["jdk-lambdafs.tar.gz", "jdk-hopsfs.tar.gz"]
 
 
-def test_a_whole_bundle_suffices(directory):
+def test_a_complete_bundle_suffices(directory):
     assert problems(location=directory) == []
     with serving(directory) as url:
         assert problems(location=url) == []
 
 
-def test_only_what_is_used_is_needed(directory):
+def test_only_used_software_is_required(directory):
     assert files_of(problems(location=directory, without=["BasicTest.jar"])) == ["BasicTest.jar"]
     assert problems(location=directory, without=["BasicTest.jar"], runs_basic_test=False) == []
     assert problems({"client_lambdafs": UBUNTU}, directory, ["BasicTest.jar", "hadoop-hopsfs.tar.gz"]) == []

@@ -25,14 +25,14 @@ def test_the_record_is_read_back_and_stays_on_its_control_node(tmp_path):
 
 
 @pytest.mark.parametrize("content", [b"", b"[]", b'{"region": "us-east-1"}', b"\xff\x00\xfe"])
-def test_a_damaged_record_is_no_permission(tmp_path, content):
+def test_a_damaged_record_is_rejected(tmp_path, content):
     (tmp_path / "deployment.json").write_bytes(content)
     with pytest.raises(IdentityError, match=r"deployment\.json"):
         read_record(tmp_path)
 
 
 @pytest.mark.parametrize("part", ["account", "region", "project", "cluster_name"])
-def test_each_part_must_match_and_both_values_are_named(tmp_path, part):
+def test_each_part_must_match_and_both_values_are_reported(tmp_path, part):
     with pytest.raises(IdentityError, match=rf"{getattr(OURS, part)}.*unlike"):
         check_record(tmp_path, OURS, replace(OURS, **{part: "unlike"}))
 

@@ -53,7 +53,7 @@ def test_one_of_two_machines_has_the_lock(ssm: Any) -> None:
     second.release()
 
 
-def test_a_lock_whose_holder_is_gone_goes_to_one_of_the_next(ssm: Any) -> None:
+def test_an_abandoned_lock_goes_to_one_waiting_run(ssm: Any) -> None:
     gone, one, other = lock(ssm, "gone"), lock(ssm, "one", lease=-1), lock(ssm, "other")
     assert gone.take() is None
     assert one.take() is None
@@ -66,21 +66,21 @@ def test_a_lock_whose_holder_is_gone_goes_to_one_of_the_next(ssm: Any) -> None:
     assert ssm.get_parameters_by_path(Path=PATH, Recursive=True)["Parameters"] == []
 
 
-def test_a_run_waits_for_the_end_of_a_lock_that_nobody_renews(ssm: Any) -> None:
+def test_a_run_waits_until_an_unrenewed_lock_expires(ssm: Any) -> None:
     gone, own = lock(ssm, "gone"), state_lock.me(1)
     assert gone.take() is None
     assert state_lock.take(lock(ssm, "next", lease=1), own | {"pid": 2}, patience=0, again=0.1) is None
     lock(ssm, "next").release()
 
 
-def test_a_lock_that_is_renewed_keeps_others_out(ssm: Any) -> None:
-    lives, own = lock(ssm, "lives"), state_lock.me(1)
-    assert lives.take() is None
-    with repeatedly(lives.renew, 0.2):
+def test_a_renewed_lock_blocks_other_runs(ssm: Any) -> None:
+    is_alive, own = lock(ssm, "lives"), state_lock.me(1)
+    assert is_alive.take() is None
+    with repeatedly(is_alive.renew, 0.2):
         holder = state_lock.take(lock(ssm, "next"), own | {"pid": 2}, patience=0, again=0.1)
     assert holder is not None and holder["user"] == "lives"
     assert state_lock.take(lock(ssm, "again"), own, patience=0) is not None
-    lives.release()
+    is_alive.release()
 
 
 def names(ssm: Any) -> list[str]:
@@ -198,27 +198,27 @@ def keeper(run: subprocess.Popen[bytes], file: Path, patience: float = 0) -> sub
     )
 
 
-def said(process: subprocess.Popen[str]) -> str:
+def message(process: subprocess.Popen[str]) -> str:
     assert process.stdout is not None
     with process.stdout as stream:
         return stream.readline().strip()
 
 
-def test_a_killed_run_gives_its_lock_back(tmp_path: Path) -> None:
+def test_a_killed_run_releases_its_lock(tmp_path: Path) -> None:
     file = tmp_path / "cluster" / "lock"
     with (
         subprocess.Popen(["cat"], stdin=subprocess.PIPE) as killed,
         subprocess.Popen(["cat"], stdin=subprocess.PIPE) as run,
     ):
         first = keeper(killed, file)
-        assert said(first) == HELD
+        assert message(first) == HELD
         again = keeper(killed, file)
-        assert said(again) == HELD
+        assert message(again) == HELD
         refused = keeper(run, file)
-        assert f"process {killed.pid}" in said(refused)
+        assert f"process {killed.pid}" in message(refused)
         waiting = keeper(run, file, patience=30)
         killed.kill()
-        assert said(waiting) == HELD
+        assert message(waiting) == HELD
         assert run.stdin is not None
         run.stdin.close()
         for process in (first, again, refused, waiting):

@@ -32,7 +32,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.state.sync import
         ("lock", False),
     ],
 )
-def test_what_one_control_node_makes_anew_stays_there(name: str, shared: bool) -> None:
+def test_files_that_a_control_node_regenerates_are_not_shared(name: str, shared: bool) -> None:
     assert is_shared(name) is shared
 
 
@@ -60,11 +60,11 @@ def test_the_side_that_changed_wins(
     assert found == expected
 
 
-def test_every_content_comes_back() -> None:
-    chance = random.Random(20261218)  # noqa: S311
+def test_any_content_survives_a_round_trip() -> None:
+    probability = random.Random(20261218)  # noqa: S311
     pieces = [b"{{ssm:other}}", b"zlib:", b"\r\n", b"\xff\x00", "λFS".encode(), b"password", b" ", b"x" * 900]
     for _ in range(500):
-        content = b"".join(chance.choices(pieces, k=chance.randrange(9)))
+        content = b"".join(probability.choices(pieces, k=probability.randrange(9)))
         value = encode("file", content)
         assert decode(value) == content
         assert value.strip() and "{{" not in value and len(value) <= LONGEST
@@ -74,7 +74,7 @@ def test_a_password_is_readable_in_the_store() -> None:
     assert encode("ndb_password", b"s3cret") == "s3cret"
 
 
-def test_a_file_that_no_parameter_can_hold_is_named() -> None:
+def test_a_file_that_no_parameter_can_hold_is_reported() -> None:
     with pytest.raises(TooLong, match=r"core has 20000 bytes.*expected at most 8192"):
         encode("core", bytes(random.Random(1).choices(range(256), k=20000)))  # noqa: S311
 

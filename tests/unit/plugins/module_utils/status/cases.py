@@ -1,4 +1,4 @@
-"""Deployments to report on: what AWS lists, and what the services answer."""
+"""Deployments to report on: the AWS listing and the responses of the services."""
 
 from __future__ import annotations
 
@@ -101,7 +101,7 @@ def scaling_group(size: int, *versions: str, **more: Any) -> dict[str, Any]:
 
 
 def running(**changes: Any) -> dict[str, Any]:
-    """The report on a deployment in which all is well."""
+    """The report on a healthy deployment."""
     vms = [vm("ZooKeeperVM", index, placement={"availability_zone": f"zone-{index % 2}"}) for index in range(3)]
     servers = ensemble([], "follower", "leader", "follower")[:2]
     database = {"name": "mgm-0", "problem": "", "nodes": NDB_NODES, "schema": SCHEMA}

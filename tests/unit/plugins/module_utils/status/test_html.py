@@ -73,7 +73,7 @@ def test_every_table_has_a_caption_and_header_cells() -> None:
     assert page.tags().count("tr") == len(page.text_of("th", scope="row")) + tables
 
 
-def test_the_page_needs_nothing_else() -> None:
+def test_the_page_is_self_contained() -> None:
     html = status_html(running())
     page = Page(html)
     assert not {"script", "link", "img", "iframe", "a"} & set(page.tags())
@@ -81,7 +81,7 @@ def test_the_page_needs_nothing_else() -> None:
     assert not re.search(r"url\(|@import|@font-face", html)
 
 
-def test_costs_problems_and_what_ends_soon_are_shown() -> None:
+def test_costs_problems_and_upcoming_expiries_are_shown() -> None:
     costs = {"per_hour": 4, "source": "a list", "unknown": [], "tiers": [{"name": "ZooKeeper", "per_hour": 1}]}
     ends = [{"what": "certificate", "ends": "2027-01-10T08:00:00Z", "days": 19}]
     page = Page(status_html(running(costs=costs, ends_soon=ends, problems=["AWS has no vm-9"])))
@@ -118,7 +118,7 @@ HARMLESS = named("x").tags()
 @seed(1)
 @settings(max_examples=50, deadline=None)
 @given(st.text(min_size=1, max_size=20) | st.lists(st.sampled_from(MARKUP), min_size=1).map("".join))
-def test_what_users_wrote_stays_text(name: str) -> None:
+def test_user_input_is_escaped(name: str) -> None:
     page = named(name)
     assert page.tags() == HARMLESS
     # In the tables of ZooKeeper, VMs and the network
@@ -136,7 +136,7 @@ def test_tags_of_users_are_shown_with_the_vms_that_carry_them() -> None:
     assert table.split()[2:] == ["Owner", "Zoë", "vm-1", "Team", "storage", "all"]
 
 
-def test_ten_times_the_vms_take_no_more_than_their_share() -> None:
+def test_ten_times_the_vms_scale_linearly() -> None:
     def seconds(times: int) -> float:
         instances = [vm("ZooKeeperVM", index) for index in range(30 * times)]
         found = report({"instances": instances}, ensemble([], "leader"))
@@ -153,7 +153,7 @@ def test_ten_times_the_vms_take_no_more_than_their_share() -> None:
 
 
 def luminance(colour: str) -> float:
-    """How light a colour is, as WCAG has it."""
+    """The relative luminance of a color, as WCAG defines it."""
     digits = colour if len(colour) == 6 else "".join(2 * digit for digit in colour)
     parts = [int(digits[start : start + 2], 16) / 255 for start in (0, 2, 4)]
     linear = [part / 12.92 if part <= 0.04045 else ((part + 0.055) / 1.055) ** 2.4 for part in parts]
@@ -161,7 +161,7 @@ def luminance(colour: str) -> float:
 
 
 @pytest.mark.parametrize("scheme", [0, 1], ids=["light", "dark"])
-def test_texts_stand_out_from_the_page(scheme: int) -> None:
+def test_text_has_enough_contrast(scheme: int) -> None:
     palette: dict[str, Any] = dict(
         re.findall(r"--(\w+): #(\w+);", re.findall(r":root \{(.*?)\}", status_html(running()), re.DOTALL)[scheme])
     )

@@ -25,7 +25,7 @@ def page(resources: dict[str, Any], answers: list[dict[str, Any]]) -> str:
     return status_page(report(resources, answers))
 
 
-def test_nothing_deployed_is_said_in_one_line() -> None:
+def test_nothing_deployed_is_reported_in_one_line() -> None:
     assert page({}, []) == "Cluster lambdafs in us-east-1: nothing is deployed"
 
 
@@ -70,7 +70,7 @@ def openwhisk_lines(answer: dict[str, Any]) -> list[str]:
     return status_page(report(resources, [], openwhisk=answer)).partition("\n\nOpenWhisk")[2].splitlines()
 
 
-def test_the_page_tells_release_api_and_deployments() -> None:
+def test_the_page_reports_release_api_and_deployments() -> None:
     assert openwhisk_lines(openwhisk()) == [
         ": 2 NameNode deployments registered: 2 with 20000 MB and concurrency 4",
         "  release  owdev in openwhisk, revision 2 deployed",
@@ -79,18 +79,18 @@ def test_the_page_tells_release_api_and_deployments() -> None:
     ]
 
 
-def test_a_number_of_deployments_that_differs_is_told_with_the_reason() -> None:
+def test_a_number_of_deployments_that_differs_is_reported_with_the_reason() -> None:
     lines = openwhisk_lines(openwhisk(deployments=[], problem="Read the deployments:\n no route"))
     assert lines[0] == ": 0 NameNode deployments registered, expected 2"
     assert lines[-1] == "  note     Read the deployments: no route"
 
 
-def test_an_openwhisk_that_could_not_be_asked_says_why_and_an_absent_one_nothing() -> None:
+def test_an_unreachable_openwhisk_shows_the_cause_and_an_absent_one_nothing() -> None:
     assert openwhisk_lines(openwhisk(release={}, problem="no access")) == [": no access"]
     assert openwhisk_lines(openwhisk(release={})) == []
 
 
-def test_a_stopped_vm_is_down_and_an_unasked_one_unreachable() -> None:
+def test_a_stopped_vm_is_down_and_an_unqueried_one_unreachable() -> None:
     instances = [vm("ZooKeeperVM", 0, "stopped"), vm("ZooKeeperVM", 1)]
     found = report({"instances": instances}, [answer("vm-1", problem="no SSH:\n  timed out")])["zookeeper"]
     assert [(item["mode"], item["note"]) for item in found["servers"]] == [
@@ -100,7 +100,7 @@ def test_a_stopped_vm_is_down_and_an_unasked_one_unreachable() -> None:
     assert (found["asked"], found["znodes"]["known"]) == (False, False)
 
 
-def test_without_an_answer_the_page_says_that_none_could_be_asked() -> None:
+def test_without_a_response_the_page_reports_that_no_server_was_reachable() -> None:
     text = page({"instances": [vm("ZooKeeperVM", 0)]}, [])
     assert "ZooKeeper: 1 server, none could be queried" in text
     assert "znodes unknown" in text
@@ -131,7 +131,7 @@ def test_the_page_of_a_running_database() -> None:
     ]
 
 
-def test_nodes_that_are_not_in_order_are_counted() -> None:
+def test_unhealthy_nodes_are_counted() -> None:
     nodes = [node | {"state": "starting"} if node["id"] == 4 else node for node in NDB_NODES]
     schema = SCHEMA | {"problems": ["hdfs_inodes is missing"]}
     lines = ndb_page([{"name": "mgm-0", "problem": "", "nodes": nodes, "schema": schema}])
@@ -139,7 +139,7 @@ def test_nodes_that_are_not_in_order_are_counted() -> None:
     assert lines[-1].endswith("20 deployments; hdfs_inodes is missing")
 
 
-def test_a_database_that_nobody_could_ask() -> None:
+def test_an_unreachable_database() -> None:
     vms = [*NDB_VMS[:2], NDB_VMS[2] | {"state": "stopped"}, vm("NDB_SQL_VM", 2, name="sql-2")]
     lines = ndb_page([{"name": "mgm-0", "problem": "no SSH", "nodes": [], "schema": {}}], vms)
     assert lines[0].endswith("1 management server, 2 data nodes, 1 SQL node; none could be queried")
@@ -148,7 +148,7 @@ def test_a_database_that_nobody_could_ask() -> None:
     assert lines[-1] == "  schema unknown: no SQL node reported it"
 
 
-def test_tiers_stand_in_their_order_and_by_index() -> None:
+def test_tiers_are_sorted_by_table_order_and_index() -> None:
     instances = [vm("Other", 0), vm("NDB_MGM_VM", 0), vm("ZooKeeperVM", 10), vm("ZooKeeperVM", 9)]
     tiers = report({"instances": instances}, [])["tiers"]
     assert [(tier["name"], [item["name"] for item in tier["vms"]]) for tier in tiers] == [
@@ -158,7 +158,7 @@ def test_tiers_stand_in_their_order_and_by_index() -> None:
     ]
 
 
-def test_a_vpc_that_is_used_but_not_the_clusters_own_is_shown_as_existing() -> None:
+def test_an_external_vpc_is_shown_as_existing() -> None:
     subnet = {
         "id": "subnet-1",
         "name": "",
@@ -172,7 +172,7 @@ def test_a_vpc_that_is_used_but_not_the_clusters_own_is_shown_as_existing() -> N
     assert "  subnet  subnet-1  -  10.0.0.0/20 us-east-1a private" in text
 
 
-def test_a_nat_gateway_that_is_being_made_has_no_address_yet() -> None:
+def test_a_pending_nat_gateway_has_no_address() -> None:
     gateway = {"id": "nat-1", "name": "", "state": "pending", "nat_gateway_addresses": [{"allocation_id": "e"}]}
     assert "NAT gateway  nat-1  -  pending" in page({"nat_gateways": [gateway]}, [])
 
@@ -218,7 +218,7 @@ def test_a_scaling_group_is_one_line_with_its_sizes_and_its_old_vms() -> None:
     assert "VMs: λFS clients 1 running; HopsFS NameNodes 1 running" in lines
 
 
-def test_vms_that_leave_and_a_group_that_takes_the_latest_version_have_no_old_vm() -> None:
+def test_terminating_vms_and_a_group_on_the_latest_version_are_not_outdated() -> None:
     leaving = scaling_group(0, "1")
     leaving["instances"][0]["lifecycle_state"] = "Terminating"
     latest = scaling_group(1, "1", launch_template={"launch_template_id": "lt-1", "version": "$Latest"})
@@ -234,9 +234,9 @@ def certificate(what: str, left: timedelta, now: datetime = NOW) -> dict[str, st
     return {"what": what, "not_after": (now + left).strftime("%Y%m%d%H%M%SZ")}
 
 
-def test_what_ends_within_30_days_is_told_the_next_first() -> None:
-    lives = [timedelta(days=30), timedelta(days=29, hours=23), timedelta(hours=1), timedelta(hours=-1)]
-    found = ends_soon([certificate(f"c{number}", left) for number, left in enumerate(lives)], NOW)
+def test_expiries_within_30_days_are_reported_earliest_first() -> None:
+    is_alive = [timedelta(days=30), timedelta(days=29, hours=23), timedelta(hours=1), timedelta(hours=-1)]
+    found = ends_soon([certificate(f"c{number}", left) for number, left in enumerate(is_alive)], NOW)
     assert found == [
         {"what": "c3", "ends": "2026-12-01T11:00:00Z", "days": -1},
         {"what": "c2", "ends": "2026-12-01T13:00:00Z", "days": 0},
@@ -244,9 +244,9 @@ def test_what_ends_within_30_days_is_told_the_next_first() -> None:
     ]
 
 
-def test_the_page_names_a_certificate_that_ends_soon_and_no_other() -> None:
-    lives = {"API": timedelta(days=9, hours=1), "old": timedelta(days=-9), "good": timedelta(days=99)}
-    certificates = [certificate(what, left, datetime.now(UTC)) for what, left in lives.items()]
+def test_the_page_names_only_certificates_that_expire_soon() -> None:
+    is_alive = {"API": timedelta(days=9, hours=1), "old": timedelta(days=-9), "good": timedelta(days=99)}
+    certificates = [certificate(what, left, datetime.now(UTC)) for what, left in is_alive.items()]
     resources = EMPTY | {"instances": [vm("ZooKeeperVM", 0)]}
     lines = status_page(status_report(resources, "c", "r", certificates=certificates)).partition("\nExpires soon\n")[2]
     assert [(line.split()[0], " ".join(line.split()[2:])) for line in lines.splitlines()] == [

@@ -38,17 +38,17 @@ def platform(**changes: Any) -> dict[str, Any]:
     return dict(report({}, [], openwhisk=openwhisk(**changes))["openwhisk"])
 
 
-def test_a_deployment_in_which_all_is_well_answers() -> None:
+def test_a_healthy_deployment_responds() -> None:
     found = verdict(running())
     assert (found.level, found.sentence, found.problems) == ("good", "lambdafs is available", [])
 
 
-def test_nothing_that_is_deployed_is_no_fault() -> None:
+def test_an_empty_deployment_has_no_faults() -> None:
     found = verdict(report({}, []))
     assert (found.level, found.sentence) == ("off", "lambdafs is not deployed")
 
 
-def test_vms_that_are_switched_off_are_the_whole_reason() -> None:
+def test_stopped_vms_are_the_only_reason() -> None:
     found = verdict(report({"instances": [vm("ZooKeeperVM", 0, "stopped"), vm("NDB_MGM_VM", 0, "stopping")]}, []))
     assert (found.level, found.sentence) == ("off", "lambdafs is unavailable: its VMs are stopped")
     assert found.problems == []
@@ -73,7 +73,7 @@ def test_vms_that_are_switched_off_are_the_whole_reason() -> None:
         ),
     ],
 )
-def test_what_does_not_answer_says_why(changes: dict[str, Any], reason: str) -> None:
+def test_an_unresponsive_service_reports_why(changes: dict[str, Any], reason: str) -> None:
     found = verdict(running(**changes))
     assert (found.level, found.sentence) == ("bad", f"lambdafs is unavailable: {reason}")
 
@@ -106,13 +106,13 @@ def test_a_deployment_without_eks_needs_no_namenodes() -> None:
         ),
     ],
 )
-def test_what_answers_but_is_not_in_order_is_named(changes: dict[str, Any], problem: str) -> None:
+def test_a_responding_but_unhealthy_service_is_reported(changes: dict[str, Any], problem: str) -> None:
     found = verdict(running(**changes))
     assert (found.level, found.sentence) == ("fair", "lambdafs is available, but degraded")
     assert found.problems == [problem]
 
 
-def test_servers_with_the_same_trouble_share_a_line() -> None:
+def test_servers_with_the_same_problem_share_a_line() -> None:
     servers = [server("vm-0", "leader"), *(server(f"vm-{index}", "electing") for index in range(1, 9))]
     answers = [answer("vm-0", servers=servers, leader="vm-0", quorum=True, wanted=5, missing=["/namenode0/INV"])]
     ensemble = report({"instances": [vm("ZooKeeperVM", index) for index in range(9)]}, answers)["zookeeper"]
@@ -122,7 +122,7 @@ def test_servers_with_the_same_trouble_share_a_line() -> None:
     ]
 
 
-def test_what_eks_is_not_content_with_is_named() -> None:
+def test_eks_health_issues_are_reported() -> None:
     group = {
         "cluster_name": "eks",
         "nodegroup_name": "core-nodes",

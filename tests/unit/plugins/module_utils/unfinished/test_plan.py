@@ -122,14 +122,14 @@ def test_a_playbook_that_the_users_tags_skip_is_not_stopped():
 
 
 def test_the_restore_of_an_earlier_release_has_no_tag_and_is_found():
-    refusal = planned("site", evidence(answer=RESTORING), "first")["refusal"]
-    assert advice(refusal) == ("restore", WAY_BACK | {"confirm_restore": "c"})
+    problem = planned("site", evidence(answer=RESTORING), "first")["refusal"]
+    assert advice(problem) == ("restore", WAY_BACK | {"confirm_restore": "c"})
 
 
 @pytest.mark.parametrize("note", ["", "{}", "any text", "7"])
 def test_a_marker_without_a_backup_gives_the_newest(note):
-    refusal = planned("scale", evidence(answer=RESTORING | {"note": note}))["refusal"]
-    assert (advice(refusal), "newest" in refusal) == (("restore", {"confirm_restore": "c"}), True)
+    problem = planned("scale", evidence(answer=RESTORING | {"note": note}))["refusal"]
+    assert (advice(problem), "newest" in problem) == (("restore", {"confirm_restore": "c"}), True)
 
 
 @pytest.mark.parametrize("answer", [RESTORING | {"note": None}, CLEAN | {"serves": False}, {"problem": "timed out"}])
@@ -153,8 +153,8 @@ def test_namenodes_do_not_start_without_proof(run, refused):
 
 
 def test_the_advice_undoes_the_sizing_of_the_refused_run():
-    refusal = planned("site", evidence("resize", answer=RESTORING), "first", lambdafs_ndb_datanode_count=4)["refusal"]
-    assert advice(refusal)[1]["lambdafs_ndb_datanode_count"] == "1"
+    problem = planned("site", evidence("resize", answer=RESTORING), "first", lambdafs_ndb_datanode_count=4)["refusal"]
+    assert advice(problem)[1]["lambdafs_ndb_datanode_count"] == "1"
 
 
 def test_a_stop_that_reached_only_the_auto_scaling_groups_fails_verify():
@@ -175,10 +175,10 @@ def test_an_upgrade_does_not_go_back_by_default(run):
     assert planned(run, evidence("upgrade"), ndb_common_archive="/fixed.tgz")["refusal"] == ""
 
 
-def test_a_hidden_setting_is_named_but_not_given():
+def test_a_hidden_setting_is_reported_but_not_given():
     tags = tags_to_start({}, "upgrade", ["ndb"], {"ndb_common_archive": "x" * 257})
-    refusal = planned("site", evidence(tags=tags))["refusal"]
-    assert (advice(refusal), "add ndb_common_archive" in refusal, HIDDEN in refusal) == (
+    problem = planned("site", evidence(tags=tags))["refusal"]
+    assert (advice(problem), "add ndb_common_archive" in problem, HIDDEN in problem) == (
         ("upgrade ndb", {}),
         True,
         False,
@@ -196,7 +196,7 @@ class Deployment:
         return evidence(*self.operations - {"tables"}, answer=answer, state=self.state)
 
     def play(self, run, variables):
-        """Return the refusal."""
+        """Return the error message."""
         playbook = run.split()[0]
         if playbook in ("site", "start"):
             found = planned(run, self.evidence(), "first", **variables)
@@ -217,10 +217,10 @@ class Deployment:
 def test_following_the_advice_finishes_any_combination(state):
     names = [*MARKS, "tables"]
     for operations in (one for size in range(len(names) + 1) for one in combinations(names, size)):
-        deployment, refusal = Deployment(operations, state), ""
+        deployment, problem = Deployment(operations, state), ""
         for _step in range(len(operations) + 1):
             if left := planned("status", deployment.evidence())["operations"]:
-                refusal = deployment.play(*advice(refusal or left[0]["command"]))
+                problem = deployment.play(*advice(problem or left[0]["command"]))
         assert findings(deployment.evidence()) == [], operations
 
 

@@ -1,5 +1,5 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""An inventory against what AWS has: every way in which a run would leave out VMs, or work on others, has its line."""
+"""The inventory compared with EC2: each case in which a run would skip VMs, or use foreign ones, is one line."""
 
 from __future__ import annotations
 
@@ -38,17 +38,17 @@ ALL = [
 ]
 
 
-def test_all_vms_in_the_inventory_are_no_problem() -> None:
+def test_all_vms_in_the_inventory_are_not_a_problem() -> None:
     assert inventory_problems([host(one["name"], one["id"]) for one in ALL], ALL, DEPLOYMENT) == []
     assert absence_problems(TIERS, ALL) == []
 
 
-def test_an_inventory_of_ones_own_need_not_know_instance_ids() -> None:
+def test_a_custom_inventory_needs_no_instance_ids() -> None:
     hosts = [host("zk-0", cluster=""), host("second", cluster="", address="10.0.0.1"), host("bystander", cluster="")]
     assert inventory_problems(hosts, ALL[:2], DEPLOYMENT) == []
 
 
-def test_an_empty_inventory_is_told_what_to_give() -> None:
+def test_an_empty_inventory_is_reported_with_the_fix() -> None:
     (problem,) = inventory_problems([], ALL[:2], DEPLOYMENT, ["/etc/ansible/hosts"])
     assert problem.startswith("zk-0 (i-zk-0), zk-1 (i-zk-1) of prod in eu-west-1 are running")
     assert "(/etc/ansible/hosts)" in problem
@@ -56,24 +56,24 @@ def test_an_empty_inventory_is_told_what_to_give() -> None:
     assert INVENTORY.is_file()
 
 
-def test_a_vm_that_the_inventory_lacks_is_named() -> None:
+def test_a_vm_that_the_inventory_lacks_is_reported() -> None:
     (problem,) = inventory_problems([host("zk-0", "i-zk-0")], [*ALL[:2], vm("old", "stopped")], DEPLOYMENT)
     assert problem.startswith("zk-1 (i-zk-1) of prod")
 
 
-def test_vms_of_another_deployment_are_named_with_it() -> None:
+def test_vms_of_another_deployment_are_reported_with_it() -> None:
     hosts = [host("zk-0", "i-zk-0"), host("zk-9", "i-zk-9", "other")]
     (problem,) = inventory_problems(hosts, ALL[:1], DEPLOYMENT)
     assert problem.startswith("The inventory contains zk-9 (i-zk-9), of other, which AWS does not list for prod")
 
 
 def test_two_vms_of_one_name_are_one_host() -> None:
-    twins = [vm("zk-0"), {**vm("zk-0"), "id": "i-twin"}]
-    (problem,) = inventory_problems([host("zk-0", "i-twin")], twins, DEPLOYMENT)
+    duplicates = [vm("zk-0"), {**vm("zk-0"), "id": "i-twin"}]
+    (problem,) = inventory_problems([host("zk-0", "i-twin")], duplicates, DEPLOYMENT)
     assert "i-zk-0 and i-twin are both named zk-0" in problem
 
 
-def test_stopped_and_missing_vms_are_named_with_what_brings_them_back() -> None:
+def test_stopped_and_missing_vms_are_reported_with_the_fix() -> None:
     stopped, gone = absence_problems(TIERS, [ALL[0], vm("zk-1", "stopped", index=1), ALL[2]])
     assert stopped.startswith("zk-1 (i-zk-1) is stopped")
     assert "playbooks/start.yml" in stopped
@@ -90,16 +90,16 @@ def test_stopped_and_missing_vms_are_named_with_what_brings_them_back() -> None:
         (["all"], "zk-0"),
     ],
 )
-def test_a_tag_of_one_tier_asks_for_its_vms_alone(tags: list[str], named: str) -> None:
+def test_a_tag_of_one_tier_requires_only_its_vms(tags: list[str], named: str) -> None:
     (problem,) = absence_problems(TIERS, [], tags)
     assert problem.startswith(f"AWS has no {named}")
 
 
-def test_checks_before_anything_is_made_miss_no_vm() -> None:
+def test_checks_before_provisioning_report_no_missing_vm() -> None:
     assert absence_problems(TIERS, [], ["preflight"]) == []
 
 
-def test_another_deployment_is_told_apart_without_asking_aws() -> None:
+def test_another_deployment_is_detected_without_querying_aws() -> None:
     sought = {**DEPLOYMENT, "path": "inventory/x.yml"}
     assert identity_problem(sought, DEPLOYMENT) == ""
     assert identity_problem({}, DEPLOYMENT) == ""

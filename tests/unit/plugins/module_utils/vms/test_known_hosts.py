@@ -30,7 +30,7 @@ def test_keys_by_id_become_keys_by_address() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "i-0a", "|1|no|base64! ssh-ed25519 AAAA", "|1|one ssh-ed25519 AAAA"])
-def test_lines_that_say_nothing_are_left_out(text: str) -> None:
+def test_empty_and_invalid_lines_are_skipped(text: str) -> None:
     assert vm_known_hosts(text, HOSTS) == ""
 
 

@@ -20,18 +20,18 @@ TOO_OLD = """\
 """
 
 
-def test_libraries_that_are_not_found_are_named() -> None:
+def test_libraries_that_are_not_found_are_reported() -> None:
     assert vm_libraries.read_ldd(MISSING) == vm_libraries.Needs(missing=("libaio.so.1",))
 
 
-def test_a_distribution_that_is_too_old_is_named_once_a_library() -> None:
+def test_an_outdated_distribution_is_reported_once_per_library() -> None:
     assert vm_libraries.read_ldd(TOO_OLD).reasons == (
         "needs GLIBCXX_3.4.35, which the VM's libstdc++.so.6 lacks",
         "needs GLIBC_2.38, which the VM's libm.so.6 lacks",
     )
 
 
-def test_a_program_for_another_processor_is_told() -> None:
+def test_a_program_for_another_processor_is_reported() -> None:
     assert vm_libraries.read_ldd("\tnot a dynamic executable\n").reasons == ("is not built for this processor",)
 
 

@@ -22,7 +22,7 @@ def test_the_preferred_key_is_read_from_the_console() -> None:
     assert console_key(CONSOLE) == "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5"
 
 
-def test_the_next_best_key_serves() -> None:
+def test_the_next_best_key_is_the_fallback() -> None:
     lines = [line for line in CONSOLE.splitlines() if "ed25519" not in line]
     assert console_key("\n".join(lines)) == "ecdsa-sha2-nistp256 AAAAE2VjZHNh="
 
@@ -32,12 +32,12 @@ def test_the_last_block_counts() -> None:
     assert console_key(CONSOLE + later) == "ssh-ed25519 AAAAnew"
 
 
-def test_a_console_without_a_whole_block_has_no_key() -> None:
+def test_a_console_without_a_complete_block_has_no_key() -> None:
     assert console_key("") is None
     assert console_key(CONSOLE.split("-----END", maxsplit=1)[0]) is None
 
 
-def test_a_key_outside_the_block_is_not_believed() -> None:
+def test_a_key_outside_the_block_is_not_trusted() -> None:
     assert console_key("ssh-ed25519 AAAAforged user@elsewhere") is None
 
 

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import ssh_keys
 
 
-def make_pair(directory: Path, *options: str) -> tuple[Path, Path]:
+def create_pair(directory: Path, *options: str) -> tuple[Path, Path]:
     private = directory / "key"
     keygen = shutil.which("ssh-keygen")
     if keygen is None:
@@ -33,20 +33,20 @@ def problems(private: Path | str, public: Path | str) -> list[str]:
     ],
 )
 def test_a_pair_is_accepted(tmp_path: Path, options: tuple[str, ...]) -> None:
-    private, public = make_pair(tmp_path, *options)
+    private, public = create_pair(tmp_path, *options)
     assert problems(private, public) == []
 
 
 @pytest.mark.parametrize("options", [("-N", ""), ("-N", "passphrase")])
 def test_openssh_keys_carry_their_public_half_in_clear(tmp_path: Path, options: tuple[str, ...]) -> None:
-    private, public = make_pair(tmp_path, "-t", "ed25519", *options)
+    private, public = create_pair(tmp_path, "-t", "ed25519", *options)
     assert ssh_keys.public_key_of(private.read_text()) == ssh_keys.parse_public_key(public.read_text())
 
 
 def test_two_halves_of_different_pairs(tmp_path: Path) -> None:
     (tmp_path / "other").mkdir()
-    private, public = make_pair(tmp_path, "-t", "ed25519", "-N", "")
-    _, foreign = make_pair(tmp_path / "other", "-t", "ed25519", "-N", "")
+    private, public = create_pair(tmp_path, "-t", "ed25519", "-N", "")
+    _, foreign = create_pair(tmp_path / "other", "-t", "ed25519", "-N", "")
     assert problems(private, public) == []
     (problem,) = problems(private, foreign)
     assert f"does not match the private key {private}" in problem
@@ -55,7 +55,7 @@ def test_two_halves_of_different_pairs(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(("mode", "found"), [(0o644, "0644"), (0o640, "0640"), (0o604, "0604")])
 def test_a_key_that_others_can_read(tmp_path: Path, mode: int, found: str) -> None:
-    private, public = make_pair(tmp_path, "-t", "ed25519", "-N", "")
+    private, public = create_pair(tmp_path, "-t", "ed25519", "-N", "")
     private.chmod(mode)
     (problem,) = problems(private, public)
     assert f"has mode {found}" in problem
@@ -69,7 +69,7 @@ def test_a_missing_pair_is_one_line(tmp_path: Path) -> None:
 
 
 def test_a_missing_public_key(tmp_path: Path) -> None:
-    private, _ = make_pair(tmp_path, "-t", "ed25519", "-N", "")
+    private, _ = create_pair(tmp_path, "-t", "ed25519", "-N", "")
     (problem,) = problems(private, tmp_path / "none.pub")
     assert f"run ssh-keygen -y -f {private} > {tmp_path / 'none.pub'}" in problem
 
@@ -83,14 +83,14 @@ def test_files_that_hold_something_else(tmp_path: Path) -> None:
     assert "contains no public key in OpenSSH format" in public
 
 
-def test_a_type_that_ec2_does_not_take(tmp_path: Path) -> None:
-    private, public = make_pair(tmp_path, "-t", "ecdsa", "-N", "")
+def test_a_type_that_ec2_does_not_accept(tmp_path: Path) -> None:
+    private, public = create_pair(tmp_path, "-t", "ecdsa", "-N", "")
     (problem,) = problems(private, public)
     assert "EC2 expects ssh-ed25519 or ssh-rsa" in problem
 
 
 def test_a_private_key_in_the_agent_needs_no_file(tmp_path: Path) -> None:
-    _, public = make_pair(tmp_path, "-t", "ed25519", "-N", "")
+    _, public = create_pair(tmp_path, "-t", "ed25519", "-N", "")
     assert problems("", public) == []
 
 
@@ -112,7 +112,7 @@ def test_a_broken_private_key_has_no_public_one(body: str) -> None:
     ids=["CRLF", "no line end", "UTF-8 with a mark", "UTF-16", "one line"],
 )
 def test_a_key_that_ssh_cannot_load(tmp_path: Path, saved: Callable[[str], bytes], reason: str, repair: str) -> None:
-    private, public = make_pair(tmp_path, "-t", "ed25519", "-N", "")
+    private, public = create_pair(tmp_path, "-t", "ed25519", "-N", "")
     private.write_bytes(saved(private.read_text()))
     (problem,) = problems(private, public)
     assert "cannot be loaded by ssh (error in libcrypto)" in problem
@@ -121,8 +121,8 @@ def test_a_key_that_ssh_cannot_load(tmp_path: Path, saved: Callable[[str], bytes
 
 
 @pytest.mark.parametrize("command", ["sed -i 's/\\r$//' {}", "echo >> {}"])
-def test_the_repair_repairs(tmp_path: Path, command: str) -> None:
-    private, public = make_pair(tmp_path, "-t", "ed25519", "-N", "")
+def test_the_suggested_repair_works(tmp_path: Path, command: str) -> None:
+    private, public = create_pair(tmp_path, "-t", "ed25519", "-N", "")
     text = private.read_text()
     private.write_bytes(text.rstrip("\n").encode() if "echo" in command else text.replace("\n", "\r\n").encode())
     (problem,) = problems(private, public)
@@ -133,7 +133,7 @@ def test_the_repair_repairs(tmp_path: Path, command: str) -> None:
 
 def test_the_commands_in_messages_work_for_a_path_with_a_space(tmp_path: Path) -> None:
     (tmp_path / "my passphrase").mkdir()
-    private, public = make_pair(tmp_path / "my passphrase", "-t", "ed25519", "-N", "")
+    private, public = create_pair(tmp_path / "my passphrase", "-t", "ed25519", "-N", "")
     private.write_bytes(private.read_bytes().replace(b"\n", b"\r\n").rstrip())
     private.chmod(0o644)
     public.unlink()
@@ -143,7 +143,7 @@ def test_the_commands_in_messages_work_for_a_path_with_a_space(tmp_path: Path) -
 
 
 def test_a_public_key_as_text(tmp_path: Path) -> None:
-    private, public = make_pair(tmp_path, "-t", "ed25519", "-N", "")
+    private, public = create_pair(tmp_path, "-t", "ed25519", "-N", "")
     given = ssh_keys.KeyFile("", public.read_text())
     assert ssh_keys.key_pair_problems(ssh_keys.read_private_key(""), given) == []
     assert ssh_keys.key_pair_problems(ssh_keys.read_private_key(str(private)), given) == []
@@ -151,13 +151,13 @@ def test_a_public_key_as_text(tmp_path: Path) -> None:
     assert problem.startswith("lambdafs_ssh_public_key contains no public key")
 
 
-def test_a_key_in_the_agent_without_its_public_half_is_told_where_to_find_it() -> None:
+def test_a_key_in_the_agent_without_its_public_half_is_reported_with_the_fix() -> None:
     (problem,) = problems("", ".pub")
     assert "set lambdafs_ssh_public_key to the key's line in the output of ssh-add -L" in problem
 
 
 def test_a_public_key_saved_by_windows(tmp_path: Path) -> None:
-    private, public = make_pair(tmp_path, "-t", "ed25519", "-N", "")
+    private, public = create_pair(tmp_path, "-t", "ed25519", "-N", "")
     public.write_bytes(public.read_text().replace("\n", "\r\n").encode())
     assert problems(private, public) == []
     public.write_text(public.read_text(), encoding="utf-16")

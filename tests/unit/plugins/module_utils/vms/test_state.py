@@ -15,7 +15,7 @@ def test_a_unit_runs_when_it_has_a_process() -> None:
     assert not vm_state.is_running(vm_state.parse_properties("ActiveState=failed\nMainPID=0\n"))
 
 
-def test_a_file_that_differs_from_its_copy_is_named(tmp_path: Path) -> None:
+def test_a_file_that_differs_from_its_copy_is_reported(tmp_path: Path) -> None:
     (tmp_path / "started").mkdir()
     (tmp_path / "started/same.cnf").write_text("a", encoding="ascii")
     (tmp_path / "same.cnf").write_text("a", encoding="ascii")
@@ -30,7 +30,7 @@ def unit(pid: int = 7, age: float = 100.0) -> dict[str, str]:
 
 
 @pytest.mark.parametrize(("asked_ago", "due"), [(0, False), (50, True), (150, False)])
-def test_a_restart_is_due_until_the_process_is_younger_than_the_demand(asked_ago: float, due: bool) -> None:
+def test_a_restart_is_due_until_the_process_is_newer_than_the_request(asked_ago: float, due: bool) -> None:
     assert bool(vm_state.process_reasons(unit(), asked_ago)) is due
 
 
@@ -47,7 +47,7 @@ def test_a_unit_without_a_process_needs_no_restart() -> None:
         ({"NeedDaemonReload": "yes"}, False),
     ],
 )
-def test_a_unit_is_settled_that_a_start_would_not_change(changed: dict[str, str], is_settled: bool) -> None:
+def test_a_unit_is_settled_if_a_start_would_not_change_it(changed: dict[str, str], is_settled: bool) -> None:
     shown = {"ActiveState": "active", "UnitFileState": "enabled", "NeedDaemonReload": "no"}
     assert vm_state.is_settled({**shown, **changed}) is is_settled
 

@@ -25,7 +25,7 @@ znodes = st.builds(
 
 
 class Memory:
-    """Znodes in memory; `passing` go by themselves."""
+    """Znodes in memory; `passing` are the ephemeral ones."""
 
     def __init__(self, *stay: Znode, passing: Sequence[str] = ()) -> None:
         self.znodes = {znode.path: znode for znode in (Znode("/", b"", ANYONE), *stay)}
@@ -40,13 +40,13 @@ class Memory:
         self.znodes.update({znode.path: znode for znode in (*missing, *differing)})
 
 
-def test_parents_come_first_and_what_passes_or_is_zookeepers_own_is_left_out() -> None:
+def test_parents_come_first_and_ephemeral_and_internal_znodes_are_skipped() -> None:
     stay = [Znode(path, b"", ANYONE) for path in ("/b", "/a", "/a/x", "/a/x/y")]
     client = Memory(*stay, Znode("/zookeeper", b"", ANYONE), Znode("/zookeeper/quota", b"", ANYONE), passing=["/a/nn"])
     assert [znode.path for znode in read_tree(client)] == ["/a", "/b", "/a/x", "/a/x/y"]
 
 
-def test_what_differs_is_told_from_what_is_missing() -> None:
+def test_different_and_missing_znodes_are_distinguished() -> None:
     wanted = [Znode(path, b"1", ANYONE) for path in ("/same", "/data", "/acl", "/gone")]
     client = Memory(wanted[0], Znode("/data", b"2", ANYONE), Znode("/acl", b"1", (("world", "anyone", 1),)))
     assert compare(client, wanted) == ([wanted[3]], [wanted[1], wanted[2]])
@@ -57,16 +57,16 @@ def test_what_differs_is_told_from_what_is_missing() -> None:
 @seed(1)
 @settings(max_examples=30, deadline=None)
 @given(st.lists(znodes, max_size=5))
-def test_what_is_saved_is_read_again(tree: list[Znode]) -> None:
-    with TemporaryDirectory() as folder:
-        path = Path(folder, "znodes.gz")
+def test_a_saved_tree_is_loaded_back(tree: list[Znode]) -> None:
+    with TemporaryDirectory() as directory:
+        path = Path(directory, "znodes.gz")
         save(path, tree)
         assert path.stat().st_mode & 0o777 == 0o600
         assert load(path) == tree
 
 
 @pytest.mark.parametrize("damage", ["cut", "text", "absent"])
-def test_a_damaged_copy_is_refused(damage: str, tmp_path: Path) -> None:
+def test_a_damaged_copy_is_rejected(damage: str, tmp_path: Path) -> None:
     path = tmp_path / "znodes.gz"
     save(path, [Znode(f"/{number}", b"data", ANYONE) for number in range(100)])
     if damage == "absent":

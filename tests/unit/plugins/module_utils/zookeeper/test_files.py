@@ -11,10 +11,10 @@ LINE = "server.1=10.0.0.1:2888:3888:participant;2181"
 
 
 def wanted(root: Path, members: list[str] | None = None) -> dict[str, files.WantedFile]:
-    made = files.wanted_files(
+    created = files.wanted_files(
         root / "zoo.cfg", root / "myid", root / "password", {"tickTime": 1000, "reconfigEnabled": True}, 1, members
     )
-    return {file.path.name: file for file in made}
+    return {file.path.name: file for file in created}
 
 
 def put(made: dict[str, files.WantedFile]) -> None:
@@ -22,7 +22,7 @@ def put(made: dict[str, files.WantedFile]) -> None:
         file.path.write_text(file.after, encoding="utf-8")
 
 
-def test_a_password_is_made_once(tmp_path: Path) -> None:
+def test_a_password_is_created_once(tmp_path: Path) -> None:
     first = wanted(tmp_path)
     assert first["password"].changed
     assert len(first["password"].after) > 40
@@ -31,15 +31,15 @@ def test_a_password_is_made_once(tmp_path: Path) -> None:
 
 
 def test_the_digest_in_zoo_cfg_is_that_of_the_password(tmp_path: Path) -> None:
-    made = wanted(tmp_path)
-    digest = settings.super_digest(made["password"].after.strip())
-    assert settings.parse(made["zoo.cfg"].after)[settings.SUPER_DIGEST_KEY] == digest
+    created = wanted(tmp_path)
+    digest = settings.super_digest(created["password"].after.strip())
+    assert settings.parse(created["zoo.cfg"].after)[settings.SUPER_DIGEST_KEY] == digest
 
 
 def test_no_secret_shows_in_a_diff(tmp_path: Path) -> None:
-    made = wanted(tmp_path)
-    password = made["password"].after.strip()
-    shown = "".join(text for file in made.values() for text in file.diff.values())
+    created = wanted(tmp_path)
+    password = created["password"].after.strip()
+    shown = "".join(text for file in created.values() for text in file.diff.values())
     assert password not in shown
     assert settings.super_digest(password) not in shown
 
@@ -54,9 +54,9 @@ def test_the_list_of_members_that_zookeeper_wrote_is_kept(tmp_path: Path) -> Non
 
 def test_a_first_list_replaces_the_one_that_zoo_cfg_names(tmp_path: Path) -> None:
     (tmp_path / "zoo.cfg").write_text("dynamicConfigFile=/conf/zoo.cfg.dynamic.100000000\n", encoding="utf-8")
-    made = wanted(tmp_path, [LINE])
-    assert made["zoo.cfg.dynamic"].after == f"{LINE}\n"
-    assert settings.parse(made["zoo.cfg"].after)[settings.DYNAMIC_FILE_KEY] == str(tmp_path / "zoo.cfg.dynamic")
+    created = wanted(tmp_path, [LINE])
+    assert created["zoo.cfg.dynamic"].after == f"{LINE}\n"
+    assert settings.parse(created["zoo.cfg"].after)[settings.DYNAMIC_FILE_KEY] == str(tmp_path / "zoo.cfg.dynamic")
 
 
 def test_a_server_with_data_keeps_its_id() -> None:

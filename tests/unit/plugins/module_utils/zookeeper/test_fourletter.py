@@ -29,7 +29,7 @@ CONF = (
 
 @contextmanager
 def server(answer: bytes) -> Iterator[int]:
-    """A server on loopback that answers one question; yields its port."""
+    """A server on loopback that responds to one command; yields its port."""
     with socket.create_server(("127.0.0.1", 0)) as listener:
 
         def serve() -> None:
@@ -56,7 +56,7 @@ def test_srvr_values_may_hold_colons() -> None:
     assert fourletter.parse_srvr(SRVR)["Mode"] == "leader"
 
 
-def test_conf_tells_settings_members_and_version() -> None:
+def test_conf_reports_settings_members_and_version() -> None:
     settings, members, version = fourletter.parse_conf(CONF)
     assert settings["serverId"] == "2"
     assert [member.line for member in members] == [
@@ -66,9 +66,9 @@ def test_conf_tells_settings_members_and_version() -> None:
     assert version == 0x100000002
 
 
-def test_a_server_is_asked_over_a_socket() -> None:
+def test_a_server_is_queried_over_a_socket() -> None:
     with server(b"imok") as port:
-        assert fourletter.ask("127.0.0.1", port, "ruok", 5) == "imok"
+        assert fourletter.send_command("127.0.0.1", port, "ruok", 5) == "imok"
 
 
 @pytest.mark.parametrize(
@@ -79,6 +79,6 @@ def test_a_server_is_asked_over_a_socket() -> None:
         ("mntr is not executed because it is not in the whitelist.\n", fourletter.NotAllowed),
     ],
 )
-def test_an_answer_that_is_none_is_an_error(answer: str, error: type[Exception]) -> None:
+def test_an_invalid_response_is_an_error(answer: str, error: type[Exception]) -> None:
     with pytest.raises(error):
         fourletter.checked(answer, "mntr")

@@ -16,7 +16,7 @@ HOSTVARS: dict[str, dict[str, Any]] = {
 }
 
 
-def test_ids_come_from_the_index_and_not_from_the_place() -> None:
+def test_ids_come_from_the_index_and_not_from_the_order() -> None:
     servers = zookeeper_servers(["zk-a", "zk-b", "zk-c"], HOSTVARS, first_id=1)
     assert [(server["name"], server["id"], server["host"]) for server in servers] == [
         ("zk-b", 1, "10.0.0.2"),
@@ -45,5 +45,5 @@ def test_ids_come_from_the_index_and_not_from_the_place() -> None:
         ),
     ],
 )
-def test_hosts_that_are_no_ensemble_are_told_why(names: list[str], expected: list[str]) -> None:
+def test_an_invalid_ensemble_is_reported_with_the_reason(names: list[str], expected: list[str]) -> None:
     assert problems(zookeeper_servers(names, HOSTVARS)) == expected

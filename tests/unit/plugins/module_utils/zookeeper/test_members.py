@@ -30,7 +30,7 @@ def test_a_line_that_is_written_is_read_again() -> None:
     assert members.parse_member(member(4).line) == member(4)
 
 
-def test_anything_else_is_no_server_line() -> None:
+def test_other_text_is_not_a_server_line() -> None:
     with pytest.raises(ValueError, match="is not a server line"):
         members.parse_member("server.x=10.0.0.1")
 
@@ -40,7 +40,7 @@ def test_the_version_is_hexadecimal_and_zero_where_there_is_none() -> None:
     assert members.parse_version("server.0=a:1:2") == 0
 
 
-def test_new_servers_join_and_nobody_leaves() -> None:
+def test_new_servers_join_and_none_is_removed() -> None:
     change = members.plan_addition(THREE, FIVE)
     assert change == members.MembershipChange(joining=FIVE[3:], leaving=())
     assert members.after(THREE, change) == FIVE
@@ -53,11 +53,11 @@ def test_a_new_address_of_a_member_replaces_the_old_one() -> None:
     assert members.after(THREE, change) == (THREE[0], moved, THREE[2])
 
 
-def test_members_that_nobody_asked_for_stay() -> None:
+def test_unlisted_members_stay() -> None:
     assert not members.plan_addition(FIVE, THREE)
 
 
-def test_servers_leave_together() -> None:
+def test_servers_are_removed_together() -> None:
     change = members.plan_removal(FIVE, [3, 4])
     assert change.leaving == FIVE[3:]
     assert members.after(FIVE, change) == THREE
@@ -68,6 +68,6 @@ def test_servers_that_have_left_need_no_change() -> None:
 
 
 @pytest.mark.parametrize(("live", "ids"), [(FIVE, [4]), (THREE, [0]), (THREE, [0, 1, 2])])
-def test_an_ensemble_of_another_size_is_refused(live: tuple[members.Member, ...], ids: list[int]) -> None:
+def test_an_ensemble_of_another_size_is_rejected(live: tuple[members.Member, ...], ids: list[int]) -> None:
     with pytest.raises(ValueError, match="expected 1, 3, 5 or 7"):
         members.plan_removal(live, ids)

@@ -58,31 +58,31 @@ def test_servers_are_added_in_one_step() -> None:
     assert [(change["joining"], change["leaving"]) for change in ensemble.changes] == [(",".join(LINES[3:]), None)]
 
 
-def test_nothing_is_asked_when_nothing_is_to_change() -> None:
+def test_no_request_is_sent_without_a_change() -> None:
     ensemble = Ensemble(FIVE)
     assert reconfiguration.reconfigure(ensemble, partial(plan_addition, wanted=FIVE), timeout=0) == FIVE
     assert ensemble.changes == []
 
 
-def test_servers_leave_by_their_ids() -> None:
+def test_servers_are_removed_by_id() -> None:
     ensemble = Ensemble(FIVE)
     assert reconfiguration.reconfigure(ensemble, partial(plan_removal, ids=[3, 4]), timeout=0) == FIVE[:3]
     assert ensemble.changes[0]["leaving"] == "3,4"
 
 
-def test_a_change_whose_answer_was_lost_is_not_made_twice() -> None:
+def test_a_change_is_not_repeated_after_a_lost_response() -> None:
     ensemble = Ensemble(FIVE[:3], [exceptions.ConnectionLoss()], late=True)
     assert reconfiguration.reconfigure(ensemble, partial(plan_addition, wanted=FIVE), timeout=30) == FIVE
     assert len(ensemble.changes) == 1
 
 
-def test_time_that_is_over_is_an_error_with_the_last_answer() -> None:
+def test_a_timeout_is_an_error_with_the_last_response() -> None:
     ensemble = Ensemble(FIVE[:3], [exceptions.NewConfigNoQuorumError()])
     with pytest.raises(reconfiguration.ReconfigurationFailed, match="last error NewConfigNoQuorumError"):
         reconfiguration.reconfigure(ensemble, partial(plan_addition, wanted=FIVE), timeout=0)
 
 
-def test_a_refusal_is_not_repeated() -> None:
+def test_a_rejected_change_is_not_retried() -> None:
     ensemble = Ensemble(FIVE[:3], [exceptions.NoAuthError()])
     with pytest.raises(reconfiguration.ReconfigurationFailed, match="rejected the membership change: NoAuthError"):
         reconfiguration.reconfigure(ensemble, partial(plan_addition, wanted=FIVE), timeout=30)

@@ -28,7 +28,7 @@ def write(path: Path, text: str = "") -> Path:
     return path
 
 
-def test_auto_takes_what_the_image_has(tmp_path: Path) -> None:
+def test_auto_uses_the_images_installation(tmp_path: Path) -> None:
     write(tmp_path / "zookeeper/bin/zkServer.sh")
     write(tmp_path / "zookeeper/lib/zookeeper-3.7.0.jar")
     write(tmp_path / "zookeeper/lib/zookeeper-prometheus-metrics-3.7.0.jar")
@@ -37,7 +37,7 @@ def test_auto_takes_what_the_image_has(tmp_path: Path) -> None:
     assert found.classpath == f"{tmp_path}/zookeeper/conf:{tmp_path}/zookeeper/lib/*"
 
 
-def test_auto_takes_the_package_otherwise(tmp_path: Path) -> None:
+def test_auto_uses_the_package_otherwise(tmp_path: Path) -> None:
     assert server.find_installation(layout(tmp_path)).method == "package"
 
 
@@ -49,7 +49,7 @@ def test_the_version_is_that_of_the_jar(tmp_path: Path, jar: str) -> None:
     assert jar == f"{'lib/' if found.installed else ''}zookeeper-{found.version}.jar"
 
 
-def test_the_packages_jar_is_a_link_that_tells_the_version(tmp_path: Path) -> None:
+def test_the_link_to_the_packages_jar_gives_the_version(tmp_path: Path) -> None:
     (tmp_path / "zookeeper.jar").symlink_to(write(tmp_path / "zookeeper-3.9.3.jar"))
     assert server.version_of([tmp_path / "zookeeper.jar"]) == "3.9.3"
     assert server.version_of([tmp_path / "absent.jar"]) == ""
@@ -86,7 +86,7 @@ def test_a_server_is_blank_until_it_was_part_of_a_quorum(tmp_path: Path, files: 
 
 
 @pytest.mark.parametrize(("snapshot", "alone"), [("data", False), ("logs", False), ("", True)])
-def test_transactions_without_a_snapshot_are_told(tmp_path: Path, snapshot: str, alone: bool) -> None:
+def test_transactions_without_a_snapshot_are_reported(tmp_path: Path, snapshot: str, alone: bool) -> None:
     write(tmp_path / "logs/version-2/log.1")
     if snapshot:
         write(tmp_path / snapshot / "version-2/snapshot.0")
@@ -94,7 +94,7 @@ def test_transactions_without_a_snapshot_are_told(tmp_path: Path, snapshot: str,
     assert not server.read_data(tmp_path / "data", tmp_path / "nothing").logs_alone
 
 
-def test_a_number_that_is_none_is_an_error(tmp_path: Path) -> None:
+def test_an_invalid_number_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="expected a number"):
         server.read_number(write(tmp_path / "myid", "please configure\n"))
 

@@ -14,7 +14,7 @@ def test_a_value_may_hold_equals_signs() -> None:
     assert settings.parse(f"{DIGEST}=super:ab+c=\n") == {DIGEST: "super:ab+c="}
 
 
-def test_what_is_rendered_is_read_again() -> None:
+def test_rendered_settings_are_parsed_back() -> None:
     wanted = {"b": "2", "a": "1"}
     assert settings.render(wanted) == "a=1\nb=2\n"
     assert settings.parse(settings.render(wanted)) == wanted
@@ -29,16 +29,16 @@ def test_values_are_written_as_zookeeper_does() -> None:
     }
 
 
-def test_the_digest_is_the_one_that_zookeeper_makes() -> None:
+def test_the_digest_matches_zookeepers() -> None:
     assert settings.super_digest("pw") == "super:0bX78nEegDzJM3ju0iLBEJdWzjg="
 
 
-def test_the_digest_does_not_show() -> None:
+def test_the_digest_is_hidden() -> None:
     assert settings.masked({DIGEST: "super:x", "a": "1"}) == {DIGEST: "(hidden)", "a": "1"}
     assert settings.differences({DIGEST: "super:x"}, {DIGEST: "super:y"}) == [f"{DIGEST} changed"]
 
 
-def test_differences_leave_the_list_of_members_out() -> None:
+def test_differences_exclude_the_list_of_members() -> None:
     running = {"tickTime": "1000", "gone": "1", settings.DYNAMIC_FILE_KEY: "/a"}
     wanted = {"tickTime": "2000", settings.DYNAMIC_FILE_KEY: "/b"}
     assert settings.differences(running, wanted) == ["gone: 1 -> unset", "tickTime: 1000 -> 2000"]

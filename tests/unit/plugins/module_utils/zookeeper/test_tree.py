@@ -55,12 +55,12 @@ def test_an_empty_ensemble_gets_everything_in_one_round() -> None:
     assert tree.make_plan(client, "namenode", 20, prune=False).create == ()
 
 
-def test_only_what_is_missing_is_made() -> None:
+def test_only_missing_znodes_are_created() -> None:
     client = Memory([path for path in full(2) if path != "/namenode1/ACK"])
     assert tree.make_plan(client, "namenode", 2, prune=False).create == ("/namenode1/ACK",)
 
 
-def test_other_trees_stay_unless_told_otherwise() -> None:
+def test_other_trees_stay_unless_pruning_is_requested() -> None:
     assert tree.make_plan(Memory(full(3)), "namenode", 2, prune=False).removed == []
 
 
@@ -78,13 +78,13 @@ def test_trees_of_deployments_that_are_gone_are_pruned() -> None:
         ([], ["/namenode2/INV/7"], "/namenode2/INV/7"),
     ],
 )
-def test_a_tree_with_a_live_namenode_is_refused_by_name(paths: list[str], owned: list[str], named: str) -> None:
+def test_a_tree_with_a_live_namenode_is_rejected_by_name(paths: list[str], owned: list[str], named: str) -> None:
     client = Memory([*full(3), *paths], owned)
     with pytest.raises(tree.LiveNameNodes, match=f"/namenode2 is in use by {named}"):
         tree.make_plan(client, "namenode", 2, prune=True)
 
 
-def test_a_tree_that_changes_meanwhile_is_left_whole() -> None:
+def test_a_tree_that_changes_meanwhile_is_left_intact() -> None:
     client = Memory(full(3))
     plan = tree.make_plan(client, "namenode", 2, prune=True)
     client.create(["/namenode2/permanent/41"])

@@ -30,42 +30,45 @@ NAMES = ["zk-0", "zk-1", "zk-2"]
 
 @pytest.mark.parametrize("condition", view.CONDITIONS)
 def test_a_healthy_ensemble_meets_every_condition(condition: str) -> None:
-    assert view.complaints(HEALTHY, condition, NAMES) == []
+    assert view.unmet_conditions(HEALTHY, condition, NAMES) == []
 
 
 def test_one_server_down_leaves_a_quorum_but_not_all_serving() -> None:
     servers = [*HEALTHY[:2], server(2, "unreachable")]
-    assert view.complaints(servers, "quorum", NAMES) == []
-    assert view.complaints(servers, "serving", NAMES) == [
+    assert view.unmet_conditions(servers, "quorum", NAMES) == []
+    assert view.unmet_conditions(servers, "serving", NAMES) == [
         "zk-2 (10.0.0.2:2181) is unreachable: it is broken, expected leader or follower"
     ]
 
 
-def test_a_server_that_need_not_serve_is_not_complained_of() -> None:
+def test_a_server_that_need_not_serve_is_not_reported() -> None:
     servers = [*HEALTHY[:2], server(2, "unreachable")]
-    assert view.complaints(servers, "serving", NAMES[:2]) == []
+    assert view.unmet_conditions(servers, "serving", NAMES[:2]) == []
 
 
-def test_without_quorum_every_server_down_is_named() -> None:
+def test_without_quorum_every_server_down_is_reported() -> None:
     servers = [server(0, "electing"), server(1, "unreachable"), server(2, "unreachable")]
-    found = view.complaints(servers, "quorum", [])
+    found = view.unmet_conditions(servers, "quorum", [])
     assert [sentence.split()[0] for sentence in found[:3]] == NAMES
     assert found[3] == "leaders found: none, expected exactly one"
 
 
 def test_two_leaders_are_no_quorum() -> None:
     servers = [server(0, "leader"), server(1, "leader"), server(2, "follower")]
-    assert view.complaints(servers, "quorum", NAMES) == ["leaders found: zk-0, zk-1, expected exactly one"]
+    assert view.unmet_conditions(servers, "quorum", NAMES) == ["leaders found: zk-0, zk-1, expected exactly one"]
 
 
 def test_a_leader_with_too_few_followers_has_no_quorum() -> None:
     servers = [server(0, "leader"), server(1, "unreachable"), server(2, "unreachable")]
-    assert view.complaints(servers, "quorum", NAMES)[-1] == "no majority of the members of zk-0's ensemble is serving"
+    assert (
+        view.unmet_conditions(servers, "quorum", NAMES)[-1]
+        == "no majority of the members of zk-0's ensemble is serving"
+    )
 
 
-def test_a_follower_out_of_step_is_a_complaint() -> None:
+def test_a_follower_out_of_sync_is_a_problem() -> None:
     servers = [HEALTHY[0], server(1, "leader", synced_followers=1), HEALTHY[2]]
-    assert view.complaints(servers, "synced", NAMES) == ["leader zk-1 has 1 followers in sync, expected 2"]
+    assert view.unmet_conditions(servers, "synced", NAMES) == ["leader zk-1 has 1 followers in sync, expected 2"]
 
 
 def test_a_server_that_is_no_member_does_not_count_for_the_quorum() -> None:
@@ -73,21 +76,21 @@ def test_a_server_that_is_no_member_does_not_count_for_the_quorum() -> None:
     assert not view.has_quorum(servers)
 
 
-def test_members_that_nobody_asked_for_are_asked_where_they_make_the_quorum(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unlisted_members_are_queried_if_the_quorum_needs_them(monkeypatch: pytest.MonkeyPatch) -> None:
     live = {one.address.host: one for one in HEALTHY}
-    asked: list[str] = []
+    requested: list[str] = []
 
-    def ask(address: view.Address, _timeout: float) -> view.Server:
-        asked.append(address.host)
+    def query(address: view.Address, _timeout: float) -> view.Server:
+        requested.append(address.host)
         return live[address.host]
 
-    monkeypatch.setattr(view, "ask_server", ask)
-    servers = view.ask_ensemble([HEALTHY[0].address], 1)
-    assert view.complaints(servers, "synced", ["zk-0"]) == []
-    assert sorted(asked) == ["10.0.0.0", "10.0.0.1", "10.0.0.2"]
-    asked.clear()
-    assert view.ask_ensemble([one.address for one in HEALTHY[:2]], 1) == HEALTHY[:2]
-    assert sorted(asked) == ["10.0.0.0", "10.0.0.1"]
+    monkeypatch.setattr(view, "query_server", query)
+    servers = view.query_ensemble([HEALTHY[0].address], 1)
+    assert view.unmet_conditions(servers, "synced", ["zk-0"]) == []
+    assert sorted(requested) == ["10.0.0.0", "10.0.0.1", "10.0.0.2"]
+    requested.clear()
+    assert view.query_ensemble([one.address for one in HEALTHY[:2]], 1) == HEALTHY[:2]
+    assert sorted(requested) == ["10.0.0.0", "10.0.0.1"]
 
 
 def test_the_leader_restarts_last_and_broken_servers_first() -> None:
@@ -107,7 +110,7 @@ def test_waiting_ends_when_the_condition_is_met() -> None:
     assert left == []
 
 
-def test_waiting_ends_when_the_time_is_over() -> None:
+def test_waiting_ends_on_timeout() -> None:
     _servers, left = view.wait_for(lambda: [server(0, "electing")], "quorum", NAMES, timeout=0)
     assert left[0].startswith("zk-0 (10.0.0.0:2181) is electing")
 
@@ -119,7 +122,7 @@ def test_a_summary_names_the_leader() -> None:
     assert summary["member_ids"] == [0, 1, 2]
 
 
-def test_nobody_listens() -> None:
-    found = view.ask_server(view.Address("zk", "127.0.0.1", 1), timeout=1)
+def test_no_server_listens() -> None:
+    found = view.query_server(view.Address("zk", "127.0.0.1", 1), timeout=1)
     assert found.state == "unreachable"
     assert "refused" in found.detail

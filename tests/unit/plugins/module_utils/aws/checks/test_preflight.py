@@ -17,7 +17,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.prefli
     key_pair_problem,
     memory_problems,
     newest_ubuntu,
-    standard_vcpus_asked,
+    requested_standard_vcpus,
     standard_vcpus_running,
     subnets_without_eks_problem,
     unknown_region_problem,
@@ -122,7 +122,7 @@ HOME_ZONES = [
 ]
 
 
-def test_a_zone_without_eks_is_left_out_where_eks_is_asked_for() -> None:
+def test_a_zone_without_eks_is_skipped_if_eks_is_enabled() -> None:
     assert choose_zones([], HOME_ZONES, 2, with_eks=True) == (["us-east-1b", "us-east-1c"], [])
     assert choose_zones([], HOME_ZONES, 2) == (["us-east-1a", "us-east-1b"], [])
     chosen, (problem,) = choose_zones(["us-east-1a", "us-east-1b"], HOME_ZONES, 2, with_eks=True)
@@ -133,7 +133,7 @@ def test_a_zone_without_eks_is_left_out_where_eks_is_asked_for() -> None:
     )
 
 
-def test_a_subnet_in_a_zone_without_eks_is_named() -> None:
+def test_a_subnet_in_a_zone_without_eks_is_reported() -> None:
     subnets = [
         {"SubnetId": f"subnet-{number}", "AvailabilityZone": f"us-east-1{letter}", "AvailabilityZoneId": zone}
         for number, letter, zone in ((1, "a", "use1-az3"), (2, "b", "use1-az1"))
@@ -190,7 +190,7 @@ def test_the_build_of_ubuntu_that_is_in_use_is_kept() -> None:
     assert choose_images([ZOOKEEPER], [], published, ARCHITECTURES, in_use={used})[0]["zookeeper"].id == used
 
 
-def test_a_tier_gets_the_published_image_only_where_it_is_there_and_wanted() -> None:
+def test_a_tier_gets_the_published_image_only_if_it_exists_and_is_wanted() -> None:
     named = {"ImageId": "ami-1", "RootDeviceName": "/dev/sda1", "Architecture": "x86_64"}
     tiers = [
         Tier("zookeeper", 1, "r5.4xlarge", published_image_id="ami-1"),
@@ -248,7 +248,7 @@ def test_instance_types() -> None:
     assert instance_type_problems([ZOOKEEPER], TYPES, offerings, ["us-east-1a"]) == []
 
 
-def test_memory_that_no_vm_of_the_type_has() -> None:
+def test_memory_beyond_the_instance_type_is_reported() -> None:
     types = [{"InstanceType": "r5.large", "MemoryInfo": {"SizeInMiB": 16384}}]
     fits = Tier("ndb_datanode_type1", 1, "r5.large", memory_mib=16000)
     too_much = Tier("ndb_datanode_type2", 1, "r5.large", memory_mib=16384)
@@ -259,13 +259,13 @@ def test_memory_that_no_vm_of_the_type_has() -> None:
     ]
 
 
-def test_vcpus_asked_are_those_of_standard_families() -> None:
+def test_requested_vcpus_count_only_standard_families() -> None:
     tiers = [ZOOKEEPER, Tier("a", 2, "m7g.large"), Tier("b", 1, "p5.48xlarge"), Tier("c", 1, "inf2.xlarge")]
     types = [*TYPES, *({"InstanceType": t.instance_type, "VCpuInfo": {"DefaultVCpus": 99}} for t in tiers[2:])]
-    assert standard_vcpus_asked(tiers, types) == 3 * 16 + 2 * 2
+    assert requested_standard_vcpus(tiers, types) == 3 * 16 + 2 * 2
 
 
-def test_vcpus_running_are_those_of_others() -> None:
+def test_running_vcpus_count_only_other_deployments() -> None:
     instances = [
         instance(),
         instance(InstanceLifecycle="spot"),

@@ -9,10 +9,10 @@ from datetime import UTC, datetime
 from typing import Any
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import AwsCallError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import Tier
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight_api import (
     Account,
-    Refusal,
     Report,
     Wanted,
     examine,
@@ -66,7 +66,7 @@ def no_environment(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @contextmanager
 def recorded(region: str, errors: dict[str, str]) -> Iterator[Account]:
-    """An account that gives the recorded answers, or an error's code for the operations in ``errors``."""
+    """An account that returns the recorded responses, or an error code for the operations in ``errors``."""
     account = Account(region, None, CONNECTION)
     stubbers = []
     for service, answers in ANSWERS.items():
@@ -139,7 +139,7 @@ TAGS = [{"Key": "Cluster", "Value": "lambdafs"}, {"Key": "Project", "Value": "La
 
 
 def vms(*states: str) -> dict[str, Any]:
-    """The answer of an account that has VMs of the deployment in these states, and a stranger's that is stopped."""
+    """The response of an account with the deployment's VMs in these states, and a foreign VM that is stopped."""
     size = {"InstanceType": "r5.large", "CpuOptions": {"CoreCount": 1, "ThreadsPerCore": 2}}
     own = [
         {"InstanceId": f"i-{number}", "State": {"Name": state}, "Tags": TAGS, **size}
@@ -151,7 +151,7 @@ def vms(*states: str) -> dict[str, Any]:
 def examined(
     instances: dict[str, Any], asked: list[str], offers: Any = None, quotas: int = 0, wanted: Wanted = WANTED
 ) -> tuple[Report, Account]:
-    """What is made of an account where EC2 is asked just that, in that order."""
+    """The report on an account that expects exactly these EC2 requests, in this order."""
     answers = dict(ANSWERS["ec2"]) | {
         "describe_instances": instances,
         "describe_addresses": {"Addresses": [{"AllocationId": "eipalloc-1", "Tags": TAGS}]},
@@ -177,13 +177,13 @@ OFFERS, OTHERS = ([operation for operation, _answer in part] for part in (ANSWER
 ALL_RUN = vms("running", "running", "pending")
 
 
-def test_a_quota_is_asked_for_only_where_more_is_needed_than_the_cluster_runs() -> None:
+def test_a_quota_is_queried_only_if_more_capacity_is_needed() -> None:
     for instances, quotas in ((ALL_RUN, 0), (vms("running", "running", "stopped"), 1)):
         report, _account = examined(instances, OFFERS + OTHERS, quotas=quotas)
         assert (report.problems, report.warnings) == ([], [])
 
 
-def test_what_was_seen_of_the_deployment_is_told_as_a_listing_would() -> None:
+def test_the_reported_resources_match_a_listing() -> None:
     report, _account = examined(vms("running", "stopped"), OFFERS + OTHERS, quotas=1)
     assert {kind: [one["id"] for one in found] for kind, found in report.resources.items()} == {
         "instances": ["i-0", "i-1"],
@@ -216,7 +216,7 @@ def examined_plan(instances: dict[str, Any], plan: str = "", error: str = "") ->
     return report
 
 
-def test_the_free_plan_refuses_a_paid_instance_type() -> None:
+def test_the_free_plan_rejects_a_paid_instance_type() -> None:
     (problem,) = examined_plan(vms(), plan="FREE").problems
     assert "on the AWS Free plan, where EC2 refuses instance types r5.large (zookeeper); expected" in problem
 
@@ -239,26 +239,26 @@ def test_a_policy_without_the_permission_to_read_the_plan_is_a_warning() -> None
 
 
 def kept_offers() -> dict[str, Any]:
-    """The offers of an earlier run, as a file gives them back."""
+    """The offerings of an earlier run, as loaded from the cache."""
     report, account = examined(ALL_RUN, OFFERS + OTHERS)
     return dict(json.loads(json.dumps({report.account_id: account.offers})))
 
 
-def test_offers_that_were_kept_serve_a_deployment_whose_vms_run() -> None:
+def test_cached_offerings_are_used_while_the_vms_run() -> None:
     assert examined(ALL_RUN, OTHERS, kept_offers())[0] == examined(ALL_RUN, OFFERS + OTHERS)[0]
 
 
-def test_aws_is_asked_what_it_offers_before_a_vm_is_made_or_started() -> None:
+def test_offerings_are_queried_before_a_vm_is_created_or_started() -> None:
     assert examined(vms("running"), OTHERS + OFFERS, kept_offers(), quotas=1)[0].problems == []
 
 
-def test_offers_that_were_kept_refuse_nothing() -> None:
+def test_cached_offerings_never_cause_a_rejection() -> None:
     offers = kept_offers()
     offers["123456789012"]["describe_instance_type_offerings"]["items"] = []
     assert examined(ALL_RUN, OTHERS + OFFERS, offers)[0].problems == []
 
 
-def test_offers_of_another_account_or_for_other_types_are_not_taken() -> None:
+def test_cached_offerings_of_another_account_or_other_types_are_ignored() -> None:
     assert examined(ALL_RUN, OFFERS + OTHERS, {"1": kept_offers()["123456789012"]})[0].problems == []
     more = replace(WANTED, tiers=[*WANTED.tiers, Tier("ndb_sql", 0, "t3.small", "ami-1")])
     assert examined(ALL_RUN, [OFFERS[0], OFFERS[2], *OTHERS], kept_offers(), wanted=more)[0].problems == []
@@ -267,7 +267,7 @@ def test_offers_of_another_account_or_for_other_types_are_not_taken() -> None:
 POLICY = {"Statement": [{"Effect": "Allow", "Action": ["ec2:RunInstances"], "Resource": "*"}]}
 
 
-def test_a_right_that_is_missing_is_named_with_the_role_of_the_session(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_missing_permission_is_reported_with_the_role_of_the_session(monkeypatch: pytest.MonkeyPatch) -> None:
     session = {"Account": "123456789012", "Arn": "arn:aws:sts::123456789012:assumed-role/boss/me"}
     monkeypatch.setitem(ANSWERS, "sts", [("get_caller_identity", session)])
     role = {
@@ -287,7 +287,7 @@ def test_a_right_that_is_missing_is_named_with_the_role_of_the_session(monkeypat
     ]
 
 
-def test_rights_that_iam_does_not_tell_are_no_reason_to_stop() -> None:
+def test_unverifiable_permissions_do_not_stop_the_run() -> None:
     with recorded("us-east-1", {}) as account, Stubber(account._client("iam", "us-east-1")) as iam:
         iam.add_client_error("simulate_principal_policy", "AccessDenied", "no")
         report = examine(account, replace(WANTED, policy=POLICY))
@@ -303,22 +303,24 @@ def test_a_call_that_is_denied_does_not_hide_the_other_problems() -> None:
     assert "ami-2 is not in this region" in image
 
 
-def test_an_unknown_region_is_refused_without_a_call() -> None:
-    with pytest.raises(Refusal, match="did you mean us-east-1"):
+def test_an_unknown_region_is_rejected_without_a_call() -> None:
+    with pytest.raises(AwsCallError, match="did you mean us-east-1"):
         Account("us-eats-1", None, CONNECTION)
 
 
 def test_no_credentials() -> None:
-    with pytest.raises(Refusal, match="no AWS credentials were found; expected a key or a role; set AWS_ACCESS_KEY_ID"):
+    with pytest.raises(
+        AwsCallError, match="no AWS credentials were found; expected a key or a role; set AWS_ACCESS_KEY_ID"
+    ):
         Account("us-east-1", None, {})
 
 
 def test_an_unknown_profile() -> None:
-    with pytest.raises(Refusal, match="profile \\(nope\\) could not be found"):
+    with pytest.raises(AwsCallError, match="profile \\(nope\\) could not be found"):
         Account("us-east-1", None, {"profile_name": "nope"})
 
 
-def test_no_answer() -> None:
+def test_no_response() -> None:
     account = Account("us-east-1", "http://127.0.0.1:1", CONNECTION)
     (problem,) = examine(account, WANTED).problems
     assert "could not reach AWS (Could not connect to the endpoint URL" in problem

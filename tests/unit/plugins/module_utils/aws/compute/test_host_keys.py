@@ -12,14 +12,14 @@ KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHc0"
 
 
 class Module:
-    """Stand-in for AnsibleAWSModule that is told of the VMs; EC2 has empty consoles, and no other answer."""
+    """A fake AnsibleAWSModule that is given the VMs; EC2 returns only empty consoles."""
 
     check_mode = False
     atomic_move = staticmethod(os.replace)
 
-    def __init__(self, folder: Path, instances: list[dict[str, Any]]) -> None:
-        self.tmpdir = str(folder)
-        self.params = {"path": str(folder / "known_hosts"), "instances": instances, "timeout": 0}
+    def __init__(self, directory: Path, instances: list[dict[str, Any]]) -> None:
+        self.tmpdir = str(directory)
+        self.params = {"path": str(directory / "known_hosts"), "instances": instances, "timeout": 0}
 
     def client(self, _service: str) -> Any:
         return SimpleNamespace(get_console_output=lambda **_asked: {})
@@ -28,7 +28,7 @@ class Module:
         raise SystemExit(msg)
 
 
-def test_vms_that_were_listed_are_not_asked_for_again(tmp_path: Path) -> None:
+def test_listed_vms_are_not_queried_again(tmp_path: Path) -> None:
     vms = [
         {"id": f"i-{index}", "state": state, "tags": {"SshHostKey": KEY}}
         for index, state in enumerate(("running", "terminated"))
@@ -39,9 +39,9 @@ def test_vms_that_were_listed_are_not_asked_for_again(tmp_path: Path) -> None:
     assert (tmp_path / "known_hosts").read_text(encoding="ascii") == f"i-0 {KEY}\n"
 
 
-def test_a_vm_that_tells_no_key_is_named_and_the_others_are_pinned(tmp_path: Path) -> None:
-    told = {"id": "i-0", "state": "running", "tags": {"SshHostKey": KEY}}
-    module: Any = Module(tmp_path, [told, {"id": "i-1", "state": "pending", "tags": {}}])
+def test_a_vm_without_a_key_is_reported_and_the_others_are_pinned(tmp_path: Path) -> None:
+    reported = {"id": "i-0", "state": "running", "tags": {"SshHostKey": KEY}}
+    module: Any = Module(tmp_path, [reported, {"id": "i-1", "state": "pending", "tags": {}}])
     with pytest.raises(SystemExit, match="console output of i-1 within"):
         run(module)
     assert (tmp_path / "known_hosts").read_text(encoding="ascii") == f"i-0 {KEY}\n"

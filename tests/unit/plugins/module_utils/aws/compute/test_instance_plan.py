@@ -51,7 +51,7 @@ def test_a_quorum_is_a_majority(count: int, majority: int) -> None:
     assert quorum(count) == majority
 
 
-def test_an_address_belongs_to_the_subnet_that_holds_it() -> None:
+def test_an_address_maps_to_the_subnet_that_contains_it() -> None:
     assert subnet_of("10.0.16.9", SUBNETS) == "subnet-b"
     assert subnet_of("10.0.128.9", SUBNETS) is None
 
@@ -67,7 +67,7 @@ def test_an_empty_account_gets_every_vm() -> None:
     assert found["problems"] == []
 
 
-def test_volumes_are_encrypted_and_go_with_the_vm() -> None:
+def test_volumes_are_encrypted_and_deleted_with_the_vm() -> None:
     (wanted,) = plan([tier(count=1, data_volume_gib=128)], [])["create"]
     assert [(one["device_name"], one["ebs"]["volume_size"]) for one in wanted["volumes"]] == [
         ("/dev/sda1", 32),
@@ -82,26 +82,26 @@ def test_a_root_volume_is_never_smaller_than_the_snapshot_of_its_image() -> None
     assert [one["ebs"]["volume_size"] for one in wanted["volumes"]] == [40]
 
 
-def test_images_are_taken_in_turn_and_growth_renames_nobody() -> None:
+def test_images_alternate_and_growth_renames_no_vm() -> None:
     images = [{"id": "ami-1", "root_device_name": "/dev/sda1"}, {"id": "ami-2", "root_device_name": "/dev/xvda"}]
     data_nodes = tier("ndb_datanode", vm_name="dn-type{type}-{index}", images=images, shrink="confirmed")
     names = [[one["name"] for one in plan([data_nodes | {"count": count}], [])["create"]] for count in (2, 4)]
     assert names == [["dn-type1-0", "dn-type2-1"], ["dn-type1-0", "dn-type2-1", "dn-type1-2", "dn-type2-3"]]
 
 
-def test_nothing_is_to_be_done_when_all_is_there() -> None:
+def test_a_complete_deployment_needs_no_change() -> None:
     found = plan([tier()], [vm(index) for index in range(3)])
     assert found.pop("keep") == ["zookeeper-0", "zookeeper-1", "zookeeper-2"]
     assert not any(found.values())
 
 
-def test_the_gap_of_a_lost_vm_is_filled() -> None:
+def test_a_lost_vm_is_replaced_at_its_index() -> None:
     found = plan([tier()], [vm(0), vm(2), vm(1, state="shutting-down")])
     assert [one["name"] for one in found["create"]] == ["zookeeper-1"]
     assert found["leaving"] == ["i-zookeeper-1"]
 
 
-def test_vms_that_should_run_and_do_not_are_named() -> None:
+def test_vms_that_should_be_running_are_reported() -> None:
     found = plan([tier()], [vm(0), vm(1, state="stopped"), vm(2, state="shutting-down")])
     assert found["down"] == ["zookeeper-1 (i-zookeeper-1) is stopped", "zookeeper-2 does not exist"]
 
@@ -111,7 +111,7 @@ def test_a_stopped_vm_is_started() -> None:
     assert (found["start"], found["create"]) == (["i-zookeeper-0"], [])
 
 
-def test_a_lost_tag_is_mended() -> None:
+def test_a_missing_tag_is_restored() -> None:
     bare = vm(0, tags={"Component": "ZooKeeperVM", "Index": "0"})
     assert plan([tier(count=1)], [bare])["retag"] == [{"id": "i-zookeeper-0", "tags": {"Name": "zookeeper-0"}}]
 
@@ -144,7 +144,7 @@ def test_shrinking_retires_the_highest_indices() -> None:
     [(tier(count=1), 5), (tier("ndb_datanode", count=2, shrink="confirmed"), 4)],
     ids=["below the quorum", "a tier that others depend on"],
 )
-def test_a_dangerous_shrink_is_refused_unless_confirmed(wanted: dict[str, Any], present: int) -> None:
+def test_a_dangerous_shrink_is_rejected_unless_confirmed(wanted: dict[str, Any], present: int) -> None:
     instances = [vm(index, wanted["name"]) for index in range(present)]
     (problem,) = plan([wanted], instances)["problems"]
     assert f"{wanted['name']}-{present - 1} would be terminated" in problem
@@ -152,35 +152,35 @@ def test_a_dangerous_shrink_is_refused_unless_confirmed(wanted: dict[str, Any], 
     assert plan([wanted], instances, confirmed=True)["problems"] == []
 
 
-def test_data_nodes_never_go() -> None:
+def test_data_nodes_are_never_removed() -> None:
     instances = [vm(index, "ndb_datanode") for index in range(4)]
     (problem,) = plan([tier("ndb_datanode", count=2, shrink="never")], instances, confirmed=True)["problems"]
     assert "Found 4 ndb_datanode VMs and a count of 2, expected 4 or more" in problem
 
 
-def test_a_driver_may_go_without_a_word() -> None:
+def test_a_driver_is_removed_without_confirmation() -> None:
     found = plan([tier("driver_hopsfs", count=0, shrink="free")], [vm(0, "driver_hopsfs")])
     assert (len(found["retire"]), found["problems"]) == (1, [])
 
 
-def test_a_moved_address_is_refused() -> None:
+def test_a_moved_address_is_rejected() -> None:
     (problem,) = plan([tier(count=1, private_ips=["10.0.8.233"])], [vm(0)])["problems"]
     assert "Found zookeeper-0 at 10.0.0.10, expected 10.0.8.233" in problem
 
 
-def test_two_vms_of_one_index_are_refused() -> None:
+def test_two_vms_of_one_index_are_rejected() -> None:
     (problem,) = plan([tier(count=1)], [vm(0), vm(0, id="i-twin")])["problems"]
-    twins = "i-zookeeper-0 (zookeeper-0, 10.0.0.10) and i-twin (zookeeper-0, 10.0.0.10)"
-    assert f"Found {twins} as zookeeper 0, expected one" in problem
+    duplicates = "i-zookeeper-0 (zookeeper-0, 10.0.0.10) and i-twin (zookeeper-0, 10.0.0.10)"
+    assert f"Found {duplicates} as zookeeper 0, expected one" in problem
     assert "terminate" not in problem
 
 
-def test_a_vm_without_an_index_is_refused() -> None:
+def test_a_vm_without_an_index_is_rejected() -> None:
     (problem,) = plan([tier(count=0)], [vm(0, tags={"Component": "ZooKeeperVM"})])["problems"]
     assert "Found i-zookeeper-0 of component ZooKeeperVM with Index tag ''" in problem
 
 
-def test_the_arguments_are_left_as_they_were() -> None:
+def test_the_arguments_are_not_modified() -> None:
     tiers, instances = [tier()], [vm(0)]
     plan(tiers, instances)
     assert (tiers, instances) == ([tier()], [vm(0)])

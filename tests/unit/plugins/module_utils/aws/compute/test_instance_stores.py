@@ -1,4 +1,4 @@
-"""An instance counts as having an instance store unless EC2 says that its type has none."""
+"""An instance counts as having an instance store unless EC2 reports that its type has none."""
 
 import boto3
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._instance_stores import with_instance_stores

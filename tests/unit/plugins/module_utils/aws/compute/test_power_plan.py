@@ -47,14 +47,14 @@ def test_an_instance_is_stopped_with_one_tier_at_most(tags, has_instance_store, 
         (instance({}), [], False),
     ],
 )
-def test_a_running_instance_is_named_if_it_may_belong_to_a_selected_tier(one, tags, is_named):
+def test_a_running_instance_is_reported_if_it_may_belong_to_a_selected_tier(one, tags, is_named):
     assert ["i-1" in phrase for phrase in still_running([one], [], tags, OWNER)] == [True] * is_named
 
 
 @pytest.mark.parametrize(
     ("name", "is_named"), [("lambdafs-zookeeper-1", True), ("lambdafs-zookeeper-0", False), ("bastion", False)]
 )
-def test_an_instance_that_lost_its_identity_is_named_unless_it_is_a_copy_or_a_guest(name, is_named):
+def test_an_instance_that_lost_its_identity_is_reported_unless_it_is_a_copy_or_a_guest(name, is_named):
     member = {"instance_id": "i-2", "state": {"name": "running"}, "tags": {"Name": name, "Project": "p"}}
     found = still_running([instance({"Name": "lambdafs-zookeeper-0"}, "stopped")], [member], EVERY_TAG, OWNER)
     assert ["i-2" in phrase and "Cluster=c" in phrase for phrase in found] == [True] * is_named

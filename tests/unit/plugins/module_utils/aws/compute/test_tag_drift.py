@@ -24,13 +24,13 @@ def test_one_edited_tag_is_repaired(edit):
     "members",
     [[member(Cluster="a"), member("i-2", Cluster="b")], [member(Project="x")], [member(Index="2", Component="x")]],
 )
-def test_a_doubtful_instance_is_named_and_not_duplicated(members):
+def test_an_ambiguous_instance_is_reported_and_not_duplicated(members):
     found = tag_drift([], members, VACANT, OWNER)
     (problem,) = found["problems"]
     assert all(one["instance_id"] in problem for one in members)
     assert found["repairs"] == []
 
 
-def test_terminated_and_other_instances_leave_the_place_vacant():
+def test_terminated_and_foreign_instances_do_not_occupy_an_index():
     found = tag_drift([], [member(state="terminated"), member("i-2", Name="data-0", Index="0")], VACANT, OWNER)
     assert found == {"repairs": [], "problems": [], "instances": []}

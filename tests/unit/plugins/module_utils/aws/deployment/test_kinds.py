@@ -19,12 +19,12 @@ def instance(state: str, tags: list[dict[str, str]], identifier: str = "i-1") ->
     return {"InstanceId": identifier, "State": {"Code": 0, "Name": state}, "Tags": tags}
 
 
-def test_items_are_flattened_on_the_way() -> None:
+def test_nested_items_are_flattened() -> None:
     answer = {"Reservations": [{"Instances": [{"a": 1}, {"b": 2}]}, {"Instances": [{"c": 3}]}]}
     assert items_of(answer, ("Reservations", "Instances")) == [{"a": 1}, {"b": 2}, {"c": 3}]
 
 
-def test_an_answer_without_items_has_none() -> None:
+def test_a_response_without_items_is_empty() -> None:
     assert items_of({}, ("Vpcs",)) == []
 
 
@@ -40,7 +40,7 @@ def test_a_resource_has_id_name_state_and_tags() -> None:
     }
 
 
-def test_what_has_no_tag_name_is_named_as_aws_names_it() -> None:
+def test_a_resource_without_a_name_tag_uses_its_aws_name() -> None:
     item = {"KeyPairId": "key-1", "KeyName": "lambdafs-key", "Tags": TAGS}
     assert to_resource(KINDS_BY_NAME["key_pairs"], item)["name"] == "lambdafs-key"
 
@@ -54,10 +54,10 @@ def test_an_interface_without_attachment_has_its_status_as_state() -> None:
 @pytest.mark.parametrize(
     "tags", [[], TAGS[:1], [*TAGS[1:], {"Key": "Cluster", "Value": "lambdafs2"}]], ids=["none", "one", "other cluster"]
 )
-def test_what_the_server_did_not_filter_out_is_not_ours(tags: list[dict[str, str]]) -> None:
+def test_foreign_resources_are_filtered_on_the_client(tags: list[dict[str, str]]) -> None:
     assert to_resources(KINDS_BY_NAME["instances"], [instance("running", tags)], OWNER) == []
 
 
-def test_a_terminated_instance_is_left_out_and_one_shutting_down_is_not() -> None:
+def test_a_terminated_instance_is_skipped_but_one_shutting_down_is_listed() -> None:
     items = [instance("terminated", TAGS, "i-1"), instance("shutting-down", TAGS, "i-2")]
     assert [found["id"] for found in to_resources(KINDS_BY_NAME["instances"], items, OWNER)] == ["i-2"]

@@ -19,7 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.se
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.calls import removal_phases
 
-from tests.unit.plugins.eks_answers import ACCOUNT, MADE, NAME, ROLE, TAGS, Exchange, cluster, nodegroup, recorded
+from tests.unit.plugins.eks_responses import ACCOUNT, MADE, NAME, ROLE, TAGS, Exchange, cluster, nodegroup, recorded
 
 OWNER = Owner("lambdafs", "LambdaFS", "us-east-1", NAME)
 OWN_TAGS = [{"Key": key, "Value": value} for key, value in TAGS.items()]
@@ -44,7 +44,7 @@ def test_a_cluster_is_ours_by_its_tags() -> None:
         assert clusters(client, OWNER) == []
 
 
-def test_a_node_group_in_our_cluster_is_ours_whoever_made_it() -> None:
+def test_every_node_group_in_our_cluster_is_ours() -> None:
     groups: list[Exchange] = [
         ("list_nodegroups", {"clusterName": NAME}, {"nodegroups": ["core-nodes"]}),
         ("describe_nodegroup", None, {"nodegroup": nodegroup(tags={})}),
@@ -58,7 +58,7 @@ def test_a_node_group_in_our_cluster_is_ours_whoever_made_it() -> None:
     )
 
 
-def test_kinds_that_begin_with_the_clusters_ask_for_them_once() -> None:
+def test_kinds_that_need_the_clusters_share_one_query() -> None:
     groups: Exchange = ("list_nodegroups", {"clusterName": NAME}, {"nodegroups": []})
     with recorded("eks", *[*listed(), groups] * 2) as client:
         list_resources({"eks": client}, ["eks_clusters", "eks_nodegroups"], OWNER)
@@ -77,7 +77,7 @@ def test_the_log_group_of_the_control_plane_is_ours_by_its_name() -> None:
     assert (call.operation, call.arguments) == ("delete_log_group", {"logGroupName": name})
 
 
-def test_a_cluster_that_knows_access_by_a_config_map_has_no_entries() -> None:
+def test_a_cluster_with_config_map_authentication_has_no_access_entries() -> None:
     with recorded("eks", *listed(accessConfig={"authenticationMode": "CONFIG_MAP"})) as client:
         assert access_entries(client, OWNER) == []
 
@@ -126,7 +126,7 @@ def test_a_provider_of_another_region_is_not_ours() -> None:
             assert len(oidc_providers(client, OWNER)) == number
 
 
-def test_a_load_balancer_is_ours_by_the_mark_of_the_cluster() -> None:
+def test_a_load_balancer_is_ours_by_the_cluster_tag() -> None:
     tags: Exchange = (
         "describe_tags",
         {"LoadBalancerNames": ["ours", "theirs"]},
@@ -143,7 +143,7 @@ def test_a_load_balancer_is_ours_by_the_mark_of_the_cluster() -> None:
     assert [resource["id"] for resource in found] == ["ours"]
 
 
-def test_what_kubernetes_made_for_a_foreign_cluster_of_the_name_is_not_looked_at() -> None:
+def test_kubernetes_resources_of_a_foreign_cluster_with_the_same_name_are_ignored() -> None:
     kind = KINDS_BY_NAME["kubernetes_security_groups"]
     foreign: Exchange = ("describe_cluster", {"name": NAME}, {"cluster": cluster(tags={})})
     with recorded("eks", foreign) as eks, recorded("ec2") as ec2:
@@ -152,7 +152,7 @@ def test_what_kubernetes_made_for_a_foreign_cluster_of_the_name_is_not_looked_at
         assert list_kind({"ec2": ec2}, kind, Owner("lambdafs", "LambdaFS")) == []
 
 
-def test_what_kubernetes_made_is_still_known_when_its_cluster_is_gone() -> None:
+def test_kubernetes_resources_are_found_after_their_cluster_is_deleted() -> None:
     gone: Exchange = ("describe_cluster", {"name": NAME}, "ResourceNotFoundException: no")
     group = {"GroupId": "sg-1", "GroupName": "k8s-elb-1", "VpcId": "vpc-1", "Tags": MARK}
     groups = {"SecurityGroups": [group, group | {"GroupId": "sg-2", "VpcId": "vpc-of-an-earlier-cluster"}]}

@@ -7,7 +7,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.auth impo
 NODES = yaml.safe_dump([{"rolearn": "arn:aws:iam::1:role/nodes", "username": "n", "groups": ["system:nodes"]}])
 
 
-def test_principals_join_those_that_are_there() -> None:
+def test_principals_are_added_to_the_existing_ones() -> None:
     data = aws_auth_data({"mapRoles": NODES}, ["arn:aws:iam::1:role/some/path/ops", "arn:aws:iam::1:user/ann"])
     assert yaml.safe_load(data["mapRoles"]) == [
         *yaml.safe_load(NODES),
@@ -18,11 +18,11 @@ def test_principals_join_those_that_are_there() -> None:
     ]
 
 
-def test_those_who_administer_already_change_nothing() -> None:
+def test_existing_administrators_cause_no_change() -> None:
     once = aws_auth_data({"mapRoles": NODES}, ["arn:aws:iam::1:role/ops"])
     assert aws_auth_data(once, ["arn:aws:iam::1:role/ops"]) == once
 
 
-def test_an_arn_of_something_else_is_refused() -> None:
+def test_an_arn_of_another_resource_type_is_rejected() -> None:
     with pytest.raises(ValueError, match="neither a role nor a user"):
         aws_auth_data({}, ["arn:aws:sts::1:assumed-role/ops/session"])

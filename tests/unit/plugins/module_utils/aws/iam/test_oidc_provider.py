@@ -7,7 +7,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_prov
     list_providers,
 )
 
-from tests.unit.plugins.eks_answers import ACCOUNT, TAGS, Exchange, recorded
+from tests.unit.plugins.eks_responses import ACCOUNT, TAGS, Exchange, recorded
 
 ISSUER = "oidc.eks.us-east-1.amazonaws.com/id/0123456789ABCDEF"
 ARN = f"arn:aws:iam::{ACCOUNT}:oidc-provider/{ISSUER}"
@@ -42,25 +42,25 @@ def described(**differences: Any) -> Exchange:
     return ("get_open_id_connect_provider", NAMED, answer | differences)
 
 
-def test_a_provider_that_is_as_wanted_is_left_alone() -> None:
+def test_a_matching_provider_is_unchanged() -> None:
     with recorded("iam", listed(OTHER, ARN), described()) as client:
         assert not ensure_provider(client, PARAMS, check_mode=False).changed
 
 
-def test_a_missing_one_is_made_and_iam_finds_the_certificate() -> None:
+def test_a_missing_provider_is_created_and_iam_finds_the_certificate() -> None:
     sent = {
         "Url": f"https://{ISSUER}",
         "ClientIDList": ["sts.amazonaws.com"],
         "Tags": [{"Key": key, "Value": value} for key, value in TAGS.items()],
     }
-    made = ("create_open_id_connect_provider", sent, {"OpenIDConnectProviderArn": ARN})
-    with recorded("iam", listed(OTHER), made) as client:
+    created = ("create_open_id_connect_provider", sent, {"OpenIDConnectProviderArn": ARN})
+    with recorded("iam", listed(OTHER), created) as client:
         result = ensure_provider(client, PARAMS, check_mode=False)
     found = result.as_dict("provider")["provider"]
     assert (found["arn"], found["url"], found["tags"]) == (ARN, ISSUER, TAGS)
 
 
-def test_one_whose_answer_was_lost_is_found_when_the_listing_has_it() -> None:
+def test_a_provider_is_found_in_the_listing_after_a_lost_response() -> None:
     taken: Exchange = ("create_open_id_connect_provider", None, "EntityAlreadyExists: Provider already exists.")
     with recorded("iam", listed(), taken, listed(), listed(ARN), described(), listed(ARN), described()) as client:
         result = ensure_provider(client, PARAMS, check_mode=False)
@@ -84,7 +84,7 @@ def test_everything_that_differs_is_changed() -> None:
         assert ensure_provider(client, params, check_mode=False).changed
 
 
-def test_audiences_of_others_stay_when_asked() -> None:
+def test_foreign_audiences_are_kept_on_request() -> None:
     found = described(ClientIDList=["b", "sts.amazonaws.com"])
     with recorded("iam", listed(ARN), found) as client:
         assert not ensure_provider(client, PARAMS | {"purge_client_ids": False}, check_mode=False).changed

@@ -6,10 +6,10 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions import (
     Simulation,
     are_allowed,
-    missing_rights,
+    missing_permissions,
+    permissions_problem,
+    permissions_warning,
     request,
-    rights_problem,
-    rights_warning,
     simulations,
 )
 
@@ -34,7 +34,7 @@ POLICY: dict[str, Any] = {
 }
 
 
-def test_the_simulator_is_asked_once_for_each_resource_with_what_conditions_need() -> None:
+def test_the_simulator_is_queried_once_per_resource_with_the_condition_keys() -> None:
     anything, role = simulations(POLICY, "123456789012", "eu-west-1", with_eks=True)
     assert (anything.resource, anything.actions) == ("*", ["ec2:RunInstances", "ec2:CreateTags"])
     assert anything.context == {
@@ -49,28 +49,28 @@ def test_the_simulator_is_asked_once_for_each_resource_with_what_conditions_need
     assert sent["ContextEntries"][0]["ContextKeyValues"] == ["eu-west-1"]
 
 
-def test_several_resources_are_asked_for_at_once_and_each_needs_its_own_actions_alone() -> None:
+def test_resources_are_simulated_together_each_with_its_own_actions() -> None:
     log, role = Simulation("arn:log", ["logs:Delete", "x:Tag"]), Simulation("arn:role", ["x:Tag"], {"key": "value"})
     sent = request(ME, log, role)
     assert (sent["ActionNames"], sent["ResourceArns"]) == (["logs:Delete", "x:Tag"], ["arn:log", "arn:role"])
     assert [entry["ContextKeyName"] for entry in sent["ContextEntries"]] == ["key"]
 
-    def told(action: str, **decisions: str) -> dict[str, Any]:
+    def reported(action: str, **decisions: str) -> dict[str, Any]:
         each = [{"EvalResourceName": f"arn:{name}", "EvalResourceDecision": one} for name, one in decisions.items()]
         return {"EvalActionName": action, "EvalDecision": max(decisions.values()), "ResourceSpecificResults": each}
 
-    deletes = told("logs:Delete", log="allowed", role="implicitDeny")
-    assert are_allowed([log, role], [deletes, told("x:Tag", log="allowed", role="allowed")])
-    assert not are_allowed([log, role], [deletes, told("x:Tag", log="allowed", role="explicitDeny")])
+    deletes = reported("logs:Delete", log="allowed", role="implicitDeny")
+    assert are_allowed([log, role], [deletes, reported("x:Tag", log="allowed", role="allowed")])
+    assert not are_allowed([log, role], [deletes, reported("x:Tag", log="allowed", role="explicitDeny")])
     assert not are_allowed([log, role], [deletes])
 
 
-def test_without_eks_fewer_rights_are_needed() -> None:
+def test_fewer_permissions_are_needed_without_eks() -> None:
     assert [one.resource for one in simulations(POLICY, "1", "eu-west-1", with_eks=False)] == ["*"]
     assert simulations({}, "1", "eu-west-1", with_eks=True) == []
 
 
-def test_rights_that_are_missing() -> None:
+def test_missing_permissions() -> None:
     results: list[dict[str, Any]] = [
         {"EvalActionName": "ec2:RunInstances", "EvalDecision": "implicitDeny"},
         {"EvalActionName": "ec2:DeleteVpc", "EvalDecision": "explicitDeny"},
@@ -82,9 +82,9 @@ def test_rights_that_are_missing() -> None:
             "ResourceSpecificResults": [{"MissingContextValues": ["x"]}],
         },
     ]
-    denied, unsure = missing_rights(results)
-    assert (denied, unsure) == (["ec2:RunInstances", "ec2:DeleteVpc"], ["ec2:CreateSubnet", "iam:PassRole"])
-    problem, warning = rights_problem(ME, denied), rights_warning(ME, denied, unsure)
+    denied, undecided = missing_permissions(results)
+    assert (denied, undecided) == (["ec2:RunInstances", "ec2:DeleteVpc"], ["ec2:CreateSubnet", "iam:PassRole"])
+    problem, warning = permissions_problem(ME, denied), permissions_warning(ME, denied, undecided)
     assert problem is not None
     assert problem.startswith(
         f"{ME} is not allowed to call ec2:RunInstances; expected all permissions of the operator policy; attach"
@@ -94,6 +94,6 @@ def test_rights_that_are_missing() -> None:
     assert "a teardown cannot finish" in warning
 
 
-def test_rights_that_are_there_or_cannot_be_told() -> None:
-    assert (rights_problem(ME, []), rights_warning(ME, [], [])) == (None, None)
-    assert "simulator cannot determine" in str(rights_warning(ME, [], ["ec2:CreateSubnet"]))
+def test_granted_or_unverifiable_permissions() -> None:
+    assert (permissions_problem(ME, []), permissions_warning(ME, [], [])) == (None, None)
+    assert "simulator cannot determine" in str(permissions_warning(ME, [], ["ec2:CreateSubnet"]))

@@ -6,7 +6,7 @@ from urllib.parse import quote
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.roles import list_roles
 
-from tests.unit.plugins.eks_answers import ACCOUNT, recorded
+from tests.unit.plugins.eks_responses import ACCOUNT, recorded
 
 ARN = f"arn:aws:iam::{ACCOUNT}:role/ours/node"
 POLICY = "arn:aws:iam::aws:policy/AmazonEKSWorkerNodePolicy"
@@ -39,6 +39,6 @@ def test_a_role_is_read_by_two_requests() -> None:
     }
 
 
-def test_a_role_that_does_not_exist_is_left_out() -> None:
+def test_a_role_that_does_not_exist_is_skipped() -> None:
     with recorded("iam", ("get_role", {"RoleName": "node"}, "NoSuchEntity")) as client:
         assert list_roles(client, {"names": ["node"]}) == []

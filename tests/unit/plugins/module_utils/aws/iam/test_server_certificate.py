@@ -17,7 +17,7 @@ PATH = "/LambdaFS/lambdafs/us-east-1/"
 
 
 class Iam:
-    """Server certificates in memory, as boto3's client answers; a list has one on a page."""
+    """Server certificates in memory, behind the interface of boto3's client; each page lists one."""
 
     def __init__(self, *names: str, path: str = PATH) -> None:
         self.found = dict.fromkeys(names, path)
@@ -79,14 +79,14 @@ def test_check_mode_uploads_and_deletes_nothing(params: dict[str, Any]) -> None:
     assert (iam.uploads, set(iam.found)) == ([], {"own-0123"})
 
 
-def test_earlier_certificates_go_only_when_asked_and_foreign_ones_never(params: dict[str, Any]) -> None:
+def test_previous_certificates_are_deleted_only_on_request_and_foreign_ones_never(params: dict[str, Any]) -> None:
     iam = Iam("own-0123", "foreign", NAME)
     assert not ensure_certificate(iam, params, check_mode=False).changed
     assert ensure_certificate(iam, params | {"purge": True}, check_mode=False).changed
     assert set(iam.found) == {"foreign", NAME}
 
 
-def test_absent_deletes_all_of_the_prefix_on_this_path_alone(params: dict[str, Any]) -> None:
+def test_absent_deletes_certificates_with_the_prefix_only_on_this_path(params: dict[str, Any]) -> None:
     iam = Iam("own-0123", NAME)
     iam.found["own-elsewhere"] = "/"
     result = ensure_certificate(iam, params | {"state": "absent"}, check_mode=False)
@@ -94,12 +94,12 @@ def test_absent_deletes_all_of_the_prefix_on_this_path_alone(params: dict[str, A
     assert set(iam.found) == {"own-elsewhere"}
 
 
-def test_white_space_is_no_other_certificate() -> None:
+def test_whitespace_does_not_change_a_certificate() -> None:
     assert certificate_name("own", "A B\n") == certificate_name("own", "A\nB")
     assert certificate_name("own", "A C") != certificate_name("own", "A B")
 
 
-def test_a_file_that_is_missing_is_named(params: dict[str, Any]) -> None:
+def test_a_file_that_is_missing_is_reported(params: dict[str, Any]) -> None:
     with pytest.raises(AnsibleAWSError, match=r"/nothing cannot be read: No such file"):
         ensure_certificate(Iam(), params | {"certificate_file": "/nothing"}, check_mode=False)
 

@@ -1,4 +1,4 @@
-"""Reservations of addresses, against an EC2 of moto's with the lab's mends."""
+"""Address reservations, against moto's EC2 with the lab's fixes."""
 
 from __future__ import annotations
 
@@ -35,10 +35,10 @@ def subnet(ec2: Any) -> str:
     """The id of a subnet of the owner's, of the addresses 10.0.0.0 to 10.0.0.15."""
     tags = [{"Key": key, "Value": value} for key, value in OWNER.items()]
     vpc = ec2.create_vpc(CidrBlock="10.0.0.0/16")["Vpc"]["VpcId"]
-    made = ec2.create_subnet(
+    created = ec2.create_subnet(
         VpcId=vpc, CidrBlock="10.0.0.0/28", TagSpecifications=[{"ResourceType": "subnet", "Tags": tags}]
     )
-    return str(made["Subnet"]["SubnetId"])
+    return str(created["Subnet"]["SubnetId"])
 
 
 def module(ec2: Any, subnet: str, *addresses: str, check_mode: bool = False) -> Any:
@@ -47,13 +47,13 @@ def module(ec2: Any, subnet: str, *addresses: str, check_mode: bool = False) -> 
     return SimpleNamespace(params=params, check_mode=check_mode, client=lambda _service: ec2)
 
 
-def test_a_reserved_address_goes_only_to_whom_asks_for_it(ec2: Any, subnet: str) -> None:
-    made = run(module(ec2, subnet, "10.0.0.4", "10.0.0.6"))
-    assert (made["changed"], made["reserved"]) == (True, ["10.0.0.4", "10.0.0.6"])
+def test_a_reserved_address_is_assigned_only_on_request(ec2: Any, subnet: str) -> None:
+    created = run(module(ec2, subnet, "10.0.0.4", "10.0.0.6"))
+    assert (created["changed"], created["reserved"]) == (True, ["10.0.0.4", "10.0.0.6"])
     given = [ec2.create_network_interface(SubnetId=subnet)["NetworkInterface"]["PrivateIpAddress"] for _ in range(2)]
     assert given == ["10.0.0.5", "10.0.0.7"]
-    asked = ec2.create_network_interface(SubnetId=subnet, PrivateIpAddress="10.0.0.4")["NetworkInterface"]
-    assert asked["PrivateIpAddress"] == "10.0.0.4"
+    requested = ec2.create_network_interface(SubnetId=subnet, PrivateIpAddress="10.0.0.4")["NetworkInterface"]
+    assert requested["PrivateIpAddress"] == "10.0.0.4"
 
 
 def test_a_second_run_changes_nothing_and_an_address_in_use_can_be_reserved(ec2: Any, subnet: str) -> None:
@@ -64,13 +64,13 @@ def test_a_second_run_changes_nothing_and_an_address_in_use_can_be_reserved(ec2:
     assert again["diff"]["before"] == again["diff"]["after"] == f"10.0.0.9 in {subnet} for vm-10.0.0.9\n"
 
 
-def test_check_mode_tells_and_reserves_nothing(ec2: Any, subnet: str) -> None:
+def test_check_mode_reports_and_reserves_nothing(ec2: Any, subnet: str) -> None:
     found = run(module(ec2, subnet, "10.0.0.9", check_mode=True))
     assert (found["changed"], found["diff"]["before"]) == (True, "")
     assert ec2.get_subnet_cidr_reservations(SubnetId=subnet)["SubnetIpv4CidrReservations"] == []
 
 
-def test_reservations_are_listed_with_what_else_the_deployment_has(ec2: Any, subnet: str) -> None:
+def test_reservations_are_listed_with_the_other_resources(ec2: Any, subnet: str) -> None:
     run(module(ec2, subnet, "10.0.0.9"))
     ec2.create_subnet_cidr_reservation(SubnetId=subnet, Cidr="10.0.0.12/30", ReservationType="explicit")
     (found,) = list_kind({"ec2": ec2}, KINDS_BY_NAME["subnet_reservations"], OWNER)

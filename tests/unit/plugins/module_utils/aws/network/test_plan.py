@@ -110,7 +110,7 @@ def peered(cidr):
     return {"destination_cidr_block": cidr, "vpc_peering_connection_id": "pcx-1", "state": "active"}
 
 
-def test_routes_and_associations_of_others_are_no_drift():
+def test_foreign_routes_and_associations_are_not_drift():
     associations = [*PUBLIC["associations"], {"subnet_id": "subnet-9"}]
     table = PUBLIC | {"routes": [LOCAL, DEFAULT, peered("10.9.0.0/16")], "associations": associations}
     assert plan({"route_tables": [table]})["is_current"] is True
@@ -122,7 +122,7 @@ def test_without_a_nat_gateway_only_the_default_route_is_removed():
     assert (found["routes"], found["purge_routes"], found["is_current"]) == ([{"dest": "10.9.0.0/16"}], True, False)
 
 
-def test_a_default_route_of_others_is_not_replaced():
+def test_a_foreign_default_route_is_not_replaced():
     tables = {"route_tables": [PUBLIC, PRIVATE | {"routes": [LOCAL, peered("0.0.0.0/0")]}]}
     (problem,) = plan(tables)["problems"]
     assert ("pcx-1" in problem, "lambdafs_nat_gateway" in problem) == (True, True)

@@ -1,4 +1,4 @@
-"""The operator's addresses are admitted, and expire; other rules are named before they are removed."""
+"""The operator's addresses are allowed and expire; other rules are reported before they are removed."""
 
 from datetime import date
 from types import SimpleNamespace
@@ -10,8 +10,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._secu
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_access import (
     DESCRIPTION,
-    admit,
-    admitting,
+    allow_ssh,
+    rules_with_address,
 )
 
 DAY = date(2027, 3, 31)
@@ -32,12 +32,12 @@ def used(day):
         ({OWN: DESCRIPTION, OTHER: used("13-45")}, {OWN: DESCRIPTION, OTHER: used("13-45")}),
     ],
 )
-def test_the_own_address_is_admitted_and_unused_ones_expire(before, after):
-    assert admitting(before, "192.0.2.1", DAY) == after
+def test_the_own_address_is_allowed_and_unused_ones_expire(before, after):
+    assert rules_with_address(before, "192.0.2.1", DAY) == after
 
 
 def test_the_network_stage_dates_rules_so_that_they_expire():
-    assert admitting({OTHER: DESCRIPTION}, "192.0.2.1", DAY, dates_all=True) == dict.fromkeys(
+    assert rules_with_address({OTHER: DESCRIPTION}, "192.0.2.1", DAY, dates_all=True) == dict.fromkeys(
         (OTHER, OWN), used("03-31")
     )
 
@@ -47,7 +47,7 @@ def test_a_failed_address_lookup_is_a_warning_with_its_cause(monkeypatch, tmp_pa
     (tmp_path / "page").write_text("<html>", encoding="ascii")
     params = {"group_name": "group", "cidrs": [], "address_url": (tmp_path / "page").as_uri()}
     warnings = []
-    assert admit(SimpleNamespace(params=params, client=str), warnings.append) == {"changed": False}
+    assert allow_ssh(SimpleNamespace(params=params, client=str), warnings.append) == {"changed": False}
     assert "did not return this machine's IPv4 address" in warnings[0]
 
 
@@ -74,7 +74,7 @@ def plan(*extra, cidrs=(OWN,)):
     return found["is_current"], found["removed"]
 
 
-def test_rules_that_are_removed_are_named():
+def test_rules_that_are_removed_are_reported():
     assert plan() == (True, [])
     by_hand = {"ip_protocol": "tcp", "from_port": 80, "to_port": 81, "ipv6_ranges": [{"cidr_ipv6": "::/0"}]}
     assert plan(by_hand) == (False, ["inbound tcp 80-81 from ::/0"])
@@ -102,7 +102,7 @@ def new_group(*taken, instances=()):
     return found["name"], " ".join(found["problems"])
 
 
-def test_a_new_group_avoids_the_names_of_others():
+def test_a_new_group_avoids_names_in_use():
     assert [new_group(), new_group("own")] == [("own", ""), ("own-ours", "")]
     assert "lambdafs_security_group_name" in new_group("own", "own-ours")[1]
 

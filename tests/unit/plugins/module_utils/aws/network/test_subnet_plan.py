@@ -33,13 +33,13 @@ def test_load_balancers_find_their_subnets() -> None:
     assert private["tags"]["kubernetes.io/role/internal-elb"] == "1"
 
 
-def test_subnets_that_are_as_wanted_are_left_alone() -> None:
+def test_matching_subnets_are_unchanged() -> None:
     found = [existing(one) for one in plan([])]
     found[0]["tags"] = found[0]["tags"] | {"Owner": "somebody"}
     assert plan(found) == []
 
 
-def test_lost_tags_and_lost_public_addresses_are_mended() -> None:
+def test_missing_tags_and_public_address_settings_are_restored() -> None:
     found = [existing(one) for one in plan([])]
     found[1]["map_public_ip_on_launch"] = False
     found[3]["tags"] = TAGS

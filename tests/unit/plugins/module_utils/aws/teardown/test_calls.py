@@ -13,7 +13,7 @@ def calls(kind: str, *resources: dict[str, Any]) -> list[list[tuple[str, dict[st
 
 
 @pytest.mark.parametrize("kind", KIND_NAMES)
-def test_nothing_needs_no_call(kind: str) -> None:
+def test_no_resources_need_no_call(kind: str) -> None:
     assert calls(kind) == []
 
 
@@ -26,7 +26,7 @@ def test_instances_are_terminated_by_one_call() -> None:
     ("kind", "state"),
     [("instances", "shutting-down"), ("nat_gateways", "deleting"), ("auto_scaling_groups", "Delete in progress")],
 )
-def test_what_is_ending_gets_no_call(kind: str, state: str) -> None:
+def test_a_terminating_resource_needs_no_call(kind: str, state: str) -> None:
     assert calls(kind, {"id": "x", "auto_scaling_group_name": "x", "state": state}) == []
 
 
@@ -35,7 +35,7 @@ def test_a_failed_gateway_is_deleted() -> None:
     assert calls("nat_gateways", gateway) == [[("delete_nat_gateway", {"NatGatewayId": "nat-1"})]]
 
 
-def test_a_group_takes_its_instances_along() -> None:
+def test_a_group_is_deleted_with_its_instances() -> None:
     group = {"id": "arn", "auto_scaling_group_name": "clients", "state": ""}
     arguments = {"AutoScalingGroupName": "clients", "ForceDelete": True}
     assert calls("auto_scaling_groups", group) == [[("delete_auto_scaling_group", arguments)]]
@@ -69,7 +69,7 @@ def test_a_main_association_stays() -> None:
     ]
 
 
-def test_groups_that_name_each_other_lose_those_rules_and_no_other_first() -> None:
+def test_rules_between_groups_are_revoked_first() -> None:
     rules = [
         {"ip_protocol": "tcp", "from_port": 22, "to_port": 22, "user_id_group_pairs": [], "ip_ranges": [{}]},
         {
@@ -89,6 +89,6 @@ def test_groups_that_name_each_other_lose_those_rules_and_no_other_first() -> No
     ]
 
 
-def test_a_key_pair_goes_by_its_name() -> None:
+def test_a_key_pair_is_deleted_by_name() -> None:
     key = {"id": "key-1", "key_name": "lambdafs-key"}
     assert calls("key_pairs", key) == [[("delete_key_pair", {"KeyName": "lambdafs-key"})]]

@@ -41,7 +41,7 @@ def test_a_volume_is_named_with_its_instance() -> None:
         "subnet",
     ],
 )
-def test_only_what_aws_takes_away_itself_is_worth_waiting_for(holder: Holder, lasting: bool) -> None:
+def test_only_holders_that_aws_removes_are_waited_for(holder: Holder, lasting: bool) -> None:
     assert holder.lasting is lasting
 
 
@@ -56,5 +56,5 @@ def test_only_what_aws_takes_away_itself_is_worth_waiting_for(holder: Holder, la
         ("subnets", {"id": "subnet-1"}, True),
     ],
 )
-def test_what_a_vpc_takes_along_holds_nothing(kind: str, resource: dict[str, Any], expected: bool) -> None:
+def test_resources_deleted_with_the_vpc_block_nothing(kind: str, resource: dict[str, Any], expected: bool) -> None:
     assert holds(Holder(kind, resource), HELD) is expected

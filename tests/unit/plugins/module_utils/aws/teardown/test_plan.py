@@ -28,7 +28,7 @@ def test_steps_follow_the_stages_whatever_the_order_of_the_listing() -> None:
     assert kinds == [kind for stage in STAGES.values() for kind in stage]
 
 
-def test_only_the_stages_asked_for_are_planned() -> None:
+def test_only_the_requested_stages_are_planned() -> None:
     resources = {"vpcs": [resource("vpc-1")], "subnets": [resource("subnet-1")]}
     assert [step.kind for step in plan_removal(resources, ["subnets"])] == ["subnets"]
 
@@ -38,7 +38,7 @@ def test_no_resources_need_no_step() -> None:
     assert summarize([]) == []
 
 
-def test_volumes_deleted_on_termination_go_with_their_instance() -> None:
+def test_volumes_deleted_on_termination_belong_to_their_instances_step() -> None:
     mappings = [
         {"ebs": {"volume_id": "vol-1", "delete_on_termination": True}},
         {"ebs": {"volume_id": "vol-2", "delete_on_termination": False}},
@@ -50,7 +50,7 @@ def test_volumes_deleted_on_termination_go_with_their_instance() -> None:
     assert [step.goes_with for step in plan_removal(resources, ["attachments"])] == ["i-1", ""]
 
 
-def test_interfaces_deleted_on_termination_go_with_their_instance() -> None:
+def test_interfaces_deleted_on_termination_belong_to_their_instances_step() -> None:
     interface = {"network_interface_id": "eni-1", "attachment": {"delete_on_termination": True}}
     resources = {
         "instances": [resource("i-1", network_interfaces=[interface])],
@@ -59,7 +59,7 @@ def test_interfaces_deleted_on_termination_go_with_their_instance() -> None:
     assert [step.goes_with for step in plan_removal(resources, ["attachments"])] == ["i-1"]
 
 
-def test_main_table_and_default_group_go_with_a_vpc_of_ours_alone() -> None:
+def test_main_table_and_default_group_are_deleted_only_with_our_own_vpc() -> None:
     resources = {
         "vpcs": [resource("vpc-1")],
         "route_tables": [
@@ -75,7 +75,7 @@ def test_main_table_and_default_group_go_with_a_vpc_of_ours_alone() -> None:
     assert taken == {"rtb-1": "vpc-1", "rtb-2": "", "sg-1": "vpc-1", "sg-2": ""}
 
 
-def test_a_step_reads_as_a_line() -> None:
+def test_a_step_is_formatted_as_one_line() -> None:
     resources = {"instances": [resource("i-1", name="driver", state="running")]}
     assert plan_removal(resources)[0].as_dict() == {
         "stage": "machines",
@@ -104,7 +104,7 @@ def test_diff_lines_are_sorted() -> None:
     assert lines_of([]) == ""
 
 
-def test_an_address_of_our_gateway_without_our_tags_is_named() -> None:
+def test_an_address_of_our_gateway_without_our_tags_is_reported() -> None:
     addresses = [{"allocation_id": "eipalloc-1"}, {"allocation_id": "eipalloc-2", "public_ip": "192.0.2.1"}, {}]
     resources = {
         "nat_gateways": [resource("nat-1", nat_gateway_addresses=addresses)],
@@ -113,12 +113,12 @@ def test_an_address_of_our_gateway_without_our_tags_is_named() -> None:
     assert untagged_addresses(resources) == ["eipalloc-2 (192.0.2.1) of NAT gateway nat-1"]
 
 
-def test_without_a_listing_of_addresses_none_is_named() -> None:
+def test_without_a_listing_of_addresses_none_is_reported() -> None:
     gateway = resource("nat-1", nat_gateway_addresses=[{"allocation_id": "eipalloc-1"}])
     assert untagged_addresses({"nat_gateways": [gateway]}) == []
 
 
-def test_addons_and_access_entries_go_with_their_cluster() -> None:
+def test_addons_and_access_entries_are_deleted_with_their_cluster() -> None:
     resources = {
         "eks_clusters": [resource("arn:cluster", name="eks")],
         "eks_addons": [resource("arn:addon", name="coredns", cluster_name="eks")],

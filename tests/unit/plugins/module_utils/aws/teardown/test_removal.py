@@ -12,13 +12,13 @@ OWNER = Owner("lambdafs", "LambdaFS")
 TAGS = [{"Key": key, "Value": value} for key, value in OWNER.items()]
 
 
-def refusal(answer: str, operation: str) -> ClientError:
+def client_error(answer: str, operation: str) -> ClientError:
     code, _, words = answer.partition(": ")
     return ClientError({"Error": {"Code": code, "Message": words or "no"}}, operation)
 
 
 class FakeEc2:
-    """Subnets and interfaces; answers to delete_subnet are taken from a script, the last one over and over."""
+    """Subnets and interfaces; responses to delete_subnet come from a script, whose last one repeats."""
 
     def __init__(self, answers: list[str], interfaces: list[dict[str, Any]]) -> None:
         self.answers = answers
@@ -47,7 +47,7 @@ class FakeEc2:
         if answer == "unreachable":
             raise EndpointConnectionError(endpoint_url="https://ec2")
         if answer != "deleted":
-            raise refusal(answer, "DeleteSubnet")
+            raise client_error(answer, "DeleteSubnet")
 
 
 def remove(ec2: FakeEc2, release_timeout: float = 5) -> list[dict[str, str]]:
@@ -56,11 +56,11 @@ def remove(ec2: FakeEc2, release_timeout: float = 5) -> list[dict[str, str]]:
 
 
 @pytest.mark.parametrize("answer", ["deleted", "InvalidSubnetID.NotFound", "UnauthorizedOperation: gone"])
-def test_what_is_gone_is_not_left(answer: str) -> None:
+def test_a_deleted_resource_is_not_a_leftover(answer: str) -> None:
     assert remove(FakeEc2([answer], [])) == []
 
 
-def test_a_resource_that_becomes_free_is_removed_then() -> None:
+def test_a_resource_is_removed_once_it_is_released() -> None:
     ec2 = FakeEc2(["DependencyViolation", "deleted"], [{"NetworkInterfaceId": "eni-1", "Status": "in-use"}])
     assert remove(ec2) == []
     assert ec2.deletions == 2
@@ -76,7 +76,7 @@ def test_an_interface_that_is_being_detached_is_waited_for() -> None:
     assert ec2.deletions == 1
 
 
-def test_a_lasting_holder_is_named_at_once() -> None:
+def test_a_permanent_holder_is_reported_at_once() -> None:
     ec2 = FakeEc2(["DependencyViolation"], [{"NetworkInterfaceId": "eni-1", "Status": "available"}])
     left = remove(ec2)
     assert ec2.deletions == 1
@@ -91,18 +91,18 @@ def test_waiting_for_a_resource_to_become_free_is_bounded() -> None:
     assert [item["reason"] for item in left] == ["delete_subnet: DependencyViolation: no"]
 
 
-def test_a_refusal_that_no_waiting_mends_is_not_repeated() -> None:
+def test_a_permanent_error_is_not_retried() -> None:
     ec2 = FakeEc2(["UnauthorizedOperation"], [])
     assert [item["reason"] for item in remove(ec2)] == ["delete_subnet: UnauthorizedOperation: no"]
     assert ec2.deletions == 1
 
 
-def test_a_resource_that_stays_listed_is_left() -> None:
+def test_a_resource_that_stays_listed_is_a_leftover() -> None:
     ec2 = FakeEc2(["deleted"], [])
     ec2.delete_subnet = lambda SubnetId: None  # type: ignore[method-assign] # noqa: N803
     assert [item["reason"] for item in remove(ec2)] == ["still exists 1 s after its deletion was requested"]
 
 
-def test_an_aws_that_cannot_be_reached_ends_the_removal() -> None:
+def test_an_unreachable_endpoint_ends_the_removal() -> None:
     with pytest.raises(AnsibleAWSError, match="Failed to call delete_subnet"):
         remove(FakeEc2(["unreachable"], []))

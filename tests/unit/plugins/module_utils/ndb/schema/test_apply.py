@@ -9,7 +9,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.apply 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import Catalogue
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.lock import Holder, Watch
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.plan import Action, make_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlError, patiently
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlError, retry
 
 from tests.unit.plugins.module_utils.ndb.schema.cases import FINAL, OLDEST, database, row, scripts, step
 
@@ -25,7 +25,7 @@ def actions(version: str) -> Iterator[tuple[Action, int]]:
 
 
 @pytest.mark.parametrize("version", ["2.8.2.4", "2.8.2.5", "2.8.2.8", "3.2.0.0"])
-def test_the_catalogue_tells_what_took_effect(version: str) -> None:
+def test_the_catalog_shows_which_statements_took_effect(version: str) -> None:
     states = step(version).states
     for action, place in actions(version):
         assert not has_effect(action, database(states[place]))
@@ -45,7 +45,7 @@ def test_disk_objects_took_effect_when_they_exist() -> None:
         assert has_effect(action, database({}))
 
 
-def test_temporary_errors_are_borne(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_temporary_errors_are_retried(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(ndb_sql_connection, "FIRST_PAUSE", 0.001)
     answers: list[SqlError | int] = [BUSY, BUSY, 7]
 
@@ -55,7 +55,7 @@ def test_temporary_errors_are_borne(monkeypatch: pytest.MonkeyPatch) -> None:
             raise answer
         return answer
 
-    assert patiently(call, 10) == 7
+    assert retry(call, 10) == 7
 
 
 @pytest.mark.parametrize(("error", "calls"), [(REFUSED, 1), (BUSY, 3)])
@@ -68,11 +68,11 @@ def test_other_errors_and_the_last_one_are_raised(error: SqlError, calls: int, m
         raise error
 
     with pytest.raises(SqlError):
-        patiently(call, 0.05)
+        retry(call, 0.05)
     assert len(seen) == calls
 
 
-def test_a_holder_is_silent_from_its_last_sign_of_life_on() -> None:
+def test_a_holders_idle_time_counts_from_its_last_heartbeat() -> None:
     now = 100.0
     watch = Watch(lambda: now)
     assert watch.silent_for(Holder("a", 1)) == 0

@@ -15,7 +15,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.shape 
     Table,
 )
 
-# As PyMySQL returns them; numbers and texts come as bytes where the server says so
+# As PyMySQL returns them; numbers and strings are bytes if the server declares them so
 ROWS = [
     ("database", "d", "", None, None, None, None, None, None),
     ("table", "t", "", "ndbcluster", "latin1_bin", "NDB_TABLE=READ_BACKUP=1", None, None, None),
@@ -38,7 +38,7 @@ ROWS = [
 ]
 
 
-def test_a_database_out_of_its_rows() -> None:
+def test_a_database_is_parsed_from_its_rows() -> None:
     assert parse_catalogue(ROWS) == Catalogue(
         exists=True,
         tables={
@@ -71,7 +71,7 @@ def test_no_database() -> None:
     assert parse_catalogue([]) == Catalogue()
 
 
-def test_history_and_lock_are_asked_for_where_they_exist() -> None:
+def test_history_and_lock_are_queried_if_they_exist() -> None:
     assert "`d`.lambdafs_schema_lock" in catalogue_query("d", own_tables=True)
     assert "`d`.flyway_schema_history" in catalogue_query("d", own_tables=True)
     assert "lambdafs_schema_lock" not in catalogue_query("d", own_tables=False)

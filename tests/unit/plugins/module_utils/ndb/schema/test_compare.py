@@ -49,7 +49,7 @@ TABLE = Table((A, B), {PRIMARY: Index(("a",), unique=True), "k": Index(("b",))},
         ({"collation": "d"}, "collation is d, expected c"),
     ],
 )
-def test_each_difference_is_named(change: dict[str, Any], line: str) -> None:
+def test_each_difference_is_reported(change: dict[str, Any], line: str) -> None:
     found = replace(TABLE, **change)
     assert any(text.startswith(line) for text in table_differences(TABLE, found)), table_differences(TABLE, found)
     assert not same(TABLE, found)
@@ -58,7 +58,7 @@ def test_each_difference_is_named(change: dict[str, Any], line: str) -> None:
 @pytest.mark.parametrize(
     "change", [{}, {"foreign_keys": {"other_name": KEY}}, {"comment": ""}], ids=["nothing", "name of a key", "comment"]
 )
-def test_what_has_no_effect_is_no_difference(change: dict[str, Any]) -> None:
+def test_differences_without_effect_are_ignored(change: dict[str, Any]) -> None:
     assert same(TABLE, replace(TABLE, **change))
 
 
@@ -88,7 +88,7 @@ def test_absent_tables() -> None:
     ]
 
 
-def test_server_versions_tell_types_and_comments_in_different_ways() -> None:
+def test_server_versions_report_types_and_comments_differently() -> None:
     assert normal_type("BIGINT(20)") == normal_type("bigint") == "bigint"
     assert normal_type("varchar(10)") == "varchar(10)"
     assert normal_type("decimal(10, 2)") == "decimal(10,2)"

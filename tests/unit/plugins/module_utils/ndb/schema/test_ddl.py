@@ -36,7 +36,7 @@ def altered(actions: str) -> Table:
     return table
 
 
-def test_a_table_is_what_the_server_would_make_of_it() -> None:
+def test_a_table_is_normalized_as_the_server_would() -> None:
     assert after(CREATE)["t"] == Table(
         columns=(
             Column("a", "int", nullable=False, auto_increment=True),
@@ -68,7 +68,7 @@ def test_a_changed_column_keeps_its_place_and_its_keys() -> None:
     assert table.partition == ("z",)
 
 
-def test_a_dropped_column_leaves_its_indexes() -> None:
+def test_a_dropped_column_is_removed_from_its_indexes() -> None:
     table = altered("DROP COLUMN c")
     assert table.indexes == {PRIMARY: Index(("a", "b"), unique=True), "k": Index(("a",))}
 
@@ -116,6 +116,6 @@ def test_other_statements(sql: str, verb: str, names: tuple[str, ...]) -> None:
         "ALTER TABLE nothing ADD COLUMN a INT",
     ],
 )
-def test_what_is_not_understood_is_refused(sql: str) -> None:
+def test_unsupported_statements_are_rejected(sql: str) -> None:
     with pytest.raises(UnknownStatement):
         after(sql)

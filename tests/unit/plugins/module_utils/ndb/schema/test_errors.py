@@ -27,11 +27,11 @@ TABLES = "Got error 707 'No more table metadata records (increase MaxNoOfTables)
         (1044, ["Access denied for user 'a'@'b' to database 'd'"], False),
     ],
 )
-def test_which_errors_pass(number: int, messages: list[str], temporary: bool) -> None:
+def test_temporary_errors_are_classified(number: int, messages: list[str], temporary: bool) -> None:
     assert is_temporary(number, messages) is temporary
 
 
-def test_a_lost_connection_is_known() -> None:
+def test_a_lost_connection_is_detected() -> None:
     assert is_lost(2013)
     assert is_lost(2006)
     assert not is_lost(1297)

@@ -9,7 +9,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.split 
 from tests.unit.plugins.module_utils.ndb.schema.cases import FINAL, OLDEST, files, scripts, step
 
 
-def test_the_steps_lead_from_the_oldest_version_to_what_the_baseline_makes() -> None:
+def test_the_steps_from_the_oldest_version_produce_the_baseline() -> None:
     versions = [str(step.version) for step in scripts().steps]
     assert versions[0] == OLDEST
     assert versions[-1] == FINAL
@@ -34,7 +34,7 @@ def test_the_versions_have_the_tables_that_hopsfs_has() -> None:
     }
 
 
-def test_every_statement_but_data_and_disk_objects_can_be_told_by_its_effect() -> None:
+def test_every_statement_except_data_and_disk_objects_is_detectable_by_its_effect() -> None:
     for migration in (scripts().baseline, *scripts().steps):
         for number, statement in enumerate(migration.statements):
             same = migration.states[number] == migration.states[number + 1]
@@ -46,7 +46,7 @@ def test_a_step_changes_each_table_by_as_few_statements_as_its_parts_allow() -> 
     assert len(altered) == len(set(altered)) == 22
 
 
-def test_templates_make_the_table_of_a_deployment() -> None:
+def test_templates_create_the_table_of_a_deployment() -> None:
     assert [template.prefix for template in scripts().templates] == [
         "invalidations_deployment",
         "write_acks_deployment",
@@ -73,7 +73,7 @@ def test_templates_make_the_table_of_a_deployment() -> None:
         ),
     ],
 )
-def test_wrong_scripts_are_refused(change: dict[str, str | None], message: str) -> None:
+def test_wrong_scripts_are_rejected(change: dict[str, str | None], message: str) -> None:
     changed = {name: text for name, text in {**files(), **change}.items() if text is not None}
     with pytest.raises(ScriptError) as error:
         read_scripts(changed)

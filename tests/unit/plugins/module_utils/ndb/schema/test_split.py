@@ -62,7 +62,7 @@ def test_splits_as_the_client_does(script: str, statements: list[str]) -> None:
         ("DELIMITER a\\b\nSELECT 1", "expected one without backslash"),
     ],
 )
-def test_refuses_what_never_ends(script: str, message: str) -> None:
+def test_unterminated_text_is_rejected(script: str, message: str) -> None:
     with pytest.raises(ScriptError) as error:
         split_statements(script)
     assert message in str(error.value)

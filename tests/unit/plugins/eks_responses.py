@@ -1,4 +1,4 @@
-"""Answers of EKS and IAM as they were recorded, and clients that give them in a fixed order."""
+"""Recorded responses of EKS and IAM, and clients that return them in a fixed order."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ ROLE = f"arn:aws:iam::{ACCOUNT}:role/LambdaFS/lambdafs/us-east-1/lambdafs-us-eas
 TAGS = {"Cluster": "lambdafs", "Project": "LambdaFS"}
 MADE = datetime(2026, 1, 27, tzinfo=UTC)
 
-# One step of a script: operation, what is sent (None for anything), and the answer or code and words of a refusal
+# One step of a script: operation, request (None for any), and the response or the code and message of an error
 Exchange = tuple[str, dict[str, Any] | None, dict[str, Any] | str]
 
 
 @contextmanager
 def recorded(service: str, *exchanges: Exchange) -> Iterator[Any]:
-    """A client that expects these calls, in this order, and gives their answers; all of them must be made."""
+    """A client that expects all of these calls, in this order, and returns their responses."""
     client: Any = boto3.client(
         service,  # type: ignore[call-overload]
         region_name="us-east-1",
@@ -42,7 +42,7 @@ def recorded(service: str, *exchanges: Exchange) -> Iterator[Any]:
 
 
 def cluster(**differences: Any) -> dict[str, Any]:
-    """An active cluster, as DescribeCluster answers."""
+    """An active cluster, as DescribeCluster returns it."""
     return {
         "name": NAME,
         "arn": ARN,
@@ -75,7 +75,7 @@ def cluster(**differences: Any) -> dict[str, Any]:
 
 
 def nodegroup(**differences: Any) -> dict[str, Any]:
-    """An active node group, as DescribeNodegroup answers."""
+    """An active node group, as DescribeNodegroup returns it."""
     return {
         "nodegroupName": "core-nodes",
         "nodegroupArn": f"arn:aws:eks:us-east-1:{ACCOUNT}:nodegroup/{NAME}/core-nodes/8ec5a1b2",
@@ -99,7 +99,7 @@ def nodegroup(**differences: Any) -> dict[str, Any]:
 
 
 def addon(**differences: Any) -> dict[str, Any]:
-    """An active add-on, as DescribeAddon answers."""
+    """An active add-on, as DescribeAddon returns it."""
     return {
         "addonName": "aws-ebs-csi-driver",
         "clusterName": NAME,
@@ -115,5 +115,5 @@ def addon(**differences: Any) -> dict[str, Any]:
 
 
 def update(status: str = "Successful", errors: Sequence[dict[str, Any]] = ()) -> dict[str, Any]:
-    """An update, as DescribeUpdate and every call that begins one answer."""
+    """An update, as DescribeUpdate and every call that starts one return it."""
     return {"update": {"id": "u-1", "status": status, "type": "ConfigUpdate", "errors": list(errors)}}
