@@ -17,13 +17,13 @@ import boto3
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import (
     ENDPOINT_REGION,
-    OTHER_QUESTIONS,
+    OTHER_QUERIES,
     PRICE_FILE,
-    Question,
+    PriceQuery,
     ask,
-    instance_question,
+    instance_query,
     shipped_prices,
-    volume_question,
+    volume_query,
 )
 
 SOURCE = "AWS's price list, by make prices"
@@ -34,10 +34,10 @@ REGION = re.compile(r"[a-z]{2}(?:-[a-z]+)+-[0-9]+")
 def read(client: Any, families: list[str]) -> dict[str, dict[str, Any]]:
     """Ask AWS's price list for all regions, and return their prices."""
     regions: dict[str, dict[str, Any]] = {}
-    questions: list[tuple[str, Question]] = [
-        *((family, instance_question(f"{family}.large")) for family in families),
-        *((name, volume_question(name)) for name in ("gp2", "gp3")),
-        *(("", question) for question in OTHER_QUESTIONS),
+    questions: list[tuple[str, PriceQuery]] = [
+        *((family, instance_query(f"{family}.large")) for family in families),
+        *((name, volume_query(name)) for name in ("gp2", "gp3")),
+        *(("", question) for question in OTHER_QUERIES),
     ]
     for name, question in questions:
         for region, price in ask(client, question).items():

@@ -101,7 +101,7 @@ import time
 
 from ansible_collections.amazon.aws.plugins.module_utils.botocore import get_aws_connection_info
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, Refusal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import recall
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import (
     Nodes,
@@ -130,7 +130,7 @@ def nodes_of(module: AnsibleAWSModule) -> Nodes:
     """The invoker nodes, with the capacity that EC2 reports for their instance type.
 
     Raises:
-        Refusal: EC2 cannot be queried, or the instance type does not exist.
+        AwsCallError: EC2 cannot be queried, or the instance type does not exist.
     """
     given = module.params
     region, endpoint_url, connection = get_aws_connection_info(module)
@@ -142,7 +142,7 @@ def nodes_of(module: AnsibleAWSModule) -> Nodes:
         wanted = [{"Name": "instance-type", "Values": [given["instance_type"]]}]
         types = account.read("ec2", "describe_instance_types", "InstanceTypes", Filters=wanted)
     if not types:
-        raise Refusal(
+        raise AwsCallError(
             f"instance type {given['instance_type']} does not exist in {region}; expected a valid instance type"
         )
     room = room_for_actions(types[0], given["invoker_memory_mb"])
@@ -161,7 +161,7 @@ def main() -> None:
         module.fail_json(msg=wrong)
     try:
         nodes = nodes_of(module)
-    except Refusal as refusal:
+    except AwsCallError as refusal:
         module.fail_json(msg=str(refusal))
     pod = Room(given["millicpus"], given["memory_mb"])
     lacking = problem(nodes, pod, given["deployments"], cells * given["invokers"])

@@ -20,7 +20,7 @@ from types import TracebackType
 from typing import Any
 
 import pymysql
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import Cluster, ask_cluster, wait_for
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import Cluster, query_cluster, wait_for
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Address
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
@@ -224,7 +224,7 @@ class NdbCluster:
 
     def look(self) -> Cluster:
         """The cluster as its management server sees it."""
-        return ask_cluster(self.addresses, 5)
+        return query_cluster(self.addresses, 5)
 
     def wait_started(self, node_ids: Sequence[int] = (), timeout: float = 180) -> None:
         """Wait until data nodes, all by default, are started."""

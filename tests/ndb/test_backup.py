@@ -22,7 +22,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import
     schema_objects,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login, SqlServer, patiently
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login, SqlServer, retry
 from ansible_collections.lambdafs.cluster.plugins.modules import (
     ndb_backup,
     ndb_restore_info,
@@ -260,7 +260,7 @@ def test_a_data_node_needs_disk_space_for_its_share_of_the_rows(source: NdbClust
     numbers = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 100)"
     for start_id in range(0, 4000, 100):
         values = f"SELECT i + {start_id}, RANDOM_BYTES(1000), REPEAT('b', 4000) FROM n"  # noqa: S608
-        patiently(partial(server.execute, f"INSERT INTO large.t {numbers} {values}"), 60)
+        retry(partial(server.execute, f"INSERT INTO large.t {numbers} {values}"), 60)
     estimates, memory = read_primary_rows(server), read_memory(server)
     given = {"connectstring": source.connectstring, "login_socket": str(source.socket), "id": 6}
     given["free_bytes"] = {str(node_id): SPARE_BYTES + space.used * 3 // 4 for node_id, space in memory.items()}

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import ask_configurations
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import query_configurations
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management, ManagementError
 from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_config_rollback, ndb_cluster_info, ndb_config
 
@@ -83,7 +83,7 @@ def test_a_changed_parameter_is_taken_over_and_names_the_nodes_to_restart(
     assert management.generation() == generation + 1
     view = ndb.look().view
     assert view is not None
-    assert ask_configurations(view, 30).outdated == [3, 4]
+    assert query_configurations(view, 30).outdated == [3, 4]
     assert configure(ndb, **arguments)["changed"] is False
 
 

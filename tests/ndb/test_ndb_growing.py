@@ -12,7 +12,7 @@ from typing import Any
 
 import pymysql
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import ask_configurations
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import query_configurations
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.errors import LOST
 from ansible_collections.lambdafs.cluster.plugins.modules import ndb_config, ndb_node_groups
@@ -82,7 +82,7 @@ def configure(ndb: NdbCluster) -> dict[str, Any]:
 def outdated(ndb: NdbCluster) -> list[int]:
     view = ndb.look().view
     assert view is not None
-    return list(ask_configurations(view, 30).outdated)
+    return list(query_configurations(view, 30).outdated)
 
 
 def restart(ndb: NdbCluster, node_id: int) -> None:

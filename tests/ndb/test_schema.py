@@ -25,7 +25,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connectio
     Login,
     SqlError,
     SqlServer,
-    patiently,
+    retry,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_probe import ProbeFailed, probe
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
@@ -297,7 +297,7 @@ def wait_for_tables(login: Login, database: str, count: int) -> None:
     server = SqlServer(login)
     try:
         assert poll(
-            lambda: len(patiently(lambda: read_catalogue(server, database), 120).tables),
+            lambda: len(retry(lambda: read_catalogue(server, database), 120).tables),
             lambda found: found >= count,
             120,
             0.2,

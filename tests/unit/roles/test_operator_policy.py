@@ -15,8 +15,8 @@ import botocore.session
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import policies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions import (
-    rights_problem,
-    rights_warning,
+    permissions_problem,
+    permissions_warning,
     simulations,
 )
 from botocore import xform_name
@@ -218,8 +218,10 @@ def test_preflight_only_warns_the_holder_of_the_released_policy() -> None:
         for action in one.actions
         if not allows(released, Question(action, one.resource, one.context))
     ]
-    assert rights_problem("me", denied) is None
-    assert "not allowed to call ec2:UpdateSecurityGroupRuleDescriptionsEgress" in str(rights_warning("me", denied, []))
+    assert permissions_problem("me", denied) is None
+    assert "not allowed to call ec2:UpdateSecurityGroupRuleDescriptionsEgress" in str(
+        permissions_warning("me", denied, [])
+    )
 
 
 @pytest.mark.parametrize(
