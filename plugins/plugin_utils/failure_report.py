@@ -11,14 +11,14 @@ from typing import Any
 
 from ansible import constants
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, Refusal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import Charge, charges_of, costs_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     KINDS_BY_NAME,
     Owner,
     Resources,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_listing import list_kind
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_kind
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import table
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.next_commands import next_commands
@@ -88,7 +88,7 @@ def failure_report(
     owner = Owner(*(str(deployment[key]) for key in ("cluster_name", "project", "region", "eks_cluster_name")))
     try:
         lines = billed_lines(_list_billed(owner), owner, prices)
-    except (AnsibleAWSError, BotoCoreError, ClientError, Refusal) as error:
+    except (AnsibleAWSError, BotoCoreError, ClientError, AwsCallError) as error:
         if not passed_preflight:
             return []
         lines = [

@@ -10,7 +10,12 @@ from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import FIXED, SCALED
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import (
+    COMPONENTS,
+    OTHER_TITLE,
+    TITLES,
+    title_of,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import endpoint_warning, support_warning
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE, FIRST_ID, MGMD, SQL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import is_leaving, launched_by
@@ -19,14 +24,14 @@ Report = dict[str, Any]
 Resource = Mapping[str, Any]
 Resources = Mapping[str, list[Resource]]
 
-TIERS: Mapping[str, str] = {tier.component: tier.title for tier in FIXED + SCALED}
-OTHER_TIER = "other VMs"
+TIERS: Mapping[str, str] = TITLES
+OTHER_TIER = OTHER_TITLE
 SOON_DAYS = 30
 # The VM tags that the collection sets, and the prefix of the tags that AWS sets
 OWN_TAGS = frozenset({"Name", "Project", "Cluster", "Component", "Index", "SshHostKey"})
 AWS_TAGS = "aws:"
-ZOOKEEPER_COMPONENT = "ZooKeeperVM"
-NDB_COMPONENTS: Mapping[str, str] = {MGMD: "NDB_MGM_VM", DATANODE: "NDB_DataNodeVM", SQL: "NDB_SQL_VM"}
+ZOOKEEPER_COMPONENT = COMPONENTS["zookeeper"]
+NDB_COMPONENTS: Mapping[str, str] = {kind: COMPONENTS[f"ndb_{kind}"] for kind in (MGMD, DATANODE, SQL)}
 
 
 def status_report(
@@ -52,7 +57,7 @@ def status_report(
         hosts: names and instance IDs of the inventory's hosts. Any other VM was not queried.
         certificates: the deployment's certificates, with the keys what and not_after, as OpenSSL writes it.
     """
-    unasked = unasked_vms(resources["instances"], hosts)
+    unqueried = unqueried_vms(resources["instances"], hosts)
     return {
         "cluster": cluster,
         "region": region,
@@ -61,8 +66,8 @@ def status_report(
         "tiers": tier_reports(resources["instances"]),
         "tags": tag_reports(resources["instances"]),
         "scaling_groups": [scaling_report(group) for group in resources.get("auto_scaling_groups", [])],
-        "zookeeper": zookeeper_report(resources["instances"], [*unasked, *zookeeper]),
-        "ndb": ndb_report(resources["instances"], [*unasked, *ndb]),
+        "zookeeper": zookeeper_report(resources["instances"], [*unqueried, *zookeeper]),
+        "ndb": ndb_report(resources["instances"], [*unqueried, *ndb]),
         "eks": eks_report(resources),
         "openwhisk": openwhisk_report(openwhisk or {}),
         "ends_soon": ends_soon(certificates, datetime.now(UTC)),
@@ -82,7 +87,7 @@ def ends_soon(certificates: Iterable[Mapping[str, str]], now: datetime) -> list[
     ]
 
 
-def unasked_vms(instances: Iterable[Resource], hosts: Iterable[str] | None) -> list[Report]:
+def unqueried_vms(instances: Iterable[Resource], hosts: Iterable[str] | None) -> list[Report]:
     """Return an empty response for each VM that is not in the inventory."""
     if hosts is None:
         return []
@@ -137,7 +142,7 @@ def tier_reports(instances: Iterable[Resource]) -> list[Report]:
 
 def tier_of(resource: Resource) -> str:
     """Return the tier of a resource, from its tags."""
-    return TIERS.get(resource["tags"].get("Component", ""), OTHER_TIER)
+    return title_of(resource["tags"])
 
 
 def by_index(instance: Resource) -> tuple[int, str]:
@@ -162,12 +167,12 @@ def vm_report(instance: Resource) -> Report:
 
 def tag_reports(instances: Iterable[Resource]) -> list[Report]:
     """Return the tags that users gave to VMs, each with the VMs that carry it."""
-    carriers: dict[tuple[str, str], list[str]] = {}
+    vms_by_tag: dict[tuple[str, str], list[str]] = {}
     for vm in instances:
         for key, value in vm["tags"].items():
             if key not in OWN_TAGS and not key.startswith(AWS_TAGS):
-                carriers.setdefault((key, value), []).append(vm["name"] or vm["id"])
-    return [{"key": key, "value": value, "vms": vms} for (key, value), vms in sorted(carriers.items())]
+                vms_by_tag.setdefault((key, value), []).append(vm["name"] or vm["id"])
+    return [{"key": key, "value": value, "vms": vms} for (key, value), vms in sorted(vms_by_tag.items())]
 
 
 def scaling_report(group: Resource) -> Report:
@@ -392,3 +397,7 @@ def issues_of(item: Resource) -> str:
 def one_line(text: str) -> str:
     """Collapse line breaks and repeated spaces into single spaces."""
     return " ".join(text.split())
+
+
+# Released names
+unasked_vms = unqueried_vms

@@ -1,10 +1,10 @@
-"""Deployments to report on: what AWS lists, and what the services answer."""
+"""Deployments to report on: the AWS listing and the responses of the services."""
 
 from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment_kinds import KIND_NAMES
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import KIND_NAMES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.report import status_report
 
 EMPTY: dict[str, list[dict[str, Any]]] = {kind: [] for kind in KIND_NAMES}
@@ -101,7 +101,7 @@ def scaling_group(size: int, *versions: str, **more: Any) -> dict[str, Any]:
 
 
 def running(**changes: Any) -> dict[str, Any]:
-    """The report on a deployment in which all is well."""
+    """The report on a healthy deployment."""
     vms = [vm("ZooKeeperVM", index, placement={"availability_zone": f"zone-{index % 2}"}) for index in range(3)]
     servers = ensemble([], "follower", "leader", "follower")[:2]
     database = {"name": "mgm-0", "problem": "", "nodes": NDB_NODES, "schema": SCHEMA}
