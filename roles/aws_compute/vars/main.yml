@@ -12,9 +12,6 @@ _aws_compute_plan: >-
   {{ __lambdafs_vm_tiers
      | lambdafs.cluster.instance_plan(__aws_compute_listed, __aws_compute_subnets,
                                       confirm_shrink | default('') == lambdafs_cluster_name) }}
-# StartInstances fails with this message until a new instance type has propagated. The retries last two minutes
-__aws_compute_type_pending: LaunchPlan instance type does not match
-__aws_compute_start_retries: 24
 __aws_compute_repairs: "{{ __aws_compute_drift.repairs | default([]) }}"
 __aws_compute_resized: "{{ _aws_compute_plan.resize if confirm_resize | default('') == lambdafs_cluster_name else [] }}"
 __aws_compute_data_nodes: >-
@@ -37,10 +34,10 @@ __aws_compute_names: >-
   {{ _aws_compute_plan.keep + (_aws_compute_plan.create | map(attribute='name') | list) }}
 # Whether all VMs are running and match the settings
 _aws_compute_settled: >-
-  {{ __aws_compute_all_run and __aws_compute_repairs | length == 0
+  {{ __aws_compute_all_running and __aws_compute_repairs | length == 0
      and ['stale', 'down', 'leaving', 'create', 'start', 'retag'] | map('extract', _aws_compute_plan)
          | select | length == 0 }}
-__aws_compute_all_run: >-
+__aws_compute_all_running: >-
   {{ __aws_compute_names
      | difference(__lambdafs_listed.instances | selectattr('state', 'eq', 'running') | map(attribute='name'))
      | length == 0 }}

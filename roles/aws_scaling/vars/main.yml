@@ -35,22 +35,23 @@ __aws_scaling_tiers:
 
 # In check mode, the ID of a resource that does not exist yet
 __aws_scaling_placeholder_id: unmade
-__aws_scaling_places: "{{ __aws_scaling_found if 'subnets' in __aws_scaling_found else __lambdafs_listed }}"
+__aws_scaling_resources: "{{ __aws_scaling_found if 'subnets' in __aws_scaling_found else __lambdafs_listed }}"
 __aws_scaling_network:
   subnets: >-
-    {{ __aws_scaling_places.subnets | selectattr('cidr_block', 'in', __lambdafs_public_subnet_cidrs)
+    {{ __aws_scaling_resources.subnets | selectattr('cidr_block', 'in', __lambdafs_public_subnet_cidrs)
        | map(attribute='id')
        | default([__aws_scaling_placeholder_id], true) }}
   security_group: >-
-    {{ (__aws_scaling_places.security_groups
+    {{ (__aws_scaling_resources.security_groups
         | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name)).id
        | default(__aws_scaling_placeholder_id) }}
   key_name: "{{ lambdafs_key_name }}"
 __aws_scaling_is_planned: >-
   {{ __aws_scaling_found is defined and __aws_scaling_network.security_group != __aws_scaling_placeholder_id }}
-_aws_scaling_steady: >-
-  {{ ['changes', 'skipped', 'stale', 'templates', 'retag', 'groups', 'wait'] | map('extract', _aws_scaling_plan)
-     | select | length == 0 }}
+# The steps of groups.yml, each with its pending items
+_aws_scaling_steps: >-
+  {{ _aws_scaling_plan | dict2items
+     | selectattr('key', 'in', ['changes', 'skipped', 'stale', 'templates', 'retag', 'groups', 'wait']) | items2dict }}
 
 # The groups of the tiers in aws_scaling_refresh: those that exist, and those with VMs to replace
 __aws_scaling_selected_groups: >-

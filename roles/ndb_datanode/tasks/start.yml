@@ -5,7 +5,7 @@
     file: inspect_vm.yml
     apply:
       tags: [ndb, configure, service, health]
-  when: not __ndb_datanode_seen
+  when: not __ndb_datanode_is_inspected
   tags: [ndb, configure, service, health]
 
 - name: Gather the cluster state
@@ -18,7 +18,7 @@
 
 - name: End the role if all data nodes are up to date
   ansible.builtin.meta: end_role
-  when: _ndb_datanode_steady
+  when: _ndb_datanode_steps.values() is not any
   tags: [ndb, service]
 
 - name: Start the data nodes that are not running

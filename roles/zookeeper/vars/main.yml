@@ -8,7 +8,7 @@ __zookeeper_servers: >-
 _zookeeper_queries: >-
   {{ __zookeeper_servers | map('dict2items') | map('selectattr', 'key', 'in', ['name', 'host', 'port']) | map('items2dict') }}
 # The servers that remain after zookeeper_leaving_hosts are removed
-__zookeeper_staying: "{{ __zookeeper_servers | rejectattr('name', 'in', zookeeper_leaving_hosts) }}"
+__zookeeper_remaining: "{{ __zookeeper_servers | rejectattr('name', 'in', zookeeper_leaving_hosts) }}"
 _zookeeper_own: "{{ __zookeeper_servers | selectattr('name', '==', inventory_hostname) | first }}"
 __zookeeper_owner: >-
   {{ 'root' if ansible_check_mode and not _zookeeper_server.user_exists else zookeeper_user }}
@@ -20,9 +20,6 @@ __zookeeper_method: "{{ 'archive' if zookeeper_install_method == 'auto' and zook
 # The archive unpacks into a directory of the same name
 __zookeeper_archive_name: "{{ zookeeper_archive | basename | regex_replace('\\.tar\\.gz$', '') }}"
 __zookeeper_archive_home: "{{ zookeeper_archive_dir }}/{{ __zookeeper_archive_name }}"
-__zookeeper_archive_file: "{{ zookeeper_archive_dir }}/{{ zookeeper_archive | basename }}"
-__zookeeper_archive_staging: "{{ zookeeper_archive_dir }}/.{{ __zookeeper_archive_name }}"
-__zookeeper_archive_is_url: "{{ zookeeper_archive is match('https?://') }}"
 
 # Only missing packages are installed; none is upgraded
 __zookeeper_missing_packages: >-
@@ -40,13 +37,13 @@ __zookeeper_package_unknown: >-
      and _zookeeper_server.version | length == 0 and _zookeeper_server.apt }}
 
 # Debian's package creates the user zookeeper
-__zookeeper_make_user: >-
+__zookeeper_needs_user: >-
   {{ not _zookeeper_server.user_exists
      and (_zookeeper_server.method != 'package' or zookeeper_user != 'zookeeper') }}
 
 # Whether there is nothing to install
 _zookeeper_complete: >-
-  {{ _zookeeper_server.installed and __zookeeper_missing_packages | length == 0 and not __zookeeper_make_user }}
+  {{ _zookeeper_server.installed and __zookeeper_missing_packages | length == 0 and not __zookeeper_needs_user }}
 
 __zookeeper_java: "{{ _zookeeper_server.java or '/usr/bin/java' }}"
 __zookeeper_heap_mb: >-
@@ -104,9 +101,12 @@ __zookeeper_settings: >-
   {{ __zookeeper_common_settings
      | combine(__zookeeper_expected.prometheus_settings if _zookeeper_server.prometheus_provider else {}) }}
 
+__zookeeper_hosts: >-
+  {{ ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {
+       'state': '_zookeeper_server', 'config_written': '__zookeeper_configured', 'units_written': '__zookeeper_units',
+       'was_established': '__zookeeper_is_established', 'needs_restart': '__zookeeper_restart_pending'}) }}
 __zookeeper_plan: >-
   {{ __zookeeper_servers
-     | lambdafs.cluster._zookeeper_plan(ansible_play_hosts, hostvars, __zookeeper_live | default({}), zookeeper_metrics | bool) }}
-# True if all servers are members, in sync, and run with the files on disk, so that this run has nothing to do
-__zookeeper_steady: "{{ __zookeeper_plan.steady }}"
+     | lambdafs.cluster._zookeeper_plan(__zookeeper_hosts, _zookeeper_live | default({}), zookeeper_metrics | bool) }}
+__zookeeper_steps: "{{ __zookeeper_plan.steps }}"
 __zookeeper_serves: "{{ inventory_hostname in __zookeeper_plan.serving }}"
