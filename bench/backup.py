@@ -1,4 +1,4 @@
-"""Times backup.yml and restore.yml at two sizes, beside bare START BACKUP and ndb_restore on the same rows.
+"""Times backup.yml and restore.yml at two sizes, against bare START BACKUP and ndb_restore on the same rows.
 
 Runs in a lab of its own. Usage: PYTHONPATH=collections python -m bench.backup [ROWS]   (100000, and ten times that)
 """
@@ -42,7 +42,7 @@ Figures = tuple[float, float]
 
 
 def _fill(site: Site, count: int) -> None:
-    """Add rows with a path and 32 bytes that do not compress."""
+    """Add rows with a path and 32 incompressible bytes."""
     for start in range(rows(site), count, _ROWS_AT_ONCE):
         path = f"CONCAT('/{start}/', a.i, '/', b.i)"
         added = f"SELECT {path}, UNHEX(SHA2({path}, 256)) FROM n a, n b WHERE b.i <= {_ROWS_AT_ONCE // 100}"  # noqa: S608

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Gives the lab's deployment many finished clients of λFS. The playbooks install one, and the others get its files, as from an
-# image: on one machine their installation would take longer than all that is measured.
+# Adds many installed λFS clients to the lab's deployment. The playbooks install one, and the others get a copy of its files, as
+# from an image: on one machine, installing each would take longer than everything that is measured.
 # Usage: bench/clients.sh OPTIONS OF ansible-playbook
 set -euo pipefail
 

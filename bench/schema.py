@@ -1,7 +1,7 @@
 """Times the metadata schema on a real NDB cluster of two data nodes on this machine.
 
-The same database is made by the mysql client from scripts in the shape of HopsFS's own: every version one after the
-other, one change a statement. Usage: PYTHONPATH=collections python -m bench.schema
+The same database is created by the mysql client from scripts in the shape of HopsFS's own: each version in
+order, one change per statement. Usage: PYTHONPATH=collections python -m bench.schema
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ PLANNED = 1000
 
 
 def hopsfs_script(scripts: Scripts, deployments: int) -> list[str]:
-    """Statements as HopsFS's own scripts have them."""
+    """The statements in the form of HopsFS's own scripts."""
     steps = [sql for step in scripts.steps for sql in statements_of(str(step.version))]
     changes = [change for sql in steps for change in single_changes(sql) if change not in DISK_OBJECTS]
     tables = [template.statement(number) for template in scripts.templates for number in range(deployments)]
@@ -59,7 +59,7 @@ def measure(cluster: NdbCluster, table: Table) -> None:
         return lambda: migrate(login, scripts, Wanted(DATABASE, deployments), dry)
 
     with cluster.connect() as connection:
-        # The disk objects outlive a database: made before either way is timed
+        # The disk objects outlive a database, so they are created before either method is timed
         for sql in DISK_OBJECTS:
             query(connection, sql)
         for size in SIZES:

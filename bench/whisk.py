@@ -1,8 +1,8 @@
-"""Times the registration of NameNode deployments: the module against one request after another.
+"""Times the registration of NameNode deployments: the module against sequential requests.
 
-The other side is OpenWhisk's official JavaScript client, which is started before its time is taken and waits for each
-answer before it sends the next request. Both register the same jar with the same server, which is empty before.
-Fails where the module's memory reaches four times a jar of 30 MB.
+The other side is OpenWhisk's official JavaScript client, which is started before it is timed and waits for each
+response before it sends the next request. Both register the same jar with the same server, which is empty at first.
+Fails if the module's memory reaches four times a jar of 30 MB.
 """
 
 from __future__ import annotations
@@ -34,14 +34,14 @@ PARALLEL = 8
 
 @dataclass(frozen=True)
 class Run:
-    """Seconds of a run, and the peak memory of the module's process in bytes (0 where it was not the module)."""
+    """Duration of a run, and the peak memory of the module's process in bytes (0 for the JavaScript client)."""
 
     seconds: float
     peak: int = 0
 
 
 def register(server: Server, count: int, **arguments: Any) -> tuple[dict[str, Any], Run]:
-    """Run the module, its start included."""
+    """Run the module; the time includes its startup."""
     began = time.monotonic()
     result = module.run(
         "whisk_deployments", api_host=server.url, auth=SYSTEM, count=count, parallel=PARALLEL, **arguments
@@ -83,7 +83,7 @@ def measure(server: Server, jar: Path, count: int) -> tuple[Run, Run, Run]:
 
 
 def main() -> None:
-    """Measure, print, judge."""
+    """Measure, print the table, and check the memory limit."""
     table = Table(
         "deployments", "jar MB", "one by one s", "module s", "ratio", "rerun s", "peak MB", "peak / jar",
         title=f"Registration with OpenWhisk's stand-in, {PARALLEL} requests at a time, {os.cpu_count()} CPUs",

@@ -1,1 +1,1 @@
-"""The lab: a stand-in for AWS on one machine. Nothing outside lab/, inventory/lab/, molecule/ and tests/ uses it."""
+"""The lab: an AWS emulator on one machine. Only lab/, inventory/lab/, molecule/ and tests/ use it."""

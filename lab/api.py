@@ -1,4 +1,4 @@
-"""What an AWS API request asks for, and answers that do not need a cloud: pure functions on bytes."""
+"""Parses AWS API requests and builds the responses that need no cloud state: pure functions on bytes."""
 
 from __future__ import annotations
 
@@ -22,10 +22,10 @@ class ApiRequest:
     """One request.
 
     Attributes:
-        service: signing name such as `ec2`, or an empty text where it is unknown.
+        service: signing name such as `ec2`, or an empty string if unknown.
         action: operation such as `RunInstances`; `METHOD /path` for REST services.
-        client_token: the caller's idempotency token, or an empty text.
-        fingerprint: hash over everything that the request says.
+        client_token: the caller's idempotency token, or an empty string.
+        fingerprint: hash of the whole request.
     """
 
     service: str
@@ -45,7 +45,7 @@ class ApiRequest:
 
 
 def read_request(method: str, path: str, headers: dict[str, str], query: str, body: bytes) -> ApiRequest:
-    """Find out what a request asks for.
+    """Parse a request.
 
     Args:
         headers: by lower-case name.
@@ -70,7 +70,7 @@ def read_request(method: str, path: str, headers: dict[str, str], query: str, bo
 
 
 def error_body(service: str, code: str, message: str) -> bytes:
-    """An error document in the form that the service's clients read."""
+    """An error document in the format that the service's clients expect."""
     request_id = uuid.uuid4()
     inner = f"<Code>{escape(code)}</Code><Message>{escape(message)}</Message>"
     if service == "ec2":
@@ -82,7 +82,7 @@ def error_body(service: str, code: str, message: str) -> bytes:
 
 
 def unsigned_answer(service: str) -> tuple[str, bytes]:
-    """Status line and body of AWS's answer to a request without credentials."""
+    """Status line and body of AWS's response to a request without credentials."""
     if service == "ec2":
         message = "The request must contain the parameter AWSAccessKeyId"
         return "400 Bad Request", error_body(service, "MissingParameter", message)

@@ -1,4 +1,4 @@
-"""How many AWS API requests a lab has answered, by action."""
+"""Counts the AWS API requests that a lab has served, by action."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from pathlib import Path
 
 
 def count(lines: Iterable[str]) -> Counter[str]:
-    """Requests by `service:action` out of the lines of an API log; a line cut short by a crash does not count."""
+    """Count requests by `service:action` in the lines of an API log; skips a line truncated by a crash."""
     found: Counter[str] = Counter()
     for line in lines:
         try:
@@ -21,13 +21,13 @@ def count(lines: Iterable[str]) -> Counter[str]:
 
 
 def read(log: Path) -> Counter[str]:
-    """Requests by `service:action`; none where there is no log yet."""
+    """Request counts by `service:action`; empty if there is no log yet."""
     if not log.exists():
         return Counter()
     return count(log.read_text(encoding="utf-8").splitlines())
 
 
 def reset(log: Path) -> None:
-    """Begin to count anew."""
+    """Reset the counts."""
     if log.exists():
         log.write_text("", encoding="utf-8")

@@ -32,7 +32,7 @@ WIDTH_IN_A_FILE = 120
 
 
 def parser() -> argparse.ArgumentParser:
-    """The command line's grammar; the lab's own options may stand before or after the command."""
+    """The argument parser; the lab's own options may come before or after the command."""
     which = argparse.ArgumentParser(add_help=False, argument_default=argparse.SUPPRESS)
     which.add_argument("--name", help=f"the lab's name (LAMBDAFS_LAB_NAME, {settings.DEFAULT_NAME})")
     which.add_argument("--subnet", help=f"the lab's IPv4 network (LAMBDAFS_LAB_SUBNET, {settings.DEFAULT_SUBNET})")
@@ -69,7 +69,7 @@ def parser() -> argparse.ArgumentParser:
 
 
 def chosen(arguments: argparse.Namespace) -> settings.LabSettings:
-    """The lab that the command line, the environment and what `up` remembered speak of, in this order."""
+    """The lab selected by the command line, the environment or the settings saved by `up`, in this order."""
     name = getattr(arguments, "name", None) or os.environ.get("LAMBDAFS_LAB_NAME") or settings.DEFAULT_NAME
     subnet = getattr(arguments, "subnet", None) or os.environ.get("LAMBDAFS_LAB_SUBNET")
     port = getattr(arguments, "port", None) or _environment_port()
@@ -101,7 +101,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     """Run one command; returns the exit status."""
     arguments = parser().parse_args(argv)
     console = Console(stderr=True, highlight=False)
-    if not Path(os.environ.get("CONTAINERS_CONF", "")).is_file():  # of a lab that is down: podman would refuse all
+    if not Path(os.environ.get("CONTAINERS_CONF", "")).is_file():  # stale if its lab is down; podman would fail
         os.environ.pop("CONTAINERS_CONF", None)
     try:
         return int(arguments.run(arguments, console))

@@ -1,4 +1,4 @@
-"""Talking to a lab's server about the lab itself."""
+"""Queries a lab's server for the state of the lab."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ TIMEOUT_SECONDS = 5.0
 
 
 def server_state(lab: LabSettings) -> dict[str, Any] | None:
-    """The server's own account of the lab, or None where no server of this lab answers."""
+    """The lab's state as its server reports it, or None if the server does not respond."""
     connection = http.client.HTTPConnection("127.0.0.1", lab.port, timeout=TIMEOUT_SECONDS)
     try:
         connection.request("GET", STATE_PATH)

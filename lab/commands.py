@@ -1,4 +1,4 @@
-"""Programs that the lab runs on this machine; one that fails is told with what it said."""
+"""Runs external commands; a failure is reported with the command's output."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _SHOWN_LINES = 15
 
 
 def output(*command: str) -> str:
-    """Run a command that is soon done, and return its standard output.
+    """Run a short command and return its standard output.
 
     Raises:
         LabError: its exit status is not 0.
@@ -38,17 +38,17 @@ def stream(
     cwd: Path | None = None,
     environment: Mapping[str, str] | None = None,
 ) -> None:
-    """Run a command that takes its time, and pass on what it prints as it comes.
+    """Run a long command and stream its output.
 
     Args:
         command: the program and its arguments.
-        on_line: called with each line that it prints, less the line's end.
+        on_line: called with each line that it prints, without the newline.
         remedy: what to do when it fails.
         cwd: the directory to run it in.
         environment: all of its environment variables.
 
     Raises:
-        LabError: its exit status is not 0; the message holds its last lines.
+        LabError: its exit status is not 0; the message contains its last lines.
     """
     last: deque[str] = deque(maxlen=_SHOWN_LINES)
     with subprocess.Popen(

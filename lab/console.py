@@ -1,4 +1,4 @@
-"""What a VM's console shows of its SSH host keys, in the form in which cloud-init prints it."""
+"""A VM's SSH host keys as console output, in cloud-init's format."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ END = "-----END SSH HOST KEY KEYS-----"
 
 
 def console_text(hostname: str, host_keys: Iterable[str]) -> str:
-    """The console output of a booted VM, or an empty text while it has no host keys.
+    """The console output of a booted VM, or an empty string while it has no host keys.
 
     Args:
         hostname: the VM's host name without domain.

@@ -12,7 +12,7 @@ _PODMAN_DEFAULT_LIMIT = 1048576
 
 
 def effective_capabilities(status: str) -> int:
-    """The CapEff bit mask out of the text of /proc/<pid>/status."""
+    """Parse the CapEff bit mask from the text of /proc/<pid>/status."""
     for line in status.splitlines():
         if line.startswith("CapEff:"):
             return int(line.split()[1], 16)
@@ -25,7 +25,7 @@ def may_raise_limits(capabilities: int) -> bool:
 
 
 def default_ulimits(nofile: int, nproc: int, pid_max: int) -> list[str]:
-    """The default limits of podman itself, lowered to what may be set.
+    """Podman's default limits, lowered to the hard limits.
 
     Args:
         nofile: hard limit of open files, -1 for unlimited.
@@ -63,7 +63,7 @@ def text_for_this_machine() -> str:
 
 
 def write(path: Path) -> bool:
-    """Write the file where it differs; returns whether it did."""
+    """Write the file if it differs; returns whether it changed."""
     text = text_for_this_machine()
     if path.is_file() and path.read_text(encoding="utf-8") == text:
         return False

@@ -1,4 +1,4 @@
-"""What to do so that a lab's containers follow its EC2 instances: a pure function of both."""
+"""Plans the actions that keep a lab's containers in sync with its EC2 instances: a pure function of both."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ class Vm:
 
     Attributes:
         state: pending, running, stopping, stopped, shutting-down or terminated.
-        authorized_key: public key of the instance's key pair in OpenSSH form, or an empty text.
-        reboot_asked: RebootInstances was called and not yet carried out.
+        authorized_key: public key of the instance's key pair in OpenSSH form, or an empty string.
+        reboot_asked: RebootInstances was called and the reboot is pending.
     """
 
     instance_id: str
@@ -33,7 +33,7 @@ class Vm:
 
 
 class Kind(Enum):
-    """What can be done for one instance."""
+    """The kinds of action for an instance."""
 
     LAUNCH = "launch"
     START = "start"
@@ -48,11 +48,11 @@ class Kind(Enum):
 
 @dataclass(frozen=True)
 class Action:
-    """One thing to do.
+    """One planned action.
 
     Attributes:
-        container: name of the container concerned, or an empty text where there is none yet.
-        reason: why an instance is given up; only for REFUSE.
+        container: name of the affected container, or an empty string if there is none yet.
+        reason: why the instance cannot run; only for REFUSE.
     """
 
     kind: Kind
@@ -67,13 +67,13 @@ def plan(
     network: ipaddress.IPv4Network,
     busy: Collection[str] = (),
 ) -> list[Action]:
-    """The actions that bring the containers nearer to the instances.
+    """The next actions that reconcile the containers with the instances.
 
     Args:
         vms: all instances of the lab.
         containers: all containers of the lab.
         network: the lab's subnet.
-        busy: ids of instances for which an action is under way; they are left alone.
+        busy: ids of instances with an action in progress; they are skipped.
     """
     by_instance = {container.instance_id: container for container in containers}
     known = {vm.instance_id: vm for vm in vms}
@@ -112,7 +112,7 @@ class _Addresses:
 
 
 def _for_vm(vm: Vm, container: Container | None, addresses: _Addresses) -> Action | None:
-    """The next action for one instance, or None where there is nothing to do."""
+    """The next action for one instance, or None if there is nothing to do."""
     match vm.state:
         case "pending":
             return _towards_running(vm, container, addresses)

@@ -1,4 +1,4 @@
-"""The shell variables that point AWS clients, Ansible and podman at a lab."""
+"""The environment variables that point AWS clients, Ansible and podman at a lab."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def shell(lab: LabSettings) -> str:
 
 
 def as_json(lab: LabSettings) -> str:
-    """The same variables as a JSON object, for programs that hand them on; what `UNSET` names is not in it."""
+    """The same variables as a JSON object, for programs that pass them on; it omits those in `UNSET`."""
     return json.dumps(_with_path(lab), indent=2) + "\n"
 
 

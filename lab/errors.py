@@ -1,4 +1,4 @@
-"""The one exception whose message is meant for the person at the terminal."""
+"""The exception whose message is printed for the user."""
 
 from __future__ import annotations
 

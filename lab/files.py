@@ -1,4 +1,4 @@
-"""Files that are either whole or absent, and locks that die with their holder."""
+"""Atomic file writes, and locks that are released when their holder exits."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from pathlib import Path
 
 
 def write_atomically(path: Path, text: str, mode: int = 0o600) -> None:
-    """Replace `path` by a file that holds `text` (UTF-8) and has the given permission bits."""
+    """Replace `path` with a file that contains `text` (UTF-8) and has the given mode."""
     descriptor, name = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)
     temporary = Path(name)
     try:
@@ -26,10 +26,10 @@ def write_atomically(path: Path, text: str, mode: int = 0o600) -> None:
 
 @contextmanager
 def exclusive(directory: Path) -> Iterator[int]:
-    """Hold the lock on a directory, made if absent (0700); waits for another holder.
+    """Hold the lock on a directory, created if missing (0700); waits for another holder.
 
     The directory itself is locked, so that no lock file is left behind. A holder that removed
-    the directory has removed the lock too: then it is made and locked anew.
+    the directory has removed the lock too: then it is created and locked again.
 
     Yields:
         The descriptor that holds the lock; a child that inherits it holds the lock as well until it closes it.
@@ -47,7 +47,7 @@ def exclusive(directory: Path) -> Iterator[int]:
 
 
 def _is_still(descriptor: int, directory: Path) -> bool:
-    """Whether the open directory is the one that its path names now."""
+    """Whether the path still refers to the open directory."""
     try:
         return os.path.samestat(os.fstat(descriptor), directory.stat())
     except FileNotFoundError:

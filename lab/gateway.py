@@ -1,4 +1,4 @@
-"""The WSGI layer before moto: credentials asked for, requests one at a time, client tokens honoured, calls logged."""
+"""WSGI middleware in front of moto: requires credentials, serializes and logs requests, honours client tokens."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ WsgiApp = Callable[[dict[str, Any], StartResponse], Iterable[bytes]]
 
 @dataclass(frozen=True)
 class Answer:
-    """A whole HTTP answer; `status` is the status line, such as `200 OK`."""
+    """A complete HTTP response; `status` is the status line, such as `200 OK`."""
 
     status: str
     headers: Headers
@@ -46,8 +46,8 @@ class Gateway:
         lock: held while EC2 and Auto Scaling work on moto's data.
         api_log: file to which one JSON line is appended for each request.
         on_change: called after a request that may have changed something.
-        state: gives the document that is served under /lab/state.
-        webhook: answers a document that is posted to a path under /lab/kubernetes/; None where there is no such path.
+        state: returns the document that is served under /lab/state.
+        webhook: handles a document that is posted to a path under /lab/kubernetes/; returns None for an unknown path.
         operator_address: the address from which VMs see this machine, served under /lab/address.
     """
 
@@ -84,7 +84,7 @@ class Gateway:
         return [answer.body]
 
     def _reviewed(self, environ: dict[str, Any]) -> Answer:
-        """The answer to a question of a Kubernetes API server."""
+        """The response to a webhook request of a Kubernetes API server."""
         body = environ["wsgi.input"].read(int(environ.get("CONTENT_LENGTH") or 0))
         found = self._webhook(environ["PATH_INFO"], json.loads(body))
         return _json("404 Not Found", {}) if found is None else _json("200 OK", found)
@@ -118,7 +118,7 @@ class Gateway:
             return self._once(request, environ)
 
     def _once(self, request: ApiRequest, environ: dict[str, Any]) -> Answer:
-        """Carry out a request with a client token, or repeat the answer that it got before."""
+        """Execute a request that has a client token, or repeat its earlier response."""
         key = (request.service, request.region, request.action, request.client_token)
         if key in self._answers:
             fingerprint, answer = self._answers[key]
@@ -167,7 +167,7 @@ def _json(status: str, document: dict[str, Any]) -> Answer:
 
 
 def _call(app: WsgiApp, environ: dict[str, Any]) -> Answer:
-    """Let the application answer, and keep the whole answer."""
+    """Call the application and buffer its response."""
     started: list[tuple[str, Headers]] = []
 
     def start_response(status: str, headers: Headers, *_: Any) -> None:

@@ -30,7 +30,7 @@ def name(system: str) -> str:
 
 
 def cached_tar(system: str) -> Path:
-    """Where the image's root file system is kept between labs."""
+    """The path of the image's cached root file system."""
     return cache_root() / f"image-{recipe_hash(_RECIPE, SUITES[system])}.tar"
 
 
@@ -41,7 +41,7 @@ def packages(suite: str) -> list[str]:
 
 
 def ensure(system: str, report: Report) -> str:
-    """Make the image of a system if podman does not have it; returns its name.
+    """Build the image of a system if podman does not have it; returns its name.
 
     Args:
         system: a key of `SUITES`.
@@ -69,7 +69,7 @@ def purge() -> None:
 
 
 def _build(suite: str, target: Path, report: Report) -> None:
-    """Write the root file system beside `target`, then move it there."""
+    """Write the root file system next to `target`, then move it there."""
     report(f"building the VM image of Debian {suite}")
     with tempfile.TemporaryDirectory(prefix=".image-", dir=target.parent) as directory:
         scratch = Path(directory)

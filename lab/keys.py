@@ -11,7 +11,7 @@ from lab.files import write_atomically
 
 
 def ensure(private: Path, public: Path, comment: str) -> None:
-    """Write an ed25519 key pair (OpenSSH format, both 0600) unless the private key is there."""
+    """Write an ed25519 key pair (OpenSSH format, both 0600) unless the private key exists."""
     if not private.exists():
         key = Ed25519PrivateKey.generate()
         text = key.private_bytes(

@@ -1,4 +1,4 @@
-"""`up` and `down`: what brings a lab into being and what removes every trace of it."""
+"""`up` and `down`: create a lab, and remove it completely."""
 
 from __future__ import annotations
 
@@ -40,13 +40,13 @@ _SHOWN_LINES = 10
 
 
 def up(lab: LabSettings, report: Report) -> None:
-    """Bring the lab up, from nothing, from a crash half-way, or not at all where it is up.
+    """Start the lab, also after an interrupted start; does nothing if it is up.
 
     Args:
         report: called with one line for each step.
 
     Raises:
-        LabError: the machine lacks something, or a part did not start.
+        LabError: a prerequisite is missing, or a part did not start.
     """
     report("checking this machine")
     preconditions.check_machine()
@@ -80,7 +80,7 @@ def up(lab: LabSettings, report: Report) -> None:
 
 
 def down(name: str, purge: bool, report: Report) -> None:
-    """Remove the lab's server, containers, network and files, as far as they exist.
+    """Remove the lab's server, containers, network and files, if they exist.
 
     Args:
         purge: remove the VM image and Kubernetes from the cache too, which all labs share.
@@ -104,7 +104,7 @@ def down(name: str, purge: bool, report: Report) -> None:
 
 
 def _end_clusters(name: str, files: LabFiles) -> None:
-    """End what a server that crashed left running for its EKS clusters."""
+    """Stop the EKS processes that a crashed server left running."""
     process.end_marked(control_plane.MARKER, str(files.clusters))
     addresses.release(name, *addresses.held(name))
     names.write(name, {})
@@ -134,13 +134,13 @@ def _write_files(lab: LabSettings) -> None:
 
 
 def _serves(lab: LabSettings) -> bool:
-    """Whether the recorded server runs and answers, given the time it needs to start."""
+    """Whether the recorded server is running and responds; waits for its startup."""
     recorded = process.recorded(lab.files.pid)
     return recorded is not None and _await_ready(lab, lambda: process.recorded(lab.files.pid) == recorded)
 
 
 def _start_server(lab: LabSettings, image_name: str, kubernetes: Path, lock: int) -> None:
-    """Start the server, which holds the lock too until its pid file is written: no other can start unseen."""
+    """Start the server. It inherits the lock until its pid file is written, so no second server can start."""
     with lab.files.log.open("ab") as log:
         child = subprocess.Popen(
             [
@@ -165,7 +165,7 @@ def _start_server(lab: LabSettings, image_name: str, kubernetes: Path, lock: int
 
 
 def _await_ready(lab: LabSettings, still_runs: Callable[[], bool]) -> bool:
-    """Wait until the lab's server answers; False where it ended or did not answer in time."""
+    """Wait until the lab's server responds; False if it exited or timed out."""
     deadline = monotonic() + READY_SECONDS
     never = threading.Event()
     while monotonic() < deadline and still_runs():

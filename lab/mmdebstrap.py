@@ -1,4 +1,4 @@
-"""Root file systems of Debian, made by mmdebstrap: VMs boot from them, and programs are built in them."""
+"""Debian root file systems, created by mmdebstrap: VMs boot from them, and programs are built in them."""
 
 from __future__ import annotations
 
@@ -32,21 +32,21 @@ INSTALL = ("--variant=minbase",)
 def make(
     suite: str, target: Path, packages: Iterable[str], on_line: Callable[[str], None], *options: str, scratch: Path
 ) -> None:
-    """Make a root file system.
+    """Create a root file system.
 
     Args:
         suite: Debian's name of the release, such as `trixie`.
-        target: where it is written; an option says in which form.
-        packages: what it holds besides the essential packages.
+        target: where it is written; an option selects the format.
+        packages: what it contains besides the essential packages.
         on_line: called with each line that mmdebstrap prints.
         options: more options of mmdebstrap.
-        scratch: a directory on a disk to build in, since /tmp may lie in memory.
+        scratch: a directory on a disk to build in, since /tmp may be in memory.
 
     Raises:
-        LabError: it could not be made.
+        LabError: it could not be created.
     """
     with _keys() as keys:
-        # In mounts of its own, which a run that is killed leaves to nobody
+        # In its own mount namespace, so that a killed run leaves no mounts behind
         command = [
             "unshare",
             "--mount",
@@ -65,14 +65,14 @@ def make(
 
 
 def once(suite: str, target: Path, packages: Sequence[str], report: Report, *options: str) -> Path:
-    """Make a root file system as a directory, unless that was done before; returns `target`.
+    """Create a root file system as a directory, unless it exists; returns `target`.
 
     Args:
         report: called with one line for each step, and whether it is a detail.
         options: more options of mmdebstrap, such as `EXTRACT`.
 
     Raises:
-        LabError: it could not be made.
+        LabError: it could not be created.
     """
     if target.exists():
         return target
@@ -93,7 +93,7 @@ def once(suite: str, target: Path, packages: Sequence[str], report: Report, *opt
 
 
 def step(line: str) -> tuple[str, bool] | None:
-    """What a line of mmdebstrap's output says about its progress and whether that is a detail, or None."""
+    """The progress message for a line of mmdebstrap's output and whether it is a detail, or None."""
     if line.startswith("I: "):
         return line[3:], False
     if line.startswith(("Unpacking ", "Setting up ", "Get:")):
@@ -103,7 +103,7 @@ def step(line: str) -> tuple[str, bool] | None:
 
 @contextmanager
 def _keys() -> Iterator[Path]:
-    """A directory of the keys that this machine and the lab have of Debian's archive, which apt's own user may read."""
+    """A directory with this machine's and the lab's Debian archive keys, readable by apt's own user."""
     with tempfile.TemporaryDirectory(prefix="lambdafs-lab-keys-", dir="/tmp") as name:
         directory = Path(name)
         directory.chmod(0o755)

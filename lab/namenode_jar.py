@@ -1,4 +1,4 @@
-"""λFS's NameNode jar: that of somebody's own build, else a stand-in, a real jar with no NameNode in it."""
+"""λFS's NameNode jar: from the user's own build, else a valid jar that contains no NameNode."""
 
 from __future__ import annotations
 

@@ -19,7 +19,7 @@ def mark(lab: str) -> str:
 
 
 def with_names(text: str, lab: str, names: Mapping[str, str]) -> str:
-    """The text of a hosts file with these names of the lab in it, and no others of the lab.
+    """The text of a hosts file in which the lab's entries are replaced by these names.
 
     Args:
         names: host name → IPv4 address.
@@ -30,14 +30,14 @@ def with_names(text: str, lab: str, names: Mapping[str, str]) -> str:
 
 
 def publish(lab: str, names: Mapping[str, str]) -> None:
-    """Let this machine and the lab's running VMs know exactly these names of the lab."""
+    """Set the lab's entries in the hosts files of this machine and of the running VMs."""
     write(lab, names)
     vms = _running(lab)
     while vms:
         try:
             tell(vms, lab, names)
         except LabError:
-            # A VM that has ended meanwhile need not know
+            # Ignore a VM that has stopped in the meantime
             left = _running(lab)
             if left == vms:
                 raise
@@ -47,21 +47,21 @@ def publish(lab: str, names: Mapping[str, str]) -> None:
 
 
 def _running(lab: str) -> list[str]:
-    """The containers of the VMs that run."""
+    """The containers of the running VMs."""
     return [container.name for container in podman.containers(lab) if container.is_running]
 
 
 def write(lab: str, names: Mapping[str, str]) -> None:
-    """Let this machine know exactly these names of the lab."""
+    """Set the lab's entries in this machine's hosts file."""
     with exclusive(state_root()):
         _write(HOSTS, lab, names)
 
 
 def tell(containers: Sequence[str], lab: str, names: Mapping[str, str]) -> None:
-    """Let running VMs know exactly these names of the lab.
+    """Set the lab's entries in the hosts files of running VMs.
 
     Raises:
-        LabError: a VM cannot be told, as when it has ended.
+        LabError: a VM's file cannot be written, for example because it has stopped.
     """
     for path in podman.hosts_files(*containers):
         try:

@@ -1,4 +1,4 @@
-"""The rights that AWS asks for a request: for the action itself, and for what it does in the caller's name."""
+"""The IAM permissions that a request requires: for its action, and for what AWS does on the caller's behalf."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ _SERVICE_LINKED = "arn:aws:iam::{}:role/aws-service-role/{}/AWSServiceRole"
 
 
 def parameters_of(query: str, body: bytes) -> dict[str, Any]:
-    """What a request says, whatever protocol its service speaks."""
+    """The parameters of a request, in any of the AWS protocols."""
     text = body.decode("utf-8", errors="replace")
     if text.startswith("{"):
         return {**dict(parse_qsl(query)), **json.loads(text)}
@@ -41,7 +41,7 @@ def parameters_of(query: str, body: bytes) -> dict[str, Any]:
 
 
 def questions(request: ApiRequest, parameters: Parameters) -> list[Question]:
-    """The rights that a request needs; none for what everybody may do."""
+    """The permissions that a request needs; none for actions that are always allowed."""
     if request.service == "sts":
         return []
     rules: Mapping[str, Rule] = {
@@ -72,7 +72,7 @@ def _arn(request: ApiRequest, resource: str) -> str:
 
 
 def _linked(service: str) -> Question:
-    """The right to make a service's own role, which the service does at its first use in an account."""
+    """The permission to create a service-linked role, which a service does on its first use in an account."""
     name = f"{service}.amazonaws.com"
     resource = _SERVICE_LINKED.format(DEFAULT_ACCOUNT_ID, name)
     return Question("iam:CreateServiceLinkedRole", resource, {"iam:AWSServiceName": name})
@@ -174,7 +174,7 @@ def _eks(request: ApiRequest, parameters: Parameters) -> Iterator[Question]:
 
 
 def _eks_resource(request: ApiRequest, places: Mapping[str, str]) -> tuple[str, Mapping[str, str]]:
-    """ARN and tags of what the path of a request names."""
+    """ARN and tags of the resource in a request's path."""
     clusters = eks_store.clusters(DEFAULT_ACCOUNT_ID, request.region)
     everything = [shown for cluster in clusters for shown in eks_store.tagged(cluster)]
     name = places.get("clusterName") or places.get("name")
@@ -206,7 +206,7 @@ def _iam(request: ApiRequest, parameters: Parameters) -> Iterator[Question]:
 
 
 def _iam_arn(parameters: Parameters) -> str:
-    """The ARN of what a request is about. IAM takes a name that it does not know as one without a path."""
+    """The ARN of a request's resource. IAM treats an unknown name as having no path."""
     if "OpenIDConnectProviderArn" in parameters:
         return str(parameters["OpenIDConnectProviderArn"])
     if "Url" in parameters:

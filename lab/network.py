@@ -1,4 +1,4 @@
-"""The lab's podman network: one bridge that stands in for every VPC of the lab."""
+"""The lab's podman network: one bridge that emulates every VPC of the lab."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ def network_name(lab: str) -> str:
 
 
 def bridge(lab: str) -> str | None:
-    """The device of the lab's network, or None where there is no network yet."""
+    """The device of the lab's network, or None if there is no network yet."""
     name = network_name(lab)
     return podman.network_device(name) if name in podman.networks(lab) else None
 
 
 def pin_address(lab: str) -> None:
-    """Let the bridge keep its hardware address, once a container runs on it.
+    """Pin the bridge's MAC address, once a container runs on it.
 
-    Linux would give it the lowest of its ports, and each change cuts VMs off from this machine until they ask again.
+    Linux would use the lowest address of its ports, and each change disconnects VMs until their next ARP request.
     """
     device = podman.network_device(network_name(lab))
     address = Path("/sys/class/net", device, "address").read_text(encoding="ascii").strip()
@@ -30,7 +30,7 @@ def pin_address(lab: str) -> None:
 
 
 def ensure(settings: LabSettings) -> bool:
-    """Make the network if it is absent or has another subnet; returns whether it was made."""
+    """Create the network if it is absent or has another subnet; returns whether it was created."""
     name = network_name(settings.name)
     is_there = name in podman.networks(settings.name)
     if is_there and podman.network_subnets(name) != [settings.subnet]:
@@ -43,7 +43,7 @@ def ensure(settings: LabSettings) -> bool:
 
 
 def remove(lab: str) -> None:
-    """Remove the lab's containers and then its network, as far as they exist."""
+    """Remove the lab's containers and then its network, if they exist."""
     podman.remove(*(container.name for container in podman.containers(lab)))
     for name in podman.networks(lab):
         for subnet in podman.network_subnets(name):

@@ -1,4 +1,4 @@
-"""Every call of the podman program that the lab makes."""
+"""All of the lab's calls to podman."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ VM_USER_ID = 1000
 
 @dataclass(frozen=True)
 class Container:
-    """One of a lab's containers: its EC2 instance, address, and podman's word for its state."""
+    """One of a lab's containers: its EC2 instance, address, and podman state."""
 
     name: str
     instance_id: str
@@ -39,7 +39,7 @@ class Container:
 
 @dataclass(frozen=True)
 class NewContainer:
-    """What a container is made from."""
+    """The parameters of a new container."""
 
     lab: str
     network: str
@@ -68,7 +68,7 @@ def podman(*arguments: str) -> str:
 
 @cache
 def _weight() -> tuple[str, ...]:
-    """What gives each new container as much of the processors as a process of this machine has.
+    """The options that give each new container the CPU weight of one host process.
 
     Without systemd podman puts all containers into one cgroup, and they share what a single process would get.
     """
@@ -77,7 +77,7 @@ def _weight() -> tuple[str, ...]:
 
 
 def last_lines(container: str, number: int) -> str:
-    """What a container's program printed last: podman has its errors apart from its output.
+    """The last lines of a container's log; podman separates standard error from standard output.
 
     Raises:
         LabError: see `podman`.
@@ -122,7 +122,7 @@ def import_image(tar: Path, image: str) -> None:
 
 
 def remove_images(repository: str) -> None:
-    """Remove all images of a repository; containers that still use one make it fail."""
+    """Remove all images of a repository; fails if a container still uses one."""
     for entry in json.loads(podman("images", "--format", "json") or "[]"):
         for name in entry.get("Names") or []:
             if name.startswith(f"{repository}:"):
@@ -130,7 +130,7 @@ def remove_images(repository: str) -> None:
 
 
 def parse_containers(listing: list[dict[str, Any]]) -> list[Container]:
-    """The lab's containers out of `podman ps --all --format json`."""
+    """Parse the lab's containers from `podman ps --all --format json`."""
     return [
         Container(
             name=entry["Names"][0],
@@ -161,7 +161,7 @@ def create_command(new: NewContainer) -> list[str]:
         f"--label={ADDRESS_LABEL}={new.address}",
         "--systemd=always",
         "--cap-add=IPC_LOCK",
-        "--cap-add=SYS_PTRACE",  # root of a VM reads what any process has open, as needrestart does
+        "--cap-add=SYS_PTRACE",  # root in a VM must see the open files of every process, as needrestart does
         "--pull=never",
         f"--stop-timeout={STOP_SECONDS}",
         new.image,
@@ -170,7 +170,7 @@ def create_command(new: NewContainer) -> list[str]:
 
 
 def create(new: NewContainer) -> None:
-    """Make a container that is not yet started, with the operator's key for user `ubuntu` in place."""
+    """Create a container that is not yet started, with the operator's key for user `ubuntu` in place."""
     podman(*create_command(new))
     if not new.authorized_key:
         return
@@ -194,7 +194,7 @@ def start(name: str) -> None:
 
 
 def stop(name: str) -> None:
-    """Let a container's systemd shut down; it is killed after STOP_SECONDS."""
+    """Shut down a container's systemd; it is killed after STOP_SECONDS."""
     podman("stop", name)
 
 
@@ -204,15 +204,15 @@ def restart(name: str) -> None:
 
 
 def remove(*names: str) -> None:
-    """Remove containers, running or not; one that is gone already is no error."""
+    """Remove containers, running or not; ignores those that no longer exist."""
     if names:
-        with suppress(LabError):  # only spares `rm` the wait, and refuses those whose removal was cut off
+        with suppress(LabError):  # only saves `rm` the wait, and fails for containers whose removal was interrupted
             podman("stop", "--ignore", "--time=0", *names)
         podman("rm", "--force", "--ignore", "--volumes", *names)
 
 
 def hosts_files(*names: str) -> list[Path]:
-    """Where this machine has the files that running containers see as /etc/hosts."""
+    """The host paths of the files that running containers see as /etc/hosts."""
     return [Path(line) for line in podman("inspect", "--format", "{{.HostsPath}}", *names).splitlines()]
 
 
@@ -256,13 +256,13 @@ def _bridge_of(described: dict[str, Any]) -> dict[str, Any]:
 
 
 def _described(network: str) -> dict[str, Any]:
-    """What `podman network inspect` says of one network."""
+    """The output of `podman network inspect` for one network."""
     described: dict[str, Any] = json.loads(podman("network", "inspect", network))[0]
     return described
 
 
 def create_network(lab: str, network: str, subnet: str, gateway: str) -> None:
-    """Make a bridge network without podman's own name server."""
+    """Create a bridge network without podman's own name server."""
     podman(
         "network",
         "create",

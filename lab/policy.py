@@ -1,4 +1,4 @@
-"""Whether an IAM policy allows a request: as much of IAM's rules as the operator's policy uses."""
+"""Evaluates an IAM policy; supports only the features that the operator's policy uses."""
 
 from __future__ import annotations
 
@@ -19,12 +19,12 @@ Policy = Mapping[str, Any]
 
 @dataclass(frozen=True)
 class Question:
-    """One right that a request needs.
+    """One permission that a request needs.
 
     Attributes:
         action: such as `ec2:RunInstances`.
         resource: ARN, or an asterisk for an action without resource-level permissions.
-        context: condition key → value, as far as the request has it.
+        context: condition key → value, for the keys that the request has.
     """
 
     action: str

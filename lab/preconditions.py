@@ -1,4 +1,4 @@
-"""What the machine must offer before the lab changes anything on it."""
+"""Checks the prerequisites of the machine before the lab changes anything on it."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ def missing_packages() -> list[str]:
 
 
 def uses_nftables(version: str) -> bool:
-    """Whether netavark makes its rules with `nft`, by what `netavark version` prints; older ones cannot."""
+    """Whether netavark uses `nft` for its rules, according to `netavark version`; older versions cannot."""
     return bool(re.search(r'"default_fw_driver":\s*"nftables"', version))
 
 
@@ -115,7 +115,7 @@ def used_networks(own_bridge: str | None) -> dict[str, ipaddress.IPv4Network]:
 
 
 def check_subnet(settings: LabSettings, own_bridge: str | None) -> None:
-    """Refuse a subnet that the machine uses already.
+    """Reject a subnet that the machine uses already.
 
     Args:
         own_bridge: device of the lab's own network if it exists.
@@ -131,7 +131,7 @@ def check_subnet(settings: LabSettings, own_bridge: str | None) -> None:
 
 
 def check_port(port: int) -> None:
-    """Refuse a loopback port that something listens on.
+    """Reject a loopback port that is in use.
 
     Raises:
         LabError: the port is taken.

@@ -1,4 +1,4 @@
-"""A stand-in for AWS's price list, which moto has not: the collection's own prices in the form of `GetProducts`."""
+"""A fake AWS Price List API, which moto lacks: serves the collection's own prices in the format of `GetProducts`."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ import yaml
 from lab.settings import CHECKOUT
 
 PRICE_FILE = CHECKOUT / "roles" / "aws_prices" / "files" / "prices.yml"
-# Sizes whose prices are told, in parts of a large
+# The sizes that have prices, as multiples of a large
 SIZES = {"small": 0.25, "medium": 0.5, "large": 1, **{f"{count}xlarge": 2 * count for count in (2, 4, 8)}, "xlarge": 2}
 
 
 class PriceList:
-    """Answers requests for prices, and passes on all others."""
+    """Serves price requests, and passes on all others."""
 
     def __init__(self, app: Any) -> None:
         self._app = app
@@ -35,7 +35,7 @@ class PriceList:
 
 
 def answer_to(question: Mapping[str, Any]) -> list[str]:
-    """The products that fit a question's filters, each as AWS's text."""
+    """The products that match a request's filters, each as a JSON string."""
     wanted = {item["Field"]: item["Value"] for item in question.get("Filters", [])}
     return [
         json.dumps(product(service, attributes, unit, price))
@@ -53,7 +53,7 @@ def sold_in() -> dict[str, Any]:
 
 
 def products(region: str, prices: Mapping[str, Any]) -> Iterator[tuple[str, dict[str, str], str, float]]:
-    """What is sold in a region: the service, the product's attributes, the unit and its price."""
+    """The products of a region: the service, the product's attributes, the unit and its price."""
     place = {"regionCode": region}
     # AWS's abbreviations differ; us-east-1 has none
     usage = "" if region == "us-east-1" else f"{region.replace('-', '').upper()}-"
@@ -83,7 +83,7 @@ def products(region: str, prices: Mapping[str, Any]) -> Iterator[tuple[str, dict
 
 
 def product(service: str, attributes: Mapping[str, str], unit: str, price: float) -> dict[str, Any]:
-    """One product as AWS describes it, with its price on demand."""
+    """One product as AWS describes it, with its On-Demand price."""
     dimension = {"unit": unit, "beginRange": "0", "endRange": "Inf", "pricePerUnit": {"USD": f"{price:.10f}"}}
     return {
         "product": {"productFamily": attributes.get("productFamily", ""), "attributes": dict(attributes), "sku": "LAB"},

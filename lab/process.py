@@ -1,4 +1,4 @@
-"""The lab's one background process, found by a pid file that cannot name somebody else's process."""
+"""The lab's background process, tracked by a pid file that cannot match an unrelated process."""
 
 from __future__ import annotations
 
@@ -15,19 +15,19 @@ from lab.files import write_atomically
 
 @dataclass(frozen=True)
 class ProcessId:
-    """A pid with its start time in clock ticks since boot: together they are never used twice."""
+    """A pid with its start time in clock ticks since boot: together they are unique."""
 
     pid: int
     start_ticks: int
 
 
 def start_ticks(stat: str) -> int:
-    """The start time (field 22) out of the text of /proc/<pid>/stat; the command may hold blanks and brackets."""
+    """The start time (field 22) from /proc/<pid>/stat; the command may contain spaces and brackets."""
     return int(stat.rpartition(")")[2].split()[19])
 
 
 def parse(text: str) -> ProcessId | None:
-    """The content of a pid file, or None where it is not one."""
+    """The content of a pid file, or None if it is invalid."""
     words = text.split()
     if len(words) == 2 and all(word.isdigit() for word in words):
         return ProcessId(int(words[0]), int(words[1]))
@@ -46,7 +46,7 @@ def identify(pid: int) -> ProcessId | None:
 
 
 def recorded(pid_file: Path) -> ProcessId | None:
-    """The process that the pid file names, if that very process still runs."""
+    """The process that the pid file names, if the same process is still running."""
     try:
         wanted = parse(pid_file.read_text(encoding="ascii"))
     except (FileNotFoundError, UnicodeDecodeError):
@@ -65,7 +65,7 @@ def record_self(pid_file: Path) -> None:
 
 
 def end(pid_file: Path, grace_seconds: float = 10.0) -> bool:
-    """End the recorded process, by SIGTERM and after the grace by SIGKILL; returns whether there was one."""
+    """Stop the recorded process with SIGTERM, then SIGKILL after the grace period; returns whether it existed."""
     process = recorded(pid_file)
     if process is None:
         return False
@@ -106,7 +106,7 @@ def marked(variable: str, value: str) -> list[ProcessId]:
 
 
 def end_marked(variable: str, value: str, grace_seconds: float = 3.0) -> int:
-    """End those processes, by SIGTERM and after the grace by SIGKILL; returns how many there were."""
+    """Stop those processes with SIGTERM, then SIGKILL after the grace period; returns their number."""
     number = len(marked(variable, value))
     for sent in (signal.SIGTERM, signal.SIGKILL):
         found = marked(variable, value)
@@ -119,7 +119,7 @@ def end_marked(variable: str, value: str, grace_seconds: float = 3.0) -> int:
 
 
 def _signal_all(processes: list[ProcessId], number: signal.Signals, grace_seconds: float) -> None:
-    """Send a signal to each, and wait for their end, at most for the grace."""
+    """Send a signal to each process, and wait up to the grace period for them to exit."""
     descriptors = []
     deadline = monotonic() + grace_seconds
     try:

@@ -1,4 +1,4 @@
-"""The thread that makes containers follow instances: it looks, asks the controller for a plan, and carries it out."""
+"""The thread that keeps containers in sync with instances: it reads both, gets a plan, and executes it."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ _log = logging.getLogger(__name__)
 
 @dataclass
 class Failure:
-    """How often in a row an instance's action failed, and when (monotonic seconds) to try again."""
+    """The consecutive failures of an instance's action, and when to retry (monotonic seconds)."""
 
     count: int = 0
     retry_at: float = 0.0
@@ -50,7 +50,7 @@ class Reconciler(threading.Thread):
 
     Args:
         lock: guards moto's data.
-        is_wanted: tells at each round whether this server is still the lab's server.
+        is_wanted: returns in each round whether this server is still the lab's server.
         on_unwanted: called once when it is not.
         on_start: called with a container's name when its VM has started.
     """
@@ -82,11 +82,11 @@ class Reconciler(threading.Thread):
         self._listed_at = float("-inf")
 
     def wake(self) -> None:
-        """Look again now."""
+        """Start the next round now."""
         self._wake.set()
 
     def stop(self) -> None:
-        """End the thread; actions under way are waited for."""
+        """Stop the thread; waits for actions in progress."""
         self._stopped.set()
         self._wake.set()
         for pool in (self._workers, self._stoppers):
@@ -215,7 +215,7 @@ class Reconciler(threading.Thread):
             return instances.as_vm(instance)
 
     def _apply(self, instance_id: str, change: Callable[[Instance], None]) -> None:
-        """Change an instance in moto's data, if it is still there."""
+        """Change an instance in moto's data, if it still exists."""
         with self._lock:
             instance = instances.find(instance_id)
             if instance is not None:
@@ -231,7 +231,7 @@ class Reconciler(threading.Thread):
             self._apply(action.instance_id, lambda instance: instances.give_up(instance, reason))
 
     def note(self, subject: str, message: str) -> None:
-        """Keep an error for `status`."""
+        """Record an error for `status`."""
         now = datetime.now(UTC).isoformat(timespec="seconds")
         with self._lock:
             self._errors.append({"time": now, "subject": subject, "message": message})

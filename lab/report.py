@@ -1,4 +1,4 @@
-"""Showing what the lab is doing while it takes its time."""
+"""Progress output for the lab's long operations."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ Report = Callable[..., None]
 
 @contextmanager
 def reporting(console: Console) -> Iterator[Report]:
-    """A function to call with a line (and `detail=True` where it is a small one).
+    """A function to call with a line (and `detail=True` for a minor step).
 
     On a terminal the line replaces the one before it; elsewhere every line stays, without the details.
     """

@@ -1,4 +1,4 @@
-"""The WSGI layer that refuses what the operator's policy does not allow, to whoever comes with the key for it."""
+"""WSGI middleware that enforces the operator's IAM policy on requests with the limited access key."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _FORM_SERVICES = frozenset({"autoscaling", "ec2", "elasticloadbalancing", "iam",
 
 
 class Rights:
-    """Passes on what is allowed.
+    """Passes on allowed requests, and denies the others.
 
     Args:
         app: moto's WSGI application.
@@ -71,7 +71,7 @@ class Rights:
 
 
 def refusal(request: ApiRequest, question: Question) -> tuple[str, bytes]:
-    """Content type and body of AWS's answer to a request that needs a right which the caller lacks."""
+    """Content type and body of AWS's response to a request for which the caller lacks a permission."""
     words = (
         f"User: {operator_arn()} is not authorized to perform: {question.action} on resource: {question.resource} "
         f"because no identity-based policy allows the {question.action} action"

@@ -28,11 +28,11 @@ def show() -> list[Route]:
 
 
 def fence(subnet: str) -> None:
-    """Put up the fence around a subnet (CIDR) if there is none."""
+    """Add the fence around a subnet (CIDR) if there is none."""
     commands.output("ip", "route", "replace", "unreachable", subnet, "metric", str(FENCE_METRIC))
 
 
 def unfence(subnet: str) -> None:
-    """Take down the fence around a subnet (CIDR) if there is one."""
+    """Remove the fence around a subnet (CIDR) if there is one."""
     if any(is_fence(route) and route.get("dst") == subnet for route in show()):
         commands.output("ip", "route", "del", "unreachable", subnet, "metric", str(FENCE_METRIC))

@@ -1,8 +1,8 @@
-"""A Python of another series than the one that runs this, out of Debian's packages.
+"""A Python of another minor version than the running one, from Debian's packages.
 
 Its packages are the other half of the lock: ansible-core and amazon.aws in the newest versions that the collection
-takes where this Python has the oldest, and the other way round. It is started by its own distribution's loader, with
-the libraries beside it, so it runs wherever it lies, and nothing is installed.
+supports if this Python has the oldest, and the other way round. It is started by its own distribution's loader, with
+the libraries beside it, so it runs from any directory, and nothing is installed.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ exec {loader} --argv0 "$0" --library-path {libraries} {root}/usr/bin/python3 "$@
 
 
 def suite(version: tuple[int, int]) -> str:
-    """The Debian release whose Python has the other half of the lock than a Python of this version."""
+    """The Debian release whose Python has the other half of the lock from this Python version."""
     return "trixie" if version < _NEWER_LOCK else "bookworm"
 
 
@@ -35,7 +35,7 @@ def ensure(report: Report) -> Path:
         report: called with one line for each step, and whether it is a detail.
 
     Raises:
-        LabError: the packages could not be had.
+        LabError: the packages could not be downloaded.
     """
     chosen = suite(sys.version_info[:2])
     directory = cache_root() / "python"

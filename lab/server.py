@@ -1,6 +1,6 @@
-"""The lab's one background process: moto's server on loopback, mended, with the controller as a thread.
+"""The lab's one background process: moto's server on loopback, patched, with the controller as a thread.
 
-A stand-in for the AWS API. Started by `python -m lab up`.
+It emulates the AWS API. Started by `python -m lab up`.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ _log = logging.getLogger("lab.server")
 
 
 def environment(lab: settings.LabSettings, inherited: dict[str, str]) -> dict[str, str]:
-    """The environment that the server runs in: what is inherited, less AWS's and moto's variables."""
+    """The server's environment: the inherited one, without AWS's and moto's variables."""
     kept = {name: value for name, value in inherited.items() if not name.startswith(("AWS_", "MOTO_"))}
     return kept | {
         "AWS_ACCESS_KEY_ID": "lab",

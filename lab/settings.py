@@ -1,4 +1,4 @@
-"""What identifies one lab, and where its files lie."""
+"""The settings of one lab, and the paths of its files."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def state_root() -> Path:
 
 
 def cache_root() -> Path:
-    """Directory of what is slow to build, shared by all labs of a user."""
+    """Directory of cached builds, shared by all labs of a user."""
     base = os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache"
     return Path(base) / "lambdafs-lab"
 
@@ -133,7 +133,7 @@ class LabFiles:
 
 
 def validated(name: str, subnet: str, port: int, vm: str = DEFAULT_VM) -> LabSettings:
-    """Check the values as a user may give them.
+    """Validate user-supplied values.
 
     Raises:
         LabError: a value cannot be used.
@@ -162,7 +162,7 @@ def validated(name: str, subnet: str, port: int, vm: str = DEFAULT_VM) -> LabSet
 
 
 def load(name: str) -> LabSettings | None:
-    """The settings that `up` remembered for the lab of that name, or None."""
+    """The settings that `up` saved for the lab of that name, or None."""
     path = LabFiles(state_root() / name).settings
     try:
         return LabSettings(**json.loads(path.read_text(encoding="utf-8")))
@@ -175,5 +175,5 @@ def load(name: str) -> LabSettings | None:
 
 
 def save(settings: LabSettings) -> None:
-    """Remember the settings in the lab's state directory."""
+    """Save the settings in the lab's state directory."""
     write_atomically(settings.files.settings, json.dumps(asdict(settings)) + "\n")

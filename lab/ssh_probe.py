@@ -1,4 +1,4 @@
-"""Whether a VM's sshd answers."""
+"""Waits for a VM's sshd."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ _CONNECT_SECONDS = 1.0
 
 
 def await_ssh(address: str, stop: threading.Event, timeout_seconds: float = 60.0) -> None:
-    """Wait until an SSH server greets on port 22 of the address.
+    """Wait until an SSH server sends its banner on port 22 of the address.
 
     Args:
-        stop: ends the wait early.
+        stop: cancels the wait early.
 
     Raises:
-        LabError: nothing greeted in time, or the wait was ended.
+        LabError: the wait timed out or was cancelled.
     """
     deadline = monotonic() + timeout_seconds
     pause = _FIRST_PAUSE_SECONDS

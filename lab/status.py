@@ -1,4 +1,4 @@
-"""What exists of a lab and how it is."""
+"""The status of a lab and its parts."""
 
 from __future__ import annotations
 

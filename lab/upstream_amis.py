@@ -31,7 +31,7 @@ _BIN = PurePosixPath("usr/local/bin")
 
 
 def are_published() -> bool:
-    """Whether upstream's AMIs are still shared with everybody."""
+    """Whether upstream's AMIs are still public."""
     return os.environ.get("LAMBDAFS_LAB_PUBLISHED_AMIS", "yes") != "no"
 
 
@@ -91,7 +91,7 @@ def _ndb(layer: _Layer, _files: LabFiles) -> None:
 
 
 def _driver(system: str, layer: _Layer, files: LabFiles) -> None:
-    """Beside a user's own builds, an archive that was not given is absent."""
+    """With a user's own builds, an archive that was not given is absent."""
     archives, version = files.hadoop_archives, VERSIONS[system]
     hadoop = _SOURCES / f"hadoop-dist/target/hadoop-{version}"
     layer.unpack(archives / f"hadoop-{system}.tar.gz", hadoop)

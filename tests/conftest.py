@@ -1,4 +1,4 @@
-"""Lets Ansible's own loader import the collections, as in a run: what was imported without it has no filters later."""
+"""Imports the collections with Ansible's own loader, as a run does: otherwise their filters are not found later."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The files of this repository, for tests that look at them as a whole."""
+"""The files of this repository, for tests that check all of them."""
 
 from __future__ import annotations
 

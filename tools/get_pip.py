@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Stand-in for the bootstrap script that ansible-test downloads: installs pip from Python's own ensurepip.
+"""Replacement for the bootstrap script that ansible-test downloads: installs pip from Python's own ensurepip.
 
-`tools/sanity.py` puts it where ansible-test looks, and only where the download is refused.
+`tools/sanity.py` puts it where ansible-test expects it, and only if the download is refused.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ BOOTSTRAP_OPTIONS = ("--no-setuptools", "--no-wheel")
 
 
 def main(arguments: list[str]) -> int:
-    """Install pip, then what `arguments` (pip's own, and options of the real script) ask for.
+    """Install pip, then the packages in `arguments` (pip's own, and options of the real script).
 
     Returns pip's exit code.
     """

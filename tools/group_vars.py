@@ -2,7 +2,7 @@
 """Writes group_vars/all.yml from roles/settings: every setting with its description, and commented out unless set.
 
 The groups are the comments and blank lines of the role's defaults; descriptions and values are those of its argument
-specs, since a default may fall back on another name besides.
+specs, since a default may also fall back on another name.
 """
 
 from __future__ import annotations
@@ -28,13 +28,13 @@ HEADER = """\
 # zookeeper_heap_mb, may be set here too: see roles/<role>/README.md.
 # `make settings` updates names and descriptions from roles/settings and keeps the values that are set here.
 """
-# A top-level variable with its value, which may go on over indented lines
+# A top-level variable with its value, which may continue over indented lines
 VARIABLE = re.compile(r"^(?P<name>\w+):.*(?:\n[ ]+.*)*", re.MULTILINE)
-# An option of an argument spec with its default, which may go on over indented lines
+# An option of an argument spec with its default, which may continue over indented lines
 DOCUMENTED = re.compile(
     r"^ {6}(?P<name>\w+):\n(?: {8}(?!default:).*\n)* {8}default:(?P<value>.*(?:\n {10}.*)*)", re.MULTILINE
 )
-# What a default is where upstream's name for the setting is not given
+# The value of a default if upstream's name for the setting is not set
 UNLESS_GIVEN = re.compile(r"\{\{ \w+ \| default\((?P<value>.*)\) \}\}")
 # A default from the table of sizes
 _SIZED = re.compile(r"(?:>-\s+|\")\{\{ __lambdafs_sized\.(?P<name>\w+) \}\}\"?")
@@ -80,7 +80,7 @@ def render(defaults: str, options: dict[str, dict[str, Any]], edited: str) -> st
 
 
 def render_from_role(edited: str) -> str:
-    """Return the content of group_vars/all.yml that the settings role asks for, with what `edited` sets."""
+    """Return the content of group_vars/all.yml for the settings role, keeping the values that `edited` sets."""
     text = ARGUMENT_SPECS.read_text(encoding="utf-8")
     documented = {found["name"]: found["value"].replace("\n" + " " * 8, "\n") for found in DOCUMENTED.finditer(text)}
     defaults = VARIABLE.sub(

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Writes requirements*.txt from requirements*.in: one lock for every supported Python.
-# Arguments are handed to uv, such as --upgrade or --upgrade-package NAME.
+# Arguments are passed to uv, such as --upgrade or --upgrade-package NAME.
 set -euo pipefail
 
 compile() {

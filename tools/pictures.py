@@ -1,6 +1,6 @@
-"""Makes the pictures of README and docs anew, from the lab: `make pictures`.
+"""Regenerates the pictures of the README and docs in the lab: `make pictures`.
 
-Runs the demo, which changes nothing where it ran before, and an experiment. The status page is drawn by Chromium, which
+Runs the demo, which changes nothing if it ran before, and an experiment. The status page is rendered by Chromium, which
 is found on PATH; CHROMIUM names another.
 """
 
@@ -25,7 +25,7 @@ ROOT = Path(__file__).resolve().parent.parent
 PICTURES = ROOT / "docs" / "pictures"
 EXPERIMENT = Path(__file__).with_suffix(".yml")
 BROWSERS = ("chromium", "chromium-browser", "google-chrome")
-# Else it looks for servers of its makers
+# Otherwise it contacts its vendor's servers
 BROWSER_OPTIONS = (
     "--headless",
     "--disable-gpu",
@@ -62,7 +62,7 @@ def terminal(output: str, title: str) -> str:
     text = Text.from_ansi("\n".join([*output.rstrip().splitlines()[-TERMINAL_LINES:], ""]))
     console = Console(record=True, file=io.StringIO(), width=max(len(line) for line in text.plain.splitlines()))
     console.print(text, soft_wrap=True)
-    # Without the fonts that it would load from elsewhere: a monospaced one of the reader's does
+    # Without the external fonts: any monospaced font of the reader works
     return re.sub(r"@font-face \{.*?\}\s*", "", console.export_svg(title=title, unique_id="demo"), flags=re.DOTALL)
 
 
@@ -76,12 +76,12 @@ def browser() -> str:
 
 
 def photograph(page: Path, picture: Path) -> None:
-    """Have Chromium draw the upper part of a page."""
+    """Take a screenshot of the upper part of a page with Chromium."""
     picture.unlink(missing_ok=True)
     with tempfile.TemporaryDirectory() as profile:
         options = [*BROWSER_OPTIONS, f"--user-data-dir={profile}", "--window-size={},{}".format(*PAGE_SIZE)]
         if os.geteuid() == 0:
-            options.append("--no-sandbox")  # as root it starts in no other way
+            options.append("--no-sandbox")  # required as root
         done = subprocess.run(
             [browser(), *options, f"--screenshot={picture}", page.as_uri()], check=False, capture_output=True, text=True
         )
@@ -90,13 +90,13 @@ def photograph(page: Path, picture: Path) -> None:
 
 
 def shrink(picture: Path, target: Path) -> None:
-    """Write a picture with few colours, which drawings have anyway."""
+    """Save a picture with a reduced palette, which is enough for drawings."""
     with Image.open(picture) as image:
         image.convert("RGB").quantize(COLOURS, dither=Image.Dither.NONE).save(target, optimize=True)
 
 
 def main() -> None:
-    """Make one picture after the other."""
+    """Generate all pictures."""
     browser()
     PICTURES.mkdir(exist_ok=True)
     demo = run(["make", "--no-print-directory", "demo"], os.environ | {"ANSIBLE_FORCE_COLOR": "true"})
@@ -105,7 +105,7 @@ def main() -> None:
     shown = subprocess.run([sys.executable, "-m", "lab", "env", "--json"], cwd=ROOT, check=True, capture_output=True)
     lab = os.environ | json.loads(shown.stdout)
     playbook = str(Path(sys.executable).with_name("ansible-playbook"))
-    # Lives as long as the lab does, so that another run finds what is measured
+    # Kept as long as the lab, so that another run reuses the measurements
     results = Path(lab["LAMBDAFS_LAB_STATE"], "pictures")
     page, drawn = results / "status.html", results / "status.png"
     run([playbook, "playbooks/status.yml", "-e", f"status_html={page}"], lab)

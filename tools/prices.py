@@ -1,7 +1,7 @@
-"""Writes the collection's list of prices anew, from AWS's own: `make prices` or `make prices FAMILIES='r7i i4i'`.
+"""Regenerates the collection's price list from AWS's: `make prices` or `make prices FAMILIES='r7i i4i'`.
 
-Needs credentials of an account and the right pricing:GetProducts. The families of instance types that the list has stay
-in it; others can be named.
+Needs AWS credentials with the permission pricing:GetProducts. The instance families in the list are kept;
+others can be added.
 """
 
 from __future__ import annotations
@@ -27,12 +27,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import
 )
 
 SOURCE = "AWS's price list, by make prices"
-# Not local zones and the like, whose names go on after the number
+# Excludes Local Zones and the like, whose names continue after the number
 REGION = re.compile(r"[a-z]{2}(?:-[a-z]+)+-[0-9]+")
 
 
 def read(client: Any, families: list[str]) -> dict[str, dict[str, Any]]:
-    """Ask AWS's price list for all regions, and return their prices."""
+    """Query AWS's price list for all regions, and return their prices."""
     regions: dict[str, dict[str, Any]] = {}
     questions: list[tuple[str, Question]] = [
         *((family, instance_question(f"{family}.large")) for family in families),
@@ -51,14 +51,14 @@ def read(client: Any, families: list[str]) -> dict[str, dict[str, Any]]:
 
 
 def render(present: str, regions: Mapping[str, Any], today: date) -> str:
-    """Return the text of the list: the comment that it begins with, then what was read."""
+    """Return the text of the list: its header comment, then the prices."""
     head = "".join(takewhile(lambda line: line.startswith(("---", "#")), present.splitlines(keepends=True)))
     content = {"date": today, "sources": [SOURCE], "regions": dict(regions)}
     return head + yaml.safe_dump(content, sort_keys=False, default_flow_style=None, width=118)
 
 
 def main() -> None:
-    """Ask AWS, and write the file."""
+    """Query AWS, and write the file."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("families", nargs="*", metavar="FAMILY", help="such as r7i")
     known = {family for prices in shipped_prices()["regions"].values() for family in prices["instances"]}

@@ -6,7 +6,7 @@ set -euo pipefail
 lock=$1
 target=$2
 
-# A setting of pip: from its environment variable, else from its configuration files; empty if unset
+# A pip setting: from its environment variable, else from its configuration files; empty if unset
 pip_setting() {
   local variable="PIP_${1//-/_}"
   variable=${variable^^}
@@ -17,7 +17,7 @@ pip_setting() {
   fi
 }
 
-# uv reads no setting of pip, so a mirror that pip uses is handed on
+# uv ignores pip's settings, so pass on the mirror that pip uses
 index=$(pip_setting index-url)
 certificates=$(pip_setting cert)
 [ -z "$index" ] || export UV_DEFAULT_INDEX=${UV_DEFAULT_INDEX:-$index}

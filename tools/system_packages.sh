@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs those packages of the given list that are missing; asks nothing of the network when none is.
+# Installs the missing packages of the given list; uses no network if none is missing.
 set -euo pipefail
 
 list=$(grep -vE '^[[:space:]]*(#|$)' "$1")

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Makes .venv and installs exactly what the given lock file lists.
-# PYTHON names the interpreter; without it the first Python 3.11 or newer is taken.
+# Creates .venv and installs exactly what the given lock file lists.
+# PYTHON names the interpreter; without it the first Python 3.11 or newer is used.
 set -euo pipefail
 
 lock=$1

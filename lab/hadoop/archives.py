@@ -1,4 +1,4 @@
-"""The archives of the stand-in, as driver_vm and hopsfs_namenode take them from a URL or a path."""
+"""The archives of the fake Hadoop, which driver_vm and hopsfs_namenode install from a URL or a path."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ BENCHMARK_JAR = "target/HopsFSBenchmark-1.0-jar-with-dependencies.jar"
 _OWN = CHECKOUT / "lab" / "hadoop"
 _FILES = _OWN / "files"
 _PACKAGE = "com/gmail/benrcarver/distributed"
-# What only this machine needs
+# Modules that VMs do not need
 _NOT_ON_VMS = {
     "action_containers.py",
     "archives.py",
@@ -46,10 +46,10 @@ _TEST_FOLDERS = {"tests", "testing", "__pycache__"}
 
 
 def contents(has_client: bool = False) -> dict[str, bytes]:
-    """Bytes of each stand-in's archive by its name.
+    """The content of each fake archive, by name.
 
     Args:
-        has_client: whether the distributions hold the stand-in for NDB's library, too.
+        has_client: whether the distributions include the fake NDB client library.
     """
     library = packing.jar(_library())
     jdk = {
@@ -79,11 +79,11 @@ def contents(has_client: bool = False) -> dict[str, bytes]:
 def write(directory: Path) -> list[str]:
     """Write the archives and their checksums as a software bundle; returns the names of those that changed.
 
-    Somebody's own builds come in the place of stand-ins. Then Java is real, too, and cannot run a stand-in's classes:
-    those archives are left out.
+    The user's own builds replace the fakes. Then Java is real, too, and cannot run fake classes:
+    those archives are skipped.
 
     Raises:
-        LabError: a variable names what cannot be used.
+        LabError: a variable names an unusable build.
     """
     builds = own_builds.of_this_process()
     directory.mkdir(parents=True, exist_ok=True)
@@ -105,7 +105,7 @@ def write(directory: Path) -> list[str]:
 
 
 def _write_checksums(directory: Path) -> None:
-    """List the archives that exist in the bundle's checksum file, unless it lists them already."""
+    """List the existing archives in the bundle's checksum file, unless it is up to date."""
     present = [directory / name for name in sorted(own_builds.VARIABLES) if (directory / name).exists()]
     text = "".join(f"{packing.checksum_file(path).read_text(encoding='ascii')}  {path.name}\n" for path in present)
     listing = directory / "SHA256SUMS"
@@ -132,7 +132,7 @@ def _distribution(system: str, version: str, library: bytes, has_client: bool) -
 
 
 def _library() -> dict[str, bytes]:
-    """The stand-in's own modules and the packages that it needs, for Python's search path."""
+    """The fake's own modules and the packages that it needs, for Python's search path."""
     files = {"lab/__init__.py": (CHECKOUT / "lab" / "__init__.py").read_bytes()}
     files |= {
         f"lab/hadoop/{path.name}": path.read_bytes() for path in _OWN.glob("*.py") if path.name not in _NOT_ON_VMS
@@ -159,7 +159,7 @@ def _bundled(name: str) -> dict[str, bytes]:
 
 
 def _program(name: str, module: str) -> dict[str, bytes]:
-    """A class that runs a module of the stand-in's library."""
+    """A class that runs a module of the fake's library."""
     text = f"# A stand-in: the program is in Hadoop's library\nimport sys\n\nfrom lab.hadoop.{module} import main\n\n"
     return {f"{_PACKAGE}/{name}.class": f"{text}sys.exit(main(sys.argv[1:]))\n".encode()}
 

@@ -1,4 +1,4 @@
-"""The class BasicTest: makes a directory and files, lists and deletes them, in a file system that is empty before."""
+"""The class BasicTest: creates, lists and deletes a directory and files in an empty file system."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def asked_number(text: str) -> int:
     """The number of files.
 
     Raises:
-        ValueError: it is no whole number from 1 to 100.
+        ValueError: it is not an integer from 1 to 100.
     """
     try:
         found = int(text.strip())
@@ -33,7 +33,7 @@ def asked_number(text: str) -> int:
 
 
 def expect(file_system: FileSystem, path: str, number: int) -> bool:
-    """List a directory and say whether it has that many entries."""
+    """List a directory and report whether it has the expected number of entries."""
     entries = file_system.listing(path)
     for entry in entries:
         print(entry["path"])
@@ -46,7 +46,7 @@ def expect(file_system: FileSystem, path: str, number: int) -> bool:
 
 
 def work(file_system: FileSystem, files: int) -> None:
-    """Make, list and delete.
+    """Create, list and delete.
 
     Raises:
         HadoopError: an operation failed.

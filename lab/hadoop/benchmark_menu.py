@@ -1,4 +1,4 @@
-"""The entries of the benchmarking utility's menu: what each asks, and which operations it makes of the answers."""
+"""The menu of the benchmarking utility: the prompts of each entry, and the operations built from the answers."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ Operation = tuple[str, str]
 Plan = Sequence[Sequence[Operation]]
 """For each thread, operations and their paths."""
 
-# The stand-in runs a small version of each benchmark
+# The fake runs a small version of each benchmark
 MOST_THREADS, MOST_OPERATIONS, MOST_TRIALS, MOST_DEPTH = 4, 8, 3, 3
 MOST_SECONDS = 120
 SHARES = {
@@ -28,10 +28,10 @@ SHARES = {
 
 
 def number(text: str, most: int) -> int:
-    """A whole number of at least 1, as far as the stand-in goes.
+    """Parse a positive integer, capped at the fake's limit.
 
     Raises:
-        ValueError: it is none.
+        ValueError: the text is not a positive integer.
     """
     if not text.strip().isdigit() or int(text) < 1:
         raise ValueError(f"Invalid argument specified: {text.strip()!r}, expected a whole number of 1 or more")
@@ -39,7 +39,7 @@ def number(text: str, most: int) -> int:
 
 
 def lines_of(path: str) -> list[str]:
-    """The paths in a file, one on a line.
+    """The paths in a file, one per line.
 
     Raises:
         ValueError: there is no such file, or it is empty.
@@ -54,7 +54,7 @@ def lines_of(path: str) -> list[str]:
 
 
 def properties_of(path: str) -> dict[str, str]:
-    """Names and values of a workload file, one pair on a line, with a colon or an equals sign.
+    """Names and values of a workload file, one pair per line, with a colon or an equals sign.
 
     Raises:
         ValueError: there is no such file.
@@ -78,7 +78,7 @@ def entries(directories: Sequence[str], operation: str, threads: int, count: int
     """New entries for each thread, spread over the directories.
 
     Args:
-        mark: what no other client's names and no earlier trial's begin with.
+        mark: a name prefix that is unique to this client and trial.
     """
     return [
         [(operation, f"{directories[(t + n) % len(directories)].rstrip('/')}/{mark}-{t}-{n}") for n in range(count)]
@@ -111,10 +111,10 @@ def bursts(properties: dict[str, str]) -> list[int]:
 
 
 def mixture(shares: dict[str, str], count: int, mark: str) -> list[Operation]:
-    """Operations of the random workload, in its shares as far as the stand-in has them.
+    """Operations of the random workload in the configured proportions, limited to those that the fake supports.
 
     Args:
-        shares: properties of the workload, percentages among them.
+        shares: properties of the workload, including the percentages.
     """
     weights = {name: float(shares.get(name) or 0) for name in SHARES}
     if not any(weights.values()):

@@ -1,4 +1,4 @@
-"""Leader and followers of a benchmark: one line of JSON for one line of JSON."""
+"""Leader and followers of a benchmark. Each request and each response is one line of JSON."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ class Leader:
 
     @property
     def followers(self) -> list[socket.socket]:
-        """The connections of those that came so far."""
+        """The followers that have connected so far."""
         with self._changed:
             return list(self._followers)
 
     def wait(self, number: int, seconds: float) -> bool:
-        """Whether that many followers came within these seconds."""
+        """Whether this many followers connected before the timeout."""
         with self._changed:
             return self._changed.wait_for(lambda: len(self._followers) >= number, seconds)
 
@@ -48,7 +48,7 @@ class Leader:
             return list(several.map(_give, self.followers, jobs))
 
     def close(self) -> None:
-        """Send the followers away."""
+        """Disconnect the followers."""
         self._socket.close()
         for connection in self.followers:
             connection.close()
@@ -67,7 +67,7 @@ class Leader:
 
 def _give(connection: socket.socket, job: Job) -> Result:
     connection.sendall(json.dumps(job.message()).encode() + b"\n")
-    # Without a buffer that another answer could stay in
+    # Unbuffered, so that no later response is left in a buffer
     with connection.makefile("rb") as stream:
         line = stream.readline()
     if not line:
@@ -78,7 +78,7 @@ def _give(connection: socket.socket, job: Job) -> Result:
 
 
 def follow(address: str, port: int) -> int:
-    """Work for a leader until it leaves; returns how many jobs there were.
+    """Work for a leader until it disconnects; returns the number of jobs.
 
     Raises:
         OSError: there is no leader.

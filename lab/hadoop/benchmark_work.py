@@ -44,7 +44,7 @@ class Job:
 
     Attributes:
         site: path of its hdfs-site.xml.
-        threads: for each thread, operations and their paths, one after the other.
+        threads: for each thread, operations and their paths, in order.
         released: for the Spotify workload, how many of its operations each thread runs in each second.
     """
 
@@ -53,13 +53,13 @@ class Job:
     released: Sequence[int] = ()
 
     def message(self) -> dict[str, Any]:
-        """The job for the wire."""
+        """The job as a message to a follower."""
         return asdict(self)
 
 
 @dataclass(frozen=True)
 class Result:
-    """What came of a job; `seconds` is how long all of it took, `records` are the successful operations."""
+    """The result of a job; `seconds` is its total duration, `records` are the successful operations."""
 
     operations: int
     seconds: float
@@ -73,7 +73,7 @@ class Result:
 
     @property
     def throughput(self) -> float:
-        """Operations in a second."""
+        """Operations per second."""
         return self.operations / self.seconds if self.seconds > 0 else 0.0
 
 
@@ -89,7 +89,7 @@ def is_lambda(site: str) -> bool:
 
 
 def run(job: Job) -> Result:
-    """Do a job. Like the utility, it prints the stack trace of a failed operation and continues."""
+    """Run a job. Like the utility, it prints the stack trace of a failed operation and continues."""
     started = time.monotonic()
     try:
         file_system = open_file_system(configuration.load(Path(job.site).parent))
@@ -138,7 +138,7 @@ def _side_by_side(file_system: FileSystem, threads: Sequence[Sequence[tuple[str,
 
 
 def _work(file_system: FileSystem, work: Sequence[tuple[str, str]]) -> Result:
-    """Operations one after the other."""
+    """Run operations sequentially."""
     errors: list[str] = []
     records: list[Record] = []
     started = time.monotonic()
@@ -155,7 +155,7 @@ def _work(file_system: FileSystem, work: Sequence[tuple[str, str]]) -> Result:
 
 
 def together(results: Sequence[Result]) -> Result:
-    """The result of several clients that worked side by side."""
+    """The combined result of several concurrent clients."""
     errors = tuple(error for result in results for error in result.errors)
     records = tuple(record for result in results for record in result.records)
     seconds = max(result.seconds for result in results)

@@ -11,7 +11,7 @@ from lab.hadoop.errors import NOT_FOUND, HadoopError
 
 
 def load(added: Path) -> Configuration:
-    """The configuration of the first directory on the class path with one, and over it an hdfs-site.xml that is added.
+    """The first configuration on the class path, overridden by an added hdfs-site.xml.
 
     Raises:
         HadoopError: there is none, or it cannot be used.

@@ -24,7 +24,7 @@ _CALL_SECONDS = 30.0
 
 
 class Caller(Protocol):
-    """Has a NameNode perform an operation."""
+    """Sends an operation to a NameNode."""
 
     name: str
 
@@ -32,14 +32,14 @@ class Caller(Protocol):
         """What the NameNode returned; raises `HadoopError`."""
 
     def prewarm(self) -> None:
-        """Have every NameNode do nothing once; raises `HadoopError`."""
+        """Send a no-op to every NameNode; raises `HadoopError`."""
 
     def close(self) -> None:
-        """Let go of what is open."""
+        """Close open connections."""
 
 
 class FileSystem:
-    """What a client does with a file system, whichever it is."""
+    """The client operations of either file system."""
 
     def __init__(self, caller: Caller) -> None:
         self._caller = caller
@@ -48,7 +48,7 @@ class FileSystem:
         return bool(self._caller.call("mkdirs", path, {}))
 
     def create(self, path: str) -> None:
-        """Make an empty file and end its writing."""
+        """Create an empty file and close it."""
         self._caller.call("create", path, {"overwrite": False})
         self._caller.call("complete", path, {})
 
@@ -70,7 +70,7 @@ class FileSystem:
 
 
 def own_address(towards: str) -> str:
-    """This machine's address on the way to a host."""
+    """This machine's source address for connections to a host."""
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
         try:
             probe.connect((towards, 9))
@@ -107,10 +107,10 @@ class LambdaCaller:
         return self._invoke(deployment, operation, {"src": path, **arguments})["RESULT"]
 
     def prewarm(self) -> None:
-        """Invoke every deployment once and see that its NameNode finds the way back.
+        """Invoke every deployment once and check that its NameNode connects back.
 
         Raises:
-            HadoopError: one does not answer, counts other deployments, or does not connect.
+            HadoopError: one does not respond, reports another number of deployments, or does not connect.
         """
         deployments = range(self._configuration.all_deployments)
         with ThreadPoolExecutor(_SEVERAL) as several:
@@ -161,7 +161,7 @@ class LambdaCaller:
 
 
 class HopsCaller:
-    """HopsFS: asks the first NameNode that answers."""
+    """HopsFS: uses the first NameNode that responds."""
 
     def __init__(self, configuration: Configuration) -> None:
         self.name = f"DFSClient_{os.getpid()}_{uuid.uuid4()}"
@@ -200,11 +200,11 @@ class HopsCaller:
 
 
 def ask(host: str, port: int, request: Mapping[str, Any]) -> dict[str, Any]:
-    """The answer of a HopsFS NameNode: one line of JSON for one line of JSON.
+    """Send one line of JSON to a HopsFS NameNode and return its response.
 
     Raises:
         OSError: it cannot be reached.
-        ValueError: its answer is none.
+        ValueError: its response is invalid.
     """
     with socket.create_connection((host, port), _CALL_SECONDS) as connection:
         connection.sendall(json.dumps(request).encode() + b"\n")
@@ -217,6 +217,6 @@ def ask(host: str, port: int, request: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def open_file_system(configuration: Configuration) -> FileSystem:
-    """A client of the file system that the configuration is of."""
+    """A client of the configured file system."""
     is_lambda = "serverless.endpoint" in configuration.properties
     return FileSystem(LambdaCaller(configuration) if is_lambda else HopsCaller(configuration))

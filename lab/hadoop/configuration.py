@@ -17,7 +17,7 @@ _CLUSTERJ = "com.mysql.clusterj"
 
 @dataclass(frozen=True)
 class NdbLogin:
-    """How NDB is reached.
+    """Connection settings for NDB.
 
     Attributes:
         host: the SQL node's address.
@@ -53,7 +53,7 @@ class Configuration:
         """A property that must not be empty.
 
         Raises:
-            HadoopError: it is, and there is no default.
+            HadoopError: it is empty, and there is no default.
         """
         value = self.properties.get(name, default).strip()
         if not value:
@@ -61,10 +61,10 @@ class Configuration:
         return value
 
     def number(self, name: str, default: int) -> int:
-        """A property that is a whole number.
+        """A property that is an integer.
 
         Raises:
-            HadoopError: it is none.
+            HadoopError: it is not an integer.
         """
         return _number(name, self.properties.get(name, str(default)))
 
@@ -82,7 +82,7 @@ class Configuration:
 
     @property
     def all_deployments(self) -> int:
-        """All actions: the deployments, and those that are there for fault tolerance."""
+        """The number of actions: the deployments plus the spares for fault tolerance."""
         if not self.flag("serverless.use-fault-tolerant-deployments", True):
             return self.deployments
         return self.deployments + self.number("serverless.num-fault-tolerant-deployments", 2)
@@ -97,7 +97,7 @@ class Configuration:
         """Host and TCP port of `fs.default.name`.
 
         Raises:
-            HadoopError: it is no hdfs URL with a port.
+            HadoopError: it is not an hdfs URL with a port.
         """
         url = self.text("fs.default.name")
         parts = urlsplit(url)
@@ -111,10 +111,10 @@ class Configuration:
 
     @property
     def login(self) -> NdbLogin:
-        """How NDB is reached.
+        """Connection settings for NDB.
 
         Raises:
-            HadoopError: an entry is missing or no number.
+            HadoopError: an entry is missing or not a number.
         """
 
         def entry(name: str) -> str:
@@ -137,7 +137,7 @@ def load(directory: Path, added: Path | None = None) -> Configuration:
     """The configuration in a directory.
 
     Args:
-        added: an hdfs-site.xml whose properties come over those of the directory, where there is such a file.
+        added: an hdfs-site.xml whose properties override those of the directory, if it exists.
 
     Raises:
         HadoopError: a file is missing or cannot be parsed.
@@ -148,7 +148,7 @@ def load(directory: Path, added: Path | None = None) -> Configuration:
     named = Path(properties.get("dfs.storage.driver.configfile") or NDB)
     if named.is_absolute() and not any(name.startswith("serverless.") for name in properties):
         raise HadoopError(NOT_FOUND, f"{named} is not on the class path, where HopsFS looks: expected a plain name")
-    # In the NameNodes' image it has a place of its own; here it lies beside the others
+    # The NameNode image has a separate path for it; here it is next to the other files
     path = named if named.is_absolute() and not (directory / named.name).exists() else directory / named.name
     return Configuration(directory, properties, parse_properties(_read(path)))
 
@@ -157,7 +157,7 @@ def parse_xml(text: str, name: str) -> dict[str, str]:
     """Name and value of each property of a Hadoop XML file.
 
     Raises:
-        HadoopError: it is no such file.
+        HadoopError: the file is invalid.
     """
     try:
         root = ElementTree.fromstring(text)  # noqa: S314
@@ -174,7 +174,7 @@ def parse_xml(text: str, name: str) -> dict[str, str]:
 
 
 def parse_properties(text: str) -> dict[str, str]:
-    """Key and value of each line of a Java properties file; values lose no spaces at their end, as in Java."""
+    """Key and value of each line of a Java properties file; values keep trailing spaces, as in Java."""
     found = {}
     for line in text.splitlines():
         stripped = line.lstrip()

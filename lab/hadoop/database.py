@@ -25,7 +25,7 @@ T = TypeVar("T")
 
 
 class Database:
-    """Connections to one SQL node, opened when they are needed and used again; for many threads."""
+    """A thread-safe pool of connections to one SQL node, opened on demand."""
 
     def __init__(self, login: NdbLogin) -> None:
         self.login = login
@@ -33,10 +33,10 @@ class Database:
         self._lock = threading.Lock()
 
     def run(self, work: Callable[[Cursor], T]) -> T:
-        """Run work in one transaction; after a temporary error it is run anew.
+        """Run work in one transaction; retries after a temporary error.
 
         Raises:
-            HadoopError: the work's own, or the SQL node refused or cannot be reached.
+            HadoopError: raised by the work, or the SQL node refused or cannot be reached.
         """
         pause = _FIRST_PAUSE
         for left in reversed(range(_ATTEMPTS)):
@@ -52,7 +52,7 @@ class Database:
         raise AssertionError("the last attempt returns or raises")
 
     def tables(self, names: Sequence[str]) -> list[str]:
-        """Those of the tables that the database does not have."""
+        """The given tables that are missing from the database."""
 
         def work(cursor: Cursor) -> set[str]:
             cursor.execute(
@@ -64,10 +64,10 @@ class Database:
         return [name for name in names if name not in found]
 
     def check_memory(self) -> None:
-        """Ask for the use of NDB's memory, as every NameNode does when it starts, and ends where it may not.
+        """Query NDB's memory usage, as every NameNode does at startup; it exits if that is denied.
 
         Raises:
-            HadoopError: the account may not, or the SQL node cannot be asked.
+            HadoopError: the account lacks the privilege, or the query failed.
         """
         self.run(
             lambda cursor: cursor.execute(
@@ -117,7 +117,7 @@ class Database:
 
     def _open(self) -> pymysql.Connection[Cursor]:
         login = self.login
-        # The server's certificate is of an authority that the image does not know
+        # The image does not trust the CA of the server's certificate
         context = ssl.create_default_context()
         context.check_hostname = False
         context.verify_mode = ssl.CERT_NONE

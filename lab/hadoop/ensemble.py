@@ -1,4 +1,4 @@
-"""λFS's tree in ZooKeeper: a session, and what is missing of the tree."""
+"""λFS's tree in ZooKeeper: a session, and a check for missing znodes."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class Ensemble:
     """One session with ZooKeeper.
 
     Raises:
-        HadoopError: no server answers in time.
+        HadoopError: no server responds in time.
     """
 
     def __init__(self, configuration: Configuration) -> None:
@@ -46,13 +46,13 @@ class Ensemble:
             ) from error
 
     def call(self, path: str, request: Callable[..., Any], *arguments: Any, **options: Any) -> Any:
-        """The answer to a request about a path.
+        """The response to a request about a path.
 
         Args:
             request: one of the client's methods that end in `_async`.
 
         Raises:
-            HadoopError: the path does not exist, or ZooKeeper cannot be asked.
+            HadoopError: the path does not exist, or the request failed.
         """
         try:
             return request(path, *arguments, **options).get(timeout=self._seconds)
@@ -67,12 +67,12 @@ class Ensemble:
             ) from error
 
     def missing(self, deployments: int) -> list[str]:
-        """Znodes that are not there, of the deployments 0 up to that number - 1."""
+        """The missing znodes of the deployments 0 to `deployments` - 1."""
         paths = [deployment_path(number, node) for number in range(deployments) for node in NODES]
         asked = [(path, self.client.exists_async(path)) for path in paths]
         return [path for path, answer in asked if self.call(path, lambda _path, answer=answer: answer) is None]
 
     def close(self) -> None:
-        """End the session, and with it what was made for it."""
+        """Close the session, which removes its ephemeral znodes."""
         self.client.stop()
         self.client.close()

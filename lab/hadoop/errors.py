@@ -1,4 +1,4 @@
-"""Errors as Hadoop shows them: the name of a Java class and a text."""
+"""Errors as Hadoop shows them: the name of a Java class and a message."""
 
 from __future__ import annotations
 

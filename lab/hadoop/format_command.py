@@ -1,4 +1,4 @@
-"""`hdfs namenode -format`: as with HopsFS, what is in NDB is removed without a question."""
+"""`hdfs namenode -format`: like HopsFS, it deletes the data in NDB without a prompt."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _exit_log = logging.getLogger("util.ExitUtil")
 def run(directory: Path) -> int:
     """Format; returns the exit status.
 
-    The status tells of a configuration that cannot be used. A failure of the storage is in the output only.
+    The status reports an invalid configuration. A storage failure appears only in the output.
     """
     _log.info("STARTUP_MSG: Starting NameNode (stand-in) with [-format]")
     try:

@@ -1,4 +1,4 @@
-"""`bin/hdfs` and `bin/hadoop`, after the shell script has looked for Java and Python."""
+"""`bin/hdfs` and `bin/hadoop`, after the shell script has located Java and Python."""
 
 from __future__ import annotations
 
@@ -36,19 +36,19 @@ class Home:
 
     @property
     def class_path(self) -> str:
-        """Where classes are looked for: the configuration, and the jars of all parts."""
+        """The class path: the configuration, and the jars of all components."""
         parts = [f"{self.path}/share/hadoop/{part}/{below}*" for part in ("common", "hdfs") for below in ("lib/", "")]
         return ":".join([str(self.conf), *parts])
 
     @property
     def pid_file(self) -> Path:
-        """Where a NameNode in the background writes its process id."""
+        """The pid file of a NameNode in the background."""
         user = os.environ.get("USER") or "root"
         return Path(os.environ.get("HADOOP_PID_DIR") or "/tmp") / f"hadoop-{user}-namenode.pid"  # noqa: S108
 
     @property
     def log_file(self) -> Path:
-        """Where it writes what it has to say."""
+        """Its log file."""
         return Path(os.environ.get("HADOOP_LOG_DIR") or self.path / "logs") / "hadoop-namenode.log"
 
 
@@ -124,7 +124,7 @@ def _running(path: Path) -> int | None:
 
 
 def _daemon(home: Home, action: str, command: str) -> int:
-    """Start, look for or stop a NameNode in the background."""
+    """Start, check or stop a NameNode in the background."""
     if command != "namenode" or action not in ("start", "status", "stop"):
         print(_USAGE, file=sys.stderr)
         return 1

@@ -1,4 +1,4 @@
-"""HopsFS's NameNode: serves one line of JSON for one line of JSON, and keeps its row in hdfs_le_descriptors."""
+"""HopsFS's NameNode: responds to each line of JSON with one line, and keeps its row in hdfs_le_descriptors."""
 
 from __future__ import annotations
 
@@ -27,9 +27,9 @@ _log = logging.getLogger("namenode.NameNode")
 
 
 def answer(namespace: Namespace, line: bytes, superuser: str) -> dict[str, Any]:
-    """The answer to one request, a line of JSON with `op`, `fsArgs`, `clientName` and `user`.
+    """The response to one request, a line of JSON with `op`, `fsArgs`, `clientName` and `user`.
 
-    All directories are the superuser's, with the permission rwxr-xr-x: nobody else writes.
+    The superuser owns all directories, with mode rwxr-xr-x, so no other user can write.
     """
     try:
         try:
@@ -65,7 +65,7 @@ class _Connection(socketserver.StreamRequestHandler):
     server: _Server
 
     def handle(self) -> None:
-        # Whoever goes away meanwhile needs no answer
+        # A client that has disconnected needs no response
         with suppress(ConnectionError):
             for line in self.rfile:
                 self.wfile.write(
@@ -74,7 +74,7 @@ class _Connection(socketserver.StreamRequestHandler):
 
 
 class Descriptor:
-    """This NameNode's row among the NameNodes: a counter that rises while it lives."""
+    """This NameNode's row in hdfs_le_descriptors, with a heartbeat counter."""
 
     def __init__(self, database: Database, address: str, port: int) -> None:
         self._database = database
@@ -83,7 +83,7 @@ class Descriptor:
         self._id = 0
 
     def enter(self) -> int:
-        """Take a number, in the place of an earlier NameNode of this address; returns the number."""
+        """Register, replacing an earlier NameNode with this address; returns the id."""
 
         def work(cursor: Cursor) -> int:
             cursor.execute("DELETE FROM hdfs_le_descriptors WHERE rpc_addresses = %s", [self._rpc])
@@ -100,7 +100,7 @@ class Descriptor:
         return self._id
 
     def beat(self) -> None:
-        """Raise the counter, and take a number again where the row is gone."""
+        """Increment the counter, and register again if the row is gone."""
 
         def work(cursor: Cursor) -> int:
             return cursor.execute("UPDATE hdfs_le_descriptors SET counter = counter + 1 WHERE id = %s", [self._id])
@@ -138,7 +138,7 @@ def run(directory: Path) -> int:
 
 
 def _check(database: Database, namespace: Namespace) -> None:
-    """A NameNode starts on a complete schema and a formatted file system only."""
+    """Check that the schema is complete and the file system is formatted."""
     database.check_memory()
     missing = database.tables(TABLES)
     if missing:
@@ -168,7 +168,7 @@ def _serve(server: _Server, descriptor: Descriptor) -> None:
         try:
             descriptor.beat()
         except HadoopError as error:
-            # NDB may come back; until then every request is answered with what is wrong
+            # NDB may recover; until then every request gets the error
             _log.error("no heartbeat: %s", error)
     server.shutdown()
     with suppress(HadoopError):

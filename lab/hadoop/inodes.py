@@ -16,7 +16,7 @@ FIRST_FREE_ID = 2
 SPREAD_DEPTH = 1
 DIRECTORY_PERMISSION = 0o755
 FILE_PERMISSION = 0o644
-# 128 MiB blocks and 3 replicas, which no block of the stand-in ever has
+# 128 MiB blocks and 3 replicas, which no block of the fake ever has
 _HEADER = (3 << 48) | 134_217_728
 COLUMNS = (
     "partition_id",
@@ -84,7 +84,7 @@ def root(user_id: int, group_id: int, now_ms: int) -> Inode:
 
 
 def child(parent: Inode, name: str, depth: int, inode_id: int, now_ms: int, client: str | None) -> Inode:
-    """A new entry of a directory: a file being written by a client, or a directory where there is none.
+    """A new entry of a directory: a file being written by a client, or a directory if there is no client.
 
     Args:
         depth: components of the entry's path; 1 or more.
@@ -110,7 +110,7 @@ def components(path: str) -> list[str]:
     """The names of an absolute path, none for the root.
 
     Raises:
-        HadoopError: the path is relative, holds `.`, `..` or `:`, or a name is too long.
+        HadoopError: the path is relative, contains `.`, `..` or `:`, or a name is too long.
     """
     names = [name for name in path.split("/") if name]
     if not path.startswith("/") or any(name in (".", "..") or ":" in name for name in names):
@@ -127,7 +127,7 @@ def parent_of(path: str) -> str:
 
 
 def java_hash(text: str) -> int:
-    """`String.hashCode()` of Java: 32 bits with a sign."""
+    """Java's `String.hashCode()`: a signed 32-bit integer."""
     value = 0
     units = text.encode("utf-16-be")
     for high, low in zip(units[::2], units[1::2], strict=True):
@@ -148,7 +148,7 @@ def deployment_of(directory: str, deployments: int) -> int:
 
 
 def status(inode: Inode, path: str) -> dict[str, Any]:
-    """What clients are told of an inode."""
+    """The status of an inode, as clients receive it."""
     return {
         "path": path,
         "fileId": inode.id,

@@ -40,7 +40,7 @@ _LATENCY_FILES = {
     "stat": (("getFileInfo",), ("STAT FILE",)),
 }
 _OUTPUT, _RANDOM_OUTPUT, _LATENCIES = Path("output"), Path("random_workload_data"), Path("latencies")
-# Headings of the tables of results. That of λFS stands above the random workload of both
+# Headings of the result tables. Both systems print λFS's above the random workload
 _LAMBDA_COLUMNS = (
     "throughput (ops/sec), cache hits, cache misses, cache hit rate, avg tcp latency, avg http latency,"
     " avg combined latency"
@@ -64,7 +64,7 @@ def parser() -> argparse.ArgumentParser:
 
 
 def read_config(text: str) -> dict[str, str]:
-    """The plain entries of config.yaml; of its list of followers, nothing is needed here."""
+    """The scalar entries of config.yaml; its list of followers is not needed here."""
     found = {}
     for line in text.splitlines():
         if line[:1].isalpha():
@@ -74,7 +74,7 @@ def read_config(text: str) -> dict[str, str]:
 
 
 def ask(question: str) -> str:
-    """The answer to a question: the next line.
+    """Print a prompt and return the next line of input.
 
     Raises:
         EOFError: there are no more lines.
@@ -193,7 +193,7 @@ class Commander:
             released=released,
         )
         self._write_records(result)
-        # HopsFS's utility has the heading of the other here, and values of its own
+        # HopsFS's utility prints λFS's heading here, with its own values
         print(_LAMBDA_COLUMNS, self._metrics(result), sep="\n")
 
     def _write_records(self, result: Result) -> None:
@@ -215,7 +215,7 @@ class Commander:
         """Run one trial.
 
         Args:
-            plan: makes the operations of one client out of a text that no other client has.
+            plan: builds the operations of one client from its unique prefix.
             alone: whether followers have nothing to do.
             released: see `Job`.
         """
@@ -239,7 +239,7 @@ class Commander:
         return f"{result.throughput:.4f} {mean:.4f} {result.seconds:.4f} 0 0.0"
 
     def _report(self, name: str, results: Sequence[Result], *, shows_throughput: bool = False) -> None:
-        """Print what came of a benchmark, and keep it in a file."""
+        """Print the results of a benchmark and save them in a file."""
         if shows_throughput:
             print("\n[THROUGHPUT]" if self._is_lambda() else "\n[THROUGHPUT ONLY]")
             print("".join(f"{result.throughput:.3f}\n" for result in results))

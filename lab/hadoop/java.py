@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A stand-in for `java` that runs the stand-in's own classes only: Python programs with the name of a class file.
+"""A fake `java` that runs only the fake Hadoop's classes: Python programs with the name of a class file.
 
 It needs nothing but Python's standard library: the archive of the JDK has it as bin/java.
 """
@@ -39,7 +39,7 @@ def parse(words: Sequence[str], environment: str = "") -> Command:
     """Parse a command line; `environment` is the variable CLASSPATH.
 
     Raises:
-        ValueError: an option lacks its value or is unknown.
+        ValueError: an option has no value or is unknown.
     """
     found = Command(class_path=environment or ".")
     left = list(words)
@@ -67,7 +67,7 @@ def parse(words: Sequence[str], environment: str = "") -> Command:
 
 
 def entries(class_path: str) -> list[Path]:
-    """Directories and jars of a class path, `dir/*` standing for the jars in it; what does not exist is left out."""
+    """Directories and jars of a class path; expands `dir/*` to its jars, and skips missing entries."""
     found: list[Path] = []
     for part in class_path.split(os.pathsep):
         if part == "*" or part.endswith("/*"):
@@ -92,7 +92,7 @@ def find(class_path: Sequence[Path], name: str) -> bytes | None:
 
 
 def main_class(jar: Path) -> str:
-    """The main class that a jar's manifest names, or an empty text."""
+    """The main class that a jar's manifest names, or an empty string."""
     if not zipfile.is_zipfile(jar):
         return ""
     with zipfile.ZipFile(jar) as opened:

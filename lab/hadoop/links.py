@@ -1,4 +1,4 @@
-"""What a λFS client needs besides its NameNodes, checked one by one before it begins."""
+"""Checks the services that a λFS client needs besides its NameNodes, before it starts."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def check(configuration: Configuration) -> None:
     """Check ZooKeeper, NDB's management servers and an SQL node.
 
     Raises:
-        HadoopError: the first one that is not as it has to be.
+        HadoopError: the first check that fails.
     """
     check_zookeeper(configuration)
     check_management(configuration.login.connectstring)
@@ -26,7 +26,7 @@ def check(configuration: Configuration) -> None:
 
 
 def check_zookeeper(configuration: Configuration) -> None:
-    """Look for the whole tree."""
+    """Check that the whole tree exists."""
     ensemble = Ensemble(configuration)
     try:
         missing = ensemble.missing(configuration.deployments)
@@ -51,7 +51,7 @@ def addresses(connectstring: str) -> list[tuple[str, int]]:
 
 
 def check_management(connectstring: str) -> None:
-    """Ask the management servers for their version; one answer is enough."""
+    """Query the management servers for their version; one response is enough."""
     failures = []
     for host, port in addresses(connectstring):
         try:
@@ -72,7 +72,7 @@ def check_management(connectstring: str) -> None:
 
 
 def check_sql(configuration: Configuration) -> None:
-    """Log in and look for the root."""
+    """Log in and check that the root inode exists."""
     database = Database(configuration.login)
     try:
         if not Namespace(database).is_formatted():

@@ -1,4 +1,4 @@
-"""The file system's tree in NDB: formatting it, looking at it, changing it."""
+"""Formats, reads and changes the file system's tree in NDB."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ SUPER_GROUP = "supergroup"
 TABLES = ("hdfs_inodes", "hdfs_variables", "hdfs_users", "hdfs_groups", "hdfs_le_descriptors")
 # Rows of hdfs_variables
 _INODE_ID, _STORAGE_INFO = 1, 4
-# Written by a format without a value, as ClusterJ leaves out what is null
+# Written by a format without a value, as ClusterJ omits null values
 _WITHOUT_VALUE = (*range(5, 9), *range(15, 25), 26, *range(29, 35), 37, 38)
 _COLUMNS = ", ".join(inodes.COLUMNS)
 _LOCK = " FOR UPDATE"
@@ -34,13 +34,13 @@ def now_ms() -> int:
 
 
 class Namespace:
-    """The tree of one database; for many threads."""
+    """The tree of one database; thread-safe."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
 
     def format(self, cluster_id: str) -> int:
-        """Remove everything that was there and write a new root; returns how many inodes were removed."""
+        """Delete all data and write a new root; returns the number of deleted inodes."""
         tables = self._database.run(_tables_to_format)
         removed = 0
         # Table by table, as a transaction has a limited number of operations
@@ -55,7 +55,7 @@ class Namespace:
         return self._database.run(lambda cursor: bool(_find(cursor, inodes.ROOT_PARTITION, inodes.ROOT_PARENT_ID, "")))
 
     def status(self, path: str) -> dict[str, Any] | None:
-        """What is known of a path, or None where there is nothing."""
+        """The status of a path, or None if it does not exist."""
         names = inodes.components(path)
 
         def work(cursor: Cursor) -> dict[str, Any] | None:
@@ -68,7 +68,7 @@ class Namespace:
         """The entries of a directory by name, or the file itself.
 
         Raises:
-            HadoopError: there is nothing.
+            HadoopError: the path does not exist.
         """
         names = inodes.components(path)
 
@@ -84,10 +84,10 @@ class Namespace:
         return self._database.run(work)
 
     def mkdirs(self, path: str) -> bool:
-        """Make a directory and those above it; true where it exists already.
+        """Create a directory and its parents; also true if it exists already.
 
         Raises:
-            HadoopError: a file is in the way.
+            HadoopError: a component of the path is a file.
         """
         names = inodes.components(path)
 
@@ -98,7 +98,7 @@ class Namespace:
         return self._database.run(work)
 
     def create(self, path: str, client: str, overwrite: bool) -> dict[str, Any]:
-        """Make an empty file that a client writes, and the directories above it.
+        """Create an empty file that is open for a client, and its parent directories.
 
         Raises:
             HadoopError: the path exists.
@@ -121,10 +121,10 @@ class Namespace:
         return self._database.run(work)
 
     def complete(self, path: str, client: str) -> bool:
-        """End the writing of a file.
+        """Close a file that is being written.
 
         Raises:
-            HadoopError: there is no file that this client writes.
+            HadoopError: this client does not have the file open.
         """
         names = inodes.components(path)
 
@@ -145,7 +145,7 @@ class Namespace:
         return self._database.run(work)
 
     def delete(self, path: str, recursive: bool) -> bool:
-        """Remove a path; false where there is nothing.
+        """Remove a path; false if it does not exist.
 
         Raises:
             HadoopError: it is a directory that is not empty, and not `recursive`; or the root.
@@ -170,7 +170,7 @@ class Namespace:
         return self._database.run(work)
 
     def _walk(self, cursor: Cursor, names: Sequence[str]) -> list[Inode]:
-        """The root and what follows on the way along these names, as far as it exists."""
+        """The inodes from the root along these names, up to the first that is missing."""
         root = _find(cursor, inodes.ROOT_PARTITION, inodes.ROOT_PARENT_ID, "")
         if root is None:
             raise HadoopError(IO, f"{self._database.login}: NameNode is not formatted, hdfs_inodes has no root inode")
@@ -186,11 +186,11 @@ class Namespace:
         return found
 
     def _directories(self, cursor: Cursor, names: Sequence[str]) -> Inode:
-        """The directory of these names, made where it is missing; its row stays locked until the transaction's end."""
+        """The directory with this path, created if missing; its row stays locked until the transaction ends."""
         found = self._walk(cursor, names)
         last = _locked(cursor, found[-1])
         for depth in range(len(found), len(names) + 1):
-            # Another client may have made it since
+            # Another client may have created it in the meantime
             there = _find(cursor, inodes.partition(last.id, names[depth - 1], depth), last.id, names[depth - 1], _LOCK)
             last = there or self._add(cursor, last, names[depth - 1], depth, None)
             if not last.is_dir:
@@ -284,7 +284,7 @@ def _count(cursor: Cursor, parent: Inode, change: int) -> None:
 
 
 def _take_id(cursor: Cursor) -> int:
-    """A number that no inode has; others wait for theirs until the transaction's end."""
+    """Allocate an unused inode id; other allocations wait until the transaction ends."""
     cursor.execute("SELECT value FROM hdfs_variables WHERE id = %s FOR UPDATE", [_INODE_ID])
     row = cursor.fetchone()
     if row is None:

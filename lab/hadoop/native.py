@@ -11,7 +11,7 @@ LIBRARY = "libndbclient.so"
 
 
 def check() -> None:
-    """Look for the library as Hadoop's scripts have Java look: in JAVA_LIBRARY_PATH and the distribution.
+    """Search for the library where Hadoop's scripts do: in JAVA_LIBRARY_PATH and the distribution.
 
     Raises:
         HadoopError: it is in neither.

@@ -1,4 +1,4 @@
-"""What a NameNode can be asked for: the name of an operation and its arguments, as they come over the wire."""
+"""The operations of a NameNode, by the names and arguments of the wire protocol."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from lab.hadoop.errors import ILLEGAL, HadoopError
 from lab.hadoop.namespace import Namespace
 
 Arguments = Mapping[str, Any]
-# Does nothing but bring the NameNode to life
+# A no-op that only starts the NameNode
 PREWARM = "prewarm"
 
 
@@ -53,7 +53,7 @@ def writes(name: str) -> bool:
 
 
 def perform(namespace: Namespace, name: str, arguments: Arguments, client: str) -> Any:
-    """Do it; returns what the client is answered.
+    """Perform the operation; returns the result for the client.
 
     Raises:
         HadoopError: the operation is unknown or failed.

@@ -1,4 +1,4 @@
-"""Builds of λFS and HopsFS that somebody has, in the place of the stand-ins: variables of the environment name them."""
+"""The user's own builds of λFS and HopsFS, which replace the fakes. Environment variables name them."""
 
 from __future__ import annotations
 
@@ -35,14 +35,14 @@ _GLIBC = {"debian12": MOST_GLIBC, "debian13": 41}
 
 @dataclass(frozen=True)
 class Build:
-    """A folder, an archive or a jar, and the archive of the lab that it comes in the place of."""
+    """A directory, an archive or a jar, and the lab's archive that it replaces."""
 
     archive: str
     path: Path
 
     @property
     def signature(self) -> str:
-        """What changes with the content, as far as sizes and times tell."""
+        """A hash of the files' names, sizes and modification times."""
         files = sorted(self.path.rglob("*")) if self.path.is_dir() else [self.path]
         digest = hashlib.sha256(str(self.path).encode())
         for file in files:
@@ -51,10 +51,10 @@ class Build:
         return digest.hexdigest()
 
     def folder(self) -> Path:
-        """The build as a folder: itself, or the archive, unpacked into the cache.
+        """The build as a directory: itself, or the archive, unpacked into the cache.
 
         Raises:
-            LabError: it is not what its variable is for.
+            LabError: it is not the kind of build that its variable expects.
         """
         found = self.path if self.path.is_dir() else self._unpacked()
         program = _PROGRAMS.get(self.archive)
@@ -79,7 +79,7 @@ class Build:
         return target
 
     def place(self, directory: Path) -> bool:
-        """Bring it into the directory of the lab's archives, with its checksum; returns whether it was not there."""
+        """Put it into the lab's archive directory, with its checksum; returns whether anything changed."""
         target = directory / self.archive
         note = note_of(target)
         if target.exists() and note.exists() and note.read_text(encoding="ascii") == self.signature:
@@ -87,7 +87,7 @@ class Build:
         note.unlink(missing_ok=True)
         partial = target.with_name(f".{target.name}.partial")
         if self.path.is_dir():
-            # Once a lab: speed counts for more than size
+            # Runs once per lab, so speed matters more than size
             command = [
                 "tar",
                 "-I",
@@ -115,12 +115,12 @@ class Build:
 
 
 def note_of(archive: Path) -> Path:
-    """The file that says which build an archive was made of; a stand-in's has none."""
+    """The file that records which build an archive was created from; a fake archive has none."""
     return archive.with_name(f".{archive.name}.source")
 
 
 def remove(archive: Path) -> bool:
-    """Remove an archive with what belongs to it; returns whether there was one."""
+    """Remove an archive and its companion files; returns whether it existed."""
     found = archive.exists()
     for path in (archive, packing.checksum_file(archive), note_of(archive)):
         path.unlink(missing_ok=True)
@@ -128,7 +128,7 @@ def remove(archive: Path) -> bool:
 
 
 def find(environment: Mapping[str, str]) -> dict[str, Build]:
-    """The builds that variables name, by the archives that they replace; with one of a file system, Java 8, too.
+    """The builds that variables name, by the archives that they replace; a file system build also adds Java 8.
 
     Raises:
         LabError: a path does not exist, there is no Java 8, or nothing that needs the rest.
@@ -162,7 +162,7 @@ def of_this_process() -> dict[str, Build]:
 
 
 def check(vm: str) -> None:
-    """Check the builds of this process before anything is made of them.
+    """Check the builds of this process before they are used.
 
     Args:
         vm: what VMs run, as `LAMBDAFS_LAB_VM` names it.

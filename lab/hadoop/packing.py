@@ -1,4 +1,4 @@
-"""Archives whose bytes depend on their content alone."""
+"""Reproducible archives: their bytes depend only on their content."""
 
 from __future__ import annotations
 
@@ -67,12 +67,12 @@ def _info(name: str, mode: int, kind: bytes) -> tarfile.TarInfo:
 
 
 def checksum_file(path: Path) -> Path:
-    """The file that holds an archive's SHA-256, in 64 digits."""
+    """The file that contains an archive's SHA-256, as 64 hex digits."""
     return path.with_name(f"{path.name}.sha256")
 
 
 def write(path: Path, content: bytes) -> bool:
-    """Write an archive and its checksum where they are not there already; returns whether they were not."""
+    """Write an archive and its checksum unless they are up to date; returns whether they changed."""
     digest = hashlib.sha256(content).hexdigest()
     if _holds(path, digest):
         return False
@@ -84,7 +84,7 @@ def write(path: Path, content: bytes) -> bool:
 
 
 def _holds(path: Path, digest: str) -> bool:
-    """Whether an archive and its checksum are there and fit."""
+    """Whether an archive and its checksum exist and match."""
     try:
         noted = checksum_file(path).read_text(encoding="utf-8")
         return noted == digest == hashlib.sha256(path.read_bytes()).hexdigest()

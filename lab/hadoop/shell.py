@@ -16,7 +16,7 @@ COMMANDS = ("-ls", "-mkdir", "-touchz", "-put", "-rm", "-test")
 
 
 class _Options(argparse.ArgumentParser):
-    """A parser that raises where it cannot go on."""
+    """An argument parser that raises instead of exiting."""
 
     def error(self, message: str) -> NoReturn:
         raise ValueError(f"{self.prog}: {message}")
@@ -26,7 +26,7 @@ def parse(words: Sequence[str]) -> tuple[str, argparse.Namespace]:
     """The command and its options and paths.
 
     Raises:
-        ValueError: there is no such command, or not with these words.
+        ValueError: the command or its arguments are invalid.
     """
     if not words or words[0] not in COMMANDS:
         raise ValueError(f"{words[0] if words else 'nothing'}: Unknown command, expected one of {', '.join(COMMANDS)}")
@@ -98,7 +98,7 @@ def _remove(file_system: FileSystem, options: argparse.Namespace) -> int:
 
 
 def _write(file_system: FileSystem, command: str, paths: Sequence[str]) -> int:
-    """Files without content: of the names given, or of local files."""
+    """Create empty files with the given names, or with those of local files."""
     if command == "-touchz":
         for path in paths:
             file_system.create(path)

@@ -14,7 +14,7 @@ _LINE_SECONDS = 5.0
 
 
 class TcpServer:
-    """Listens on the first free port from a given one upward, and keeps who connected for which request.
+    """Listens on the first free port from a given one upward, and records who connected for which request.
 
     Raises:
         HadoopError: no port is free.
@@ -28,13 +28,13 @@ class TcpServer:
         threading.Thread(target=self._serve, daemon=True).start()
 
     def greeter(self, request: str, seconds: float) -> int | None:
-        """Deployment of the NameNode that connected for a request, or None where none did within these seconds."""
+        """Deployment of the NameNode that connected for a request, or None if none did before the timeout."""
         with self._changed:
             self._changed.wait_for(lambda: request in self._greeted, seconds)
             return self._greeted.get(request)
 
     def close(self) -> None:
-        """Listen no more."""
+        """Stop listening."""
         with suppress(OSError):
             self._socket.shutdown(socket.SHUT_RDWR)
         self._socket.close()
@@ -48,7 +48,7 @@ class TcpServer:
             threading.Thread(target=self._hear, args=[connection], daemon=True).start()
 
     def _hear(self, connection: socket.socket) -> None:
-        # Whoever else connects, and says something else, is of no interest
+        # Ignore connections that send anything else
         with connection, suppress(OSError, ValueError, KeyError, TypeError):
             connection.settimeout(_LINE_SECONDS)
             with connection.makefile("rb") as stream:

@@ -1,4 +1,4 @@
-"""Who uses the file system, as Hadoop finds out where nothing else is set up."""
+"""The current user, as Hadoop determines it by default."""
 
 from __future__ import annotations
 

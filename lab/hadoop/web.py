@@ -15,7 +15,7 @@ from lab.hadoop.errors import CONNECT, REMOTE, HadoopError
 
 _SHOWN = 300
 _FIRST_PAUSE = 0.2
-# The proxy answers these while what is behind it is not there
+# The proxy returns these while its backend is unavailable
 _LATER = (429, 502, 503, 504)
 
 
@@ -26,7 +26,7 @@ class Web:
         self._endpoint = configuration.text("serverless.endpoint")
         self._seconds = configuration.number("serverless.http.timeout", 20)
         self._retries = configuration.number("serverless.http.maxretries", 3)
-        # As λFS does: any certificate will do, and no proxy is used
+        # As λFS does: any certificate is accepted, and no proxy is used
         context = ssl.create_default_context()
         context.check_hostname = False
         context.verify_mode = ssl.CERT_NONE
@@ -35,10 +35,10 @@ class Web:
         )
 
     def invoke(self, deployment: int, value: Mapping[str, Any]) -> dict[str, Any]:
-        """The NameNode's answer.
+        """The NameNode's response.
 
         Raises:
-            HadoopError: there is no such action, nobody answers, or the answer is no NameNode's.
+            HadoopError: there is no such action, no response, or a response that is not from a NameNode.
         """
         url = f"{self._endpoint}{deployment}?blocking=true"
         pause = _FIRST_PAUSE

@@ -1,4 +1,4 @@
-"""Mends for what moto does otherwise than AWS; one file for each area."""
+"""Patches for the differences between moto and AWS; one file for each area."""
 
 from __future__ import annotations
 
@@ -32,6 +32,6 @@ _AREAS = (
 
 @cache
 def apply() -> None:
-    """Mend moto in this process, once."""
+    """Patch moto in this process, once."""
     for area in _AREAS:
         import_module(f"{__name__}.{area}").apply()

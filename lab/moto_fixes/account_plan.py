@@ -34,7 +34,7 @@ def _plan_state() -> tuple[str, dict[str, str]]:
 
 
 def apply() -> None:
-    """Answer GetAccountPlanState, which moto lacks, and refuse launches as the plan does."""
+    """Implement GetAccountPlanState, which moto lacks, and reject launches as the plan does."""
     original_call = DomainDispatcherApplication.__call__
     original_run = InstanceBackend.run_instances
 

@@ -1,4 +1,4 @@
-"""Addresses: real errors, AWS's reserved ones, one book of what is taken, and nothing on the internet."""
+"""IP addresses: AWS's errors and reserved addresses, one allocation table, and no routable public address."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ ELASTIC = ipaddress.IPv4Network("198.51.100.0/24")
 
 
 def is_reserved(subnet: ipaddress.IPv4Network, address: ipaddress.IPv4Address) -> bool:
-    """Whether AWS keeps the address for itself: the first four and the last of a subnet."""
+    """Whether AWS reserves the address: the first four and the last of a subnet."""
     place = int(address) - int(subnet.network_address)
     return place < RESERVED_AT_START or address == subnet.broadcast_address
 
 
 def next_free(subnet: ipaddress.IPv4Network, taken: Collection[str], after: str | None) -> str | None:
-    """The next free address after the one last given out, from the start again at the end; None if all are taken."""
+    """The next free address after the last allocated one, wrapping around; None if all are in use."""
     size = subnet.num_addresses
     first = RESERVED_AT_START if after is None else int(ipaddress.IPv4Address(after)) - int(subnet.network_address) + 1
     for step in range(size):
@@ -41,7 +41,7 @@ def next_free(subnet: ipaddress.IPv4Network, taken: Collection[str], after: str 
 
 
 def taken_addresses(subnet: Subnet) -> set[str]:
-    """Every address of the subnet that an interface or anything else holds."""
+    """Every address of the subnet that is in use, by an interface or anything else."""
     taken = set(subnet._subnet_ips)
     for interface in list(subnet.ec2_backend.enis.values()):
         if interface.subnet.id == subnet.id:
@@ -51,7 +51,7 @@ def taken_addresses(subnet: Subnet) -> set[str]:
 
 
 def give_address(self: Subnet, instance: Any) -> str:
-    """Stands in for Subnet.get_available_subnet_ip."""
+    """Replaces Subnet.get_available_subnet_ip."""
     kept = {str(address) for address in self._reserved_ips}
     taken = taken_addresses(self) | kept
     address = next_free(ipaddress.IPv4Network(self.cidr), taken, getattr(self, "lab_last_given", None))
@@ -66,7 +66,7 @@ def give_address(self: Subnet, instance: Any) -> str:
 
 
 def request_address(self: Subnet, ip: str, instance: Any) -> None:
-    """Stands in for Subnet.request_ip."""
+    """Replaces Subnet.request_ip."""
     subnet = ipaddress.IPv4Network(self.cidr)
     try:
         address = ipaddress.IPv4Address(ip)
@@ -82,12 +82,12 @@ def request_address(self: Subnet, ip: str, instance: Any) -> None:
 
 
 def release_in_subnet(self: Subnet, ip: str) -> None:
-    """Stands in for Subnet.del_subnet_ip."""
+    """Replaces Subnet.del_subnet_ip."""
     self._subnet_ips.pop(ip, None)
 
 
 def elastic_address(in_use: Collection[str]) -> str:
-    """A free address of the documentation range, which is routed nowhere."""
+    """A free address of the documentation range, which is not routable."""
     address = next_free(ELASTIC, in_use, None)
     if address is None:
         raise ec2_error("AddressLimitExceeded", "The maximum number of addresses has been reached.")
@@ -95,13 +95,13 @@ def elastic_address(in_use: Collection[str]) -> str:
 
 
 def _assign_public_address(self: NetworkInterface) -> None:
-    """Stands in for NetworkInterface.check_auto_public_ip: the public address is the private one."""
+    """Replaces NetworkInterface.check_auto_public_ip: the public address is the private one."""
     if str(self.public_ip_auto_assign).lower() == "true":
         self.public_ip = self.private_ip_address
 
 
 def _association(self: NetworkInterface) -> dict[str, Any]:
-    """Stands in for NetworkInterface.association: an instance is reached by its private address only."""
+    """Replaces NetworkInterface.association: an instance is reached by its private address only."""
     if not self.public_ip:
         return {}
     shown = self.private_ip_address if self.instance else self.public_ip
@@ -118,7 +118,7 @@ def _association(self: NetworkInterface) -> dict[str, Any]:
 
 
 def apply() -> None:
-    """Mend subnets, network interfaces and Elastic IP addresses."""
+    """Patch subnets, network interfaces and Elastic IP addresses."""
     replace(Subnet, "get_available_subnet_ip", give_address)
     replace(Subnet, "request_ip", request_address)
     replace(Subnet, "del_subnet_ip", release_in_subnet)
@@ -130,7 +130,7 @@ def apply() -> None:
 
 
 def _mend_reservations() -> None:
-    """Reservations of addresses have tags."""
+    """Add tags to address reservations."""
     original_init = SubnetCidrReservation.__init__
 
     def init(self: Any, *args: Any, **kwargs: Any) -> None:
@@ -177,7 +177,7 @@ def _mend_interfaces() -> None:
 
 
 def is_being_detached(interface: Any) -> bool:
-    """Whether an interface was taken from its instance a moment ago, and still counts as in use."""
+    """Whether an interface was detached from its instance a moment ago, and still counts as in use."""
     since = getattr(interface, "lab_detached", None)
     return since is not None and utcnow() - since < DETACHMENT
 

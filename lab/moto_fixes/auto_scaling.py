@@ -1,6 +1,6 @@
-"""Auto-scaling groups: spread over their subnets, by the template's right version, in service when the VM is.
+"""Auto Scaling groups: spread over subnets, launch the right template version, report InService once a VM runs.
 
-Instance refreshes, which moto does not have, replace one VM after the other.
+Also adds instance refreshes, which moto lacks. They replace one VM at a time.
 """
 
 from __future__ import annotations
@@ -38,12 +38,12 @@ _IN_USE = (
 
 
 def least_used(subnet_ids: list[str], in_use: list[str]) -> str:
-    """The subnet with the fewest instances, the first of equals."""
+    """The subnet with the fewest instances, the first in a tie."""
     return min(subnet_ids, key=lambda subnet_id: (in_use.count(subnet_id), subnet_ids.index(subnet_id)))
 
 
 def shown_lifecycle(stored: str, instance_state: str) -> str:
-    """The life cycle state that AWS shows for a member whose VM is in `instance_state`."""
+    """The lifecycle state that AWS shows for a member whose VM is in `instance_state`."""
     if instance_state in ("shutting-down", "terminated"):
         return "Terminating"
     if stored == "InService" and instance_state == "pending":
@@ -58,7 +58,7 @@ class Refresh:
     Args:
         group: name of the group.
         left: ids of the instances that are still to be replaced, in order.
-        total: how many they were in the beginning.
+        total: the initial number of instances to replace.
     """
 
     group: str
@@ -83,12 +83,12 @@ class Refresh:
         }
 
     def end(self, status: str) -> None:
-        """Let the refresh have ended."""
+        """Finish the refresh."""
         self.status, self.end_time = status, utcnow()
 
 
 def _launch(self: Any, count_needed: int, propagated_tags: dict[str, str]) -> None:
-    """Stands in for FakeAutoScalingGroup.replace_autoscaling_group_instances."""
+    """Replaces FakeAutoScalingGroup.replace_autoscaling_group_instances."""
     tags = {**self.instance_tags, **propagated_tags, ASG_NAME_TAG: self.name}
     subnet_ids = self.vpc_zone_identifier.split(",") if self.vpc_zone_identifier else []
     template = self.ec2_launch_template
@@ -120,15 +120,15 @@ def _launch(self: Any, count_needed: int, propagated_tags: dict[str, str]) -> No
 
 
 def _active(self: Any) -> list[InstanceState]:
-    """Stands in for FakeAutoScalingGroup.active_instances: members on their way in count, and on their way out too.
+    """Replaces FakeAutoScalingGroup.active_instances: launching and terminating members count too.
 
-    Those are to be replaced when the group is told of their end.
+    Terminating members are replaced when the group is notified of their termination.
     """
     return [member for member in self.instance_states if member.__dict__["lifecycle_state"] in ("InService", "Pending")]
 
 
 def _template_now(self: Any) -> dict[str, Any] | None:
-    """The template and the number of the version that the group launches by."""
+    """The launch template and the version number that the group currently uses."""
     template = self.ec2_launch_template
     if template is None:
         return None
@@ -193,7 +193,7 @@ def _describe_refreshes(self: Any) -> ActionResult:
 
 
 def settle() -> None:
-    """Go on with every refresh: where all members are in service, the next old one is terminated and replaced."""
+    """Advance every refresh: once all members are in service, replace the next outdated one."""
     for account in list(autoscaling_backends.values()):
         for backend in list(account.values()):
             for refresh in _refreshes(backend):
@@ -225,7 +225,7 @@ def _disable_metrics(self: Any) -> ActionResult:
 
 
 def apply() -> None:
-    """Mend auto-scaling groups."""
+    """Patch Auto Scaling groups."""
     replace(FakeAutoScalingGroup, "replace_autoscaling_group_instances", _launch)
     replace(FakeAutoScalingGroup, "active_instances", _active)
     FakeAutoScalingGroup.template_now = _template_now  # type: ignore[attr-defined]

@@ -24,5 +24,5 @@ def _get_console_output(self: Any) -> ActionResult:
 
 
 def apply() -> None:
-    """Mend the console output."""
+    """Patch the console output."""
     replace(General, "get_console_output", _get_console_output)

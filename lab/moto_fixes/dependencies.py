@@ -1,4 +1,4 @@
-"""What is in use cannot be deleted."""
+"""Dependency violations: a resource that is in use cannot be deleted."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def _vpc_is_used(backend: Any, vpc_id: str) -> bool:
 
 
 def apply() -> None:
-    """Mend the deletion of subnets, security groups and VPCs, and the detachment of internet gateways."""
+    """Patch the deletion of subnets, security groups and VPCs, and the detachment of internet gateways."""
     original_subnet = SubnetBackend.delete_subnet
     original_group = SecurityGroupBackend._delete_security_group
     original_named = SecurityGroupBackend.delete_security_group

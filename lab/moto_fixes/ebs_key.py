@@ -13,7 +13,7 @@ from lab.moto_fixes.patching import replace
 
 
 def apply() -> None:
-    """Answer GetEbsDefaultKmsKeyId, and mark the key that EBS creates as managed by AWS."""
+    """Implement GetEbsDefaultKmsKeyId, and mark the key that EBS creates as managed by AWS."""
 
     def create_default_key(self: Any) -> str:
         arn = str(original_create(self))

@@ -1,4 +1,4 @@
-"""EKS access entries: which IAM principal is whom in the cluster."""
+"""EKS access entries: map IAM principals to identities in the cluster."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ def delete(call: Call) -> dict[str, Any]:
 
 
 def associate(call: Call) -> dict[str, Any]:
-    """AssociateAccessPolicy; an association that is there gets the new scope."""
+    """AssociateAccessPolicy; an existing association gets the new scope."""
     entry, params = _found(call), call.params
     names = {"clusterName": call.cluster.name}
     arn, scope = params["policyArn"], params["accessScope"]
@@ -136,17 +136,17 @@ def policy_arns() -> set[str]:
 
 
 def has_entries(cluster: Cluster) -> bool:
-    """Whether access entries count in the cluster."""
+    """Whether the cluster's authentication mode uses access entries."""
     return bool(cluster.shown["accessConfig"]["authenticationMode"] != "CONFIG_MAP")
 
 
 def has_config_map(cluster: Cluster) -> bool:
-    """Whether the aws-auth ConfigMap counts in the cluster."""
+    """Whether the cluster's authentication mode uses the aws-auth ConfigMap."""
     return bool(cluster.shown["accessConfig"]["authenticationMode"] != "API")
 
 
 def bootstrap(cluster: Cluster) -> None:
-    """Give the creator and the node groups' roles the entries that EKS makes by itself."""
+    """Give the creator and the node groups' roles the entries that EKS creates automatically."""
     if not has_entries(cluster):
         return
     if cluster.admin and cluster.creator not in cluster.entries:
@@ -163,13 +163,13 @@ def bootstrap(cluster: Cluster) -> None:
 
 
 def admit_nodes(cluster: Cluster, role_arn: str) -> None:
-    """Make the access entry of a node role, if there is none."""
+    """Create the access entry of a node role, if there is none."""
     if has_entries(cluster) and role_arn not in cluster.entries:
         cluster.entries[role_arn] = _entry(cluster, role_arn, "EC2_LINUX", [], None, {})
 
 
 def can_join(cluster: Cluster, role_arn: str) -> bool:
-    """Whether the nodes of a role get into the cluster: the aws-auth ConfigMap takes no role with a path."""
+    """Whether nodes with this role can join the cluster: the aws-auth ConfigMap accepts no role with a path."""
     return role_arn in cluster.entries or role_arn.partition(":role/")[2].count("/") == 0
 
 

@@ -74,7 +74,7 @@ def list_names(call: Call) -> dict[str, Any]:
 
 
 def update(call: Call) -> dict[str, Any]:
-    """UpdateAddon: what the request leaves out stays, but for the role, which is taken away (as EKS does it)."""
+    """UpdateAddon: omitted settings are kept, except the role, which is removed (as in EKS)."""
     cluster, params = call.cluster, call.params
     addon = eks_store.get_addon(cluster, params["addonName"])
     names = {"clusterName": cluster.name, "addonName": addon.name}

@@ -1,4 +1,4 @@
-"""The lab's EKS in the place of moto's: routes and operations."""
+"""The lab's EKS API, which replaces moto's: routes and operations."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ OPERATIONS: dict[str, Operation] = {
 
 
 def apply() -> None:
-    """Put the lab's operations in the place of moto's, and route every path of the API to them."""
+    """Replace moto's operations with the lab's, and route every API path to them."""
     for name, operation in OPERATIONS.items():
         setattr(EKSResponse, xform_name(name), _method(operation))
     urls.url_paths["{0}/(?P<rest>.+)$"] = EKSResponse.dispatch

@@ -12,7 +12,7 @@ MOST_RESULTS = 100
 
 @dataclass(frozen=True)
 class Call:
-    """A call: who asks for what, where.
+    """A call: its account, Region, caller and parameters.
 
     Attributes:
         caller: ARN of the IAM principal that makes the call.
@@ -25,7 +25,7 @@ class Call:
 
     @property
     def cluster(self) -> eks_store.Cluster:
-        """The cluster that the call names; EKS's error where there is none."""
+        """The cluster that the call names; raises EKS's error if it does not exist."""
         return eks_store.get_cluster(
             self.account, self.region, str(self.params.get("clusterName") or self.params["name"])
         )

@@ -1,4 +1,4 @@
-"""EKS clusters: made, described, updated, deleted; CREATING and DELETING last until the control plane has followed."""
+"""EKS cluster operations. CREATING and DELETING last until the control plane has started or stopped."""
 
 from __future__ import annotations
 
@@ -196,7 +196,7 @@ def list_tags(call: Call) -> dict[str, Any]:
 
 
 def cluster_logging(asked: dict[str, Any]) -> list[dict[str, Any]]:
-    """The whole logging configuration: what is asked for, and all other log types off (as they are by default)."""
+    """The full logging configuration: the requested log types, and all others disabled (the default)."""
     enabled = {kind for setup in asked.get("clusterLogging") or [] if setup.get("enabled") for kind in setup["types"]}
     groups = [
         {"types": [kind for kind in LOG_TYPES if kind in enabled], "enabled": True},
@@ -206,7 +206,7 @@ def cluster_logging(asked: dict[str, Any]) -> list[dict[str, Any]]:
 
 
 def _write_logs(cluster: Cluster) -> None:
-    """Make the log group of the control plane where it logs anything; nothing of EKS ever deletes it."""
+    """Create the control plane's log group if any logging is enabled; EKS never deletes it."""
     logs = logs_backends[cluster.account][cluster.region]
     name = f"/aws/eks/{cluster.name}/cluster"
     if cluster.shown["logging"]["clusterLogging"][0]["enabled"] and name not in logs.groups:
@@ -214,7 +214,7 @@ def _write_logs(cluster: Cluster) -> None:
 
 
 def issuer(region: str) -> str:
-    """An OIDC issuer's URL for a new cluster. Nobody ever connects to it."""
+    """An OIDC issuer's URL for a new cluster. Nothing connects to it."""
     return f"https://oidc.eks.{region}.amazonaws.com/id/{uuid.uuid4().hex.upper()}"
 
 
@@ -265,7 +265,7 @@ def _network(call: Call, asked: dict[str, Any]) -> dict[str, Any]:
 
 
 def _service_range(asked: dict[str, Any], call: Call, vpc_id: str) -> str:
-    """The address range of services: what is asked for, else the one of EKS's two that the VPC does not use."""
+    """The service CIDR: the requested one, else whichever of EKS's two defaults the VPC does not use."""
     vpc = ipaddress.IPv4Network(ec2_backends[call.account][call.region].get_vpc(vpc_id).cidr_block)
     if cidr := asked.get("serviceIpv4Cidr"):
         if ipaddress.IPv4Network(cidr).overlaps(vpc):
@@ -276,7 +276,7 @@ def _service_range(asked: dict[str, Any], call: Call, vpc_id: str) -> str:
 
 
 def _security_group(call: Call, name: str, vpc_id: str) -> str:
-    """The cluster security group, which EKS makes and owns."""
+    """The cluster security group, which EKS creates and owns."""
     ec2 = ec2_backends[call.account][call.region]
     group = ec2.create_security_group(
         f"eks-cluster-sg-{name}-{group_suffix(name, vpc_id)}",

@@ -150,9 +150,9 @@ def scaling(asked: dict[str, int], current: dict[str, int], names: dict[str, str
     """The whole scaling configuration after a request.
 
     Args:
-        asked: members of the request.
+        requested: members of the request.
         current: the configuration so far; empty for a new group, which by default has 2 nodes.
-        names: what an error names.
+        names: resource names for error messages.
     """
     if current:
         merged = {**current, **asked}
@@ -173,7 +173,7 @@ def scaling(asked: dict[str, int], current: dict[str, int], names: dict[str, str
 
 
 def checked_taints(taints: list[dict[str, str]], names: dict[str, str]) -> list[dict[str, str]]:
-    """The taints, refused where the effect is none of EKS's."""
+    """The taints; raises EKS's error for an unknown effect."""
     for taint in taints:
         if taint.get("effect") not in TAINT_EFFECTS:
             raise invalid_parameter(f"Taint effect {taint.get('effect')} is invalid", **names)

@@ -14,7 +14,7 @@ from moto.iam.models import iam_backends
 
 from lab.moto_fixes.eks_store import invalid_parameter
 
-# Seconds until EKS knows a new role, and in what words it says so before, each in its turn
+# Seconds until a new role has propagated to EKS, and the messages that EKS returns in turn until then
 UNKNOWN_SECONDS = float(os.environ.get("LAMBDAFS_LAB_ROLE_SECONDS", "0"))
 UNKNOWN = (
     "Error in role params",
@@ -28,7 +28,7 @@ _wordings = itertools.cycle(UNKNOWN)
 
 
 def check_role(arn: str, service: str) -> None:
-    """EKS's error unless the role exists, is known by now, and trusts the service."""
+    """Raise EKS's error unless the role exists, has propagated, and trusts the service."""
     role = find_role(arn)
     if role is not None and utcnow() - role.create_date < timedelta(seconds=UNKNOWN_SECONDS):
         raise invalid_parameter(next(_wordings).format(arn=arn))
@@ -102,14 +102,14 @@ def _matches(operator: str, wanted: str, claim: str | None) -> bool:
 
 
 def listed(value: Any) -> list[Any]:
-    """A policy's value, which may be one or a list, as a list."""
+    """A policy value, which may be a scalar or a list, as a list."""
     if value is None:
         return []
     return value if isinstance(value, list) else [value]
 
 
 def permits(iam: Any, role: Any, action: str) -> bool:
-    """Whether a role's policies, attached or inline, allow an action on anything at all.
+    """Whether a role's policies, attached or inline, allow an action on any resource.
 
     Args:
         iam: moto's IAM backend of the role's account.

@@ -1,4 +1,4 @@
-"""What the lab's EKS knows: clusters with their node groups, add-ons, access entries and updates.
+"""The state of the lab's EKS: clusters with their node groups, add-ons, access entries and updates.
 
 The API's operations read and write these objects; the lab's Kubernetes side follows them and settles their states.
 All of it is guarded by the lab's one lock.
@@ -41,7 +41,7 @@ class Update:
 
 @dataclass
 class NodeGroup:
-    """A managed node group; `shown` holds what DescribeNodegroup answers."""
+    """A managed node group; `shown` is what DescribeNodegroup returns."""
 
     shown: Shown
     since: datetime = field(default_factory=now)
@@ -57,7 +57,7 @@ class Addon:
     """An add-on.
 
     Attributes:
-        keeps_objects: DeleteAddon was called with `preserve`: what it put into the cluster stays.
+        keeps_objects: DeleteAddon was called with `preserve`: its Kubernetes objects are kept.
     """
 
     shown: Shown
@@ -83,10 +83,10 @@ class Cluster:
     """A cluster.
 
     Attributes:
-        creator: ARN of the IAM principal that made it.
+        creator: ARN of the IAM principal that created it.
         address: private address of its control plane, that of a network interface in one of its subnets.
         interface_ids: network interfaces of the control plane.
-        admin: the cluster's creator is its administrator though no access entry says so (mode CONFIG_MAP).
+        admin: the cluster's creator is its administrator without an access entry (mode CONFIG_MAP).
     """
 
     account: str
@@ -108,7 +108,7 @@ class Cluster:
 
     @property
     def key(self) -> str:
-        """A name that no other cluster of the lab has, fit for a directory."""
+        """A name that is unique in the lab and valid as a directory name."""
         return f"{self.account}.{self.region}.{self.name}"
 
     @property
@@ -142,12 +142,12 @@ def by_key(key: str) -> Cluster | None:
 
 
 def add(cluster: Cluster) -> None:
-    """Remember a new cluster."""
+    """Store a new cluster."""
     _clusters[cluster.account, cluster.region, cluster.name] = cluster
 
 
 def forget(cluster: Cluster) -> None:
-    """A deleted cluster is gone."""
+    """Remove a deleted cluster."""
     _clusters.pop((cluster.account, cluster.region, cluster.name), None)
 
 
@@ -157,7 +157,7 @@ def find(account: str, region: str, name: str) -> Cluster | None:
 
 
 def get_cluster(account: str, region: str, name: str) -> Cluster:
-    """The cluster of that name; EKS's error where there is none."""
+    """The cluster of that name; raises EKS's error if it does not exist."""
     cluster = find(account, region, name)
     if cluster is None:
         raise not_found(f"No cluster found for name: {name}.", clusterName=name)
@@ -165,21 +165,21 @@ def get_cluster(account: str, region: str, name: str) -> Cluster:
 
 
 def get_node_group(cluster: Cluster, name: str) -> NodeGroup:
-    """The node group of that name; EKS's error where there is none."""
+    """The node group of that name; raises EKS's error if it does not exist."""
     if name not in cluster.node_groups:
         raise not_found(f"No node group found for name: {name}.", clusterName=cluster.name, nodegroupName=name)
     return cluster.node_groups[name]
 
 
 def get_addon(cluster: Cluster, name: str) -> Addon:
-    """The add-on of that name; EKS's error where there is none."""
+    """The add-on of that name; raises EKS's error if it does not exist."""
     if name not in cluster.addons:
         raise not_found(f"No addon: {name} found in cluster: {cluster.name}", clusterName=cluster.name, addonName=name)
     return cluster.addons[name]
 
 
 def require_active(cluster: Cluster) -> None:
-    """EKS's error unless the cluster is ACTIVE (an update of it may be under way)."""
+    """Raise EKS's error unless the cluster is ACTIVE (an update of it may be in progress)."""
     if cluster.status not in ("ACTIVE", "UPDATING"):
         raise invalid_request(f"Cluster '{cluster.name}' is not in ACTIVE status", clusterName=cluster.name)
 
@@ -187,7 +187,7 @@ def require_active(cluster: Cluster) -> None:
 def new_update(
     cluster: Cluster, kind: str, params: dict[str, Any], owner: Cluster | NodeGroup | Addon | None = None
 ) -> Update:
-    """Begin an update; it ends when the Kubernetes side has followed.
+    """Begin an update; it finishes when the Kubernetes side has applied it.
 
     Args:
         kind: type of update, such as `ConfigUpdate`.
@@ -212,14 +212,14 @@ def new_update(
 
 
 def finish_updates(owner: Cluster | NodeGroup | Addon, status: str = "Successful") -> None:
-    """End the updates of a resource that are under way."""
+    """Finish a resource's updates that are in progress."""
     for update in owner.pending_updates:
         update.shown["status"] = status
     owner.pending_updates.clear()
 
 
 def tagged(cluster: Cluster) -> Iterator[Shown]:
-    """Everything of a cluster that has tags, the cluster first."""
+    """All taggable resources of a cluster, the cluster first."""
     yield cluster.shown
     for group in cluster.node_groups.values():
         yield group.shown
@@ -235,29 +235,29 @@ def arn_of(shown: Shown) -> str:
 
 
 def not_found(message: str, **names: str) -> ResourceNotFoundException:
-    """EKS's answer 404."""
+    """EKS's 404 error."""
     return ResourceNotFoundException(message=message, **names)
 
 
 def in_use(message: str, **names: str) -> ResourceInUseException:
-    """EKS's answer 409."""
+    """EKS's 409 error."""
     return ResourceInUseException(message=message, **names)
 
 
 def invalid_parameter(message: str, **names: str) -> InvalidParameterException:
-    """EKS's answer 400 to a parameter that cannot be used."""
+    """EKS's 400 error for an invalid parameter."""
     return InvalidParameterException(message=message, **names)
 
 
 class UnsupportedAvailabilityZoneException(EKSError):
-    """EKS's answer 400 to subnets in a zone where it has no control plane."""
+    """EKS's 400 error for subnets in an Availability Zone without control planes."""
 
     TYPE = "UnsupportedAvailabilityZoneException"
     STATUS = 400
 
 
 def unsupported_zone(cluster: str, zone: str, valid: list[str]) -> UnsupportedAvailabilityZoneException:
-    """EKS's answer to a cluster that asks for a control plane in such a zone."""
+    """EKS's error for a cluster that requests such a zone."""
     return UnsupportedAvailabilityZoneException(
         message=f"Cannot create cluster '{cluster}' because {zone}, the targeted availability zone, does not currently "
         "have sufficient capacity to support the cluster. Retry and choose from these availability zones: "
@@ -268,5 +268,5 @@ def unsupported_zone(cluster: str, zone: str, valid: list[str]) -> UnsupportedAv
 
 
 def invalid_request(message: str, **names: str) -> InvalidRequestException:
-    """EKS's answer 400 to a request that does not fit the state."""
+    """EKS's 400 error for a request that is invalid in the current state."""
     return InvalidRequestException(message=message, **names)

@@ -1,4 +1,4 @@
-"""EKS updates: what is under way, and how it ended."""
+"""EKS updates: their status and their result."""
 
 from __future__ import annotations
 
@@ -26,6 +26,6 @@ def list_ids(call: Call) -> dict[str, Any]:
 
 
 def _belongs(update: eks_store.Update, params: dict[str, Any]) -> bool:
-    """Whether an update is one of the resource that the call names."""
+    """Whether an update belongs to the resource that the call names."""
     wanted = (params.get("nodegroupName") or "", params.get("addonName") or "")
     return (update.node_group, update.addon) == wanted

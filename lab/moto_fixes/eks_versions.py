@@ -19,7 +19,7 @@ EXTENDED = timedelta(days=365)
 
 @dataclass(frozen=True)
 class Version:
-    """A Kubernetes version on a given day; `status` as in the member versionStatus of EKS's answer."""
+    """A Kubernetes version on a given day; `status` as in the member versionStatus of EKS's response."""
 
     name: str
     status: str
@@ -38,7 +38,7 @@ def versions(now: datetime) -> list[Version]:
 
 
 def offered(now: datetime) -> list[str]:
-    """The versions with which a cluster can be made, the newest first."""
+    """The versions with which a cluster can be created, the newest first."""
     return [version.name for version in versions(now) if version.status != "UNSUPPORTED"]
 
 

@@ -1,4 +1,4 @@
-"""Who makes a request: GetCallerIdentity and everything else that asks it says the same."""
+"""The identity of a caller, consistent between GetCallerIdentity and all other operations."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ _ASSUMED = re.compile(r"arn:(?P<partition>[^:]+):sts::(?P<account>\d+):assumed-r
 
 
 def operator_arn(account: str = DEFAULT_ACCOUNT_ID) -> str:
-    """The IAM user that stands behind every access key that moto did not make."""
+    """The IAM user for every access key that moto did not create."""
     return f"arn:aws:iam::{account}:user/{OPERATOR}"
 
 
 def caller_arn(access_key: str) -> str:
-    """The ARN that GetCallerIdentity answers to a user of that access key."""
+    """The ARN that GetCallerIdentity returns for that access key."""
     role = _assumed_role(access_key)
     if role is not None:
         return role.arn
@@ -33,7 +33,7 @@ def caller_arn(access_key: str) -> str:
 
 
 def principal_arn(arn: str) -> str:
-    """The IAM principal behind a caller: of an assumed role's session the role itself, with its path."""
+    """The IAM principal behind a caller: for an assumed-role session, the role itself, with its path."""
     assumed = _ASSUMED.fullmatch(arn)
     if assumed is None:
         return arn
@@ -43,7 +43,7 @@ def principal_arn(arn: str) -> str:
 
 
 def secret_of(access_key: str) -> str | None:
-    """The secret of an access key that moto made, or None where any secret is accepted."""
+    """The secret of an access key that moto created, or None if any secret is accepted."""
     role = _assumed_role(access_key)
     if role is not None:
         return str(role.secret_access_key)
@@ -63,7 +63,7 @@ def _assumed_role(access_key: str) -> AssumedRole | None:
 
 
 def apply() -> None:
-    """Mend the answer to callers whose access key moto did not make."""
+    """Patch the identity of callers whose access key moto did not create."""
     original = STSBackend.get_caller_identity
 
     def get_caller_identity(self: Any, access_key_id: str, region: str) -> tuple[str, str, str]:

@@ -46,12 +46,12 @@ def images_of(region: str) -> list[dict[str, str]]:
 
 
 def snapshot_gib(image: Any) -> int:
-    """The least size of an image's root volume, in GiB."""
+    """The minimum size of an image's root volume, in GiB."""
     return SNAPSHOT_GIB.get(image.owner_id, 8)
 
 
 def check_root_volume(image: Any, mappings: Iterable[Mapping[str, Any]]) -> None:
-    """EC2's error where a launch asks for a root volume that does not take the image."""
+    """Raise EC2's error if a launch requests a root volume that is smaller than the image's snapshot."""
     least = snapshot_gib(image)
     for mapping in mappings:
         size = int((mapping.get("Ebs") or {}).get("VolumeSize") or least)
@@ -63,13 +63,13 @@ def check_root_volume(image: Any, mappings: Iterable[Mapping[str, Any]]) -> None
 
 
 def _mappings(self: Any) -> list[dict[str, Any]]:
-    """Stands in for Ami.block_device_mappings."""
+    """Replaces Ami.block_device_mappings."""
     disk = {"SnapshotId": self.ebs_snapshot.id, "VolumeSize": snapshot_gib(self), "VolumeType": "gp3"}
     return [{"DeviceName": self.root_device_name, "Ebs": {**disk, "DeleteOnTermination": True}}]
 
 
 def _load(self: Any) -> None:
-    """Stands in for AmiBackend._load_amis."""
+    """Replaces AmiBackend._load_amis."""
     for image in images_of(self.region_name):
         self.amis[image["ami_id"]] = Ami(
             self,
@@ -88,6 +88,6 @@ def _load(self: Any) -> None:
 
 
 def apply() -> None:
-    """Mend the list of images."""
+    """Patch the list of images."""
     replace(AmiBackend, "_load_amis", _load)
     replace(Ami, "block_device_mappings", property(_mappings))

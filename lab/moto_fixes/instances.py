@@ -1,4 +1,4 @@
-"""Instances: each change of state begins with the API call and ends when the container has followed."""
+"""Instances: each state transition starts with the API call and finishes when the container has reached the state."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def find(instance_id: str) -> Instance | None:
 
 
 def as_vm(instance: Instance) -> Vm:
-    """What the controller has to know of an instance."""
+    """The controller's view of an instance."""
     pair = instance.ec2_backend.key_pairs.get(instance.key_name)
     address = str(instance.nics[0].private_ip_address)
     return Vm(
@@ -58,7 +58,7 @@ def hostname(address: str) -> str:
 
 
 def finish_start(instance: Instance, host_keys: list[str]) -> None:
-    """The container runs and its sshd answers."""
+    """The container runs and its sshd responds."""
     if instance.state == "pending":
         instance.lab_host_keys = host_keys  # type: ignore[attr-defined]
         _FINISHERS["start"](instance)
@@ -78,7 +78,7 @@ def finish_stop(instance: Instance) -> None:
 
 
 def finish_termination(instance: Instance) -> None:
-    """The container is gone: only now are address, interface and volumes given back."""
+    """The container is gone: only now are address, interface and volumes released."""
     if instance.state == "shutting-down":
         reason = instance.state_reason
         _FINISHERS["terminate"](instance)
@@ -87,7 +87,7 @@ def finish_termination(instance: Instance) -> None:
 
 
 def _detach_kept_interfaces(instance: Instance) -> None:
-    """Make interfaces that outlive the instance available again; the instance still knows what it had."""
+    """Make interfaces that outlive the instance available again; the instance keeps its list of them."""
     had = dict(instance.nics)
     for interface in had.values():
         if interface.id in instance.ec2_backend.enis:
@@ -96,7 +96,7 @@ def _detach_kept_interfaces(instance: Instance) -> None:
 
 
 def give_up(instance: Instance, message: str) -> None:
-    """The lab cannot run the instance: it ends as `terminated`, and its StateReason says why."""
+    """Terminate an instance that the lab cannot run, with the cause in its StateReason."""
     set_state(instance, "shutting-down")
     instance.state_reason = StateReason(f"{LAB_REASON} {message}", "Server.InternalError")
 
@@ -152,7 +152,7 @@ def _reboot(self: Instance) -> None:
 
 
 def _keep_addresses(self: Instance) -> None:
-    """Stands in for Instance.__del__, which gave back addresses that others may hold by then."""
+    """Replaces Instance.__del__, which releases addresses that may already be in use again."""
 
 
 def _none_after_termination(original: property) -> property:
@@ -163,14 +163,14 @@ def _none_after_termination(original: property) -> property:
 
 
 def _cpu_options(self: Instance) -> dict[str, int]:
-    """What counts against the quota of vCPUs."""
+    """The CPU options, which count against the vCPU quota."""
     found = INSTANCE_TYPES.get(self.instance_type, {}).get("VCpuInfo", {})
     threads = found.get("DefaultThreadsPerCore", 1)
     return {"CoreCount": found.get("DefaultVCpus", 1) // threads, "ThreadsPerCore": threads}
 
 
 def apply() -> None:
-    """Mend the life cycle of instances."""
+    """Patch the instance lifecycle."""
     original_init = Instance.__init__
 
     def init(self: Instance, *args: Any, **kwargs: Any) -> None:

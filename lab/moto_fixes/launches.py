@@ -1,4 +1,4 @@
-"""RunInstances: all or nothing, with everything that a launch template asks for."""
+"""RunInstances: atomic, and with all settings of a launch template."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from lab.moto_fixes.patching import replace
 
 
 def from_template(template: dict[str, Any], request: dict[str, Any]) -> dict[str, Any]:
-    """What a launch template adds to a request that does not say it itself.
+    """The launch template's values for the parameters that a request omits.
 
     Args:
         template: the data of a launch template's version.
@@ -23,7 +23,7 @@ def from_template(template: dict[str, Any], request: dict[str, Any]) -> dict[str
     """
     added: dict[str, Any] = {}
     interface: dict[str, Any] = next(iter(template.get("NetworkInterfaces") or []), {})
-    # Else moto makes a root volume of its own first, which nothing deletes
+    # Otherwise moto first creates its own root volume, which is never deleted
     if not request.get("block_device_mappings") and template.get("BlockDeviceMappings"):
         added["block_device_mappings"] = template["BlockDeviceMappings"]
     if not request.get("metadata_options") and template.get("MetadataOptions"):
@@ -42,20 +42,20 @@ def from_template(template: dict[str, Any], request: dict[str, Any]) -> dict[str
 
 
 def delete_with_instance(interfaces: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Interfaces made by a launch are deleted with the instance unless the request says otherwise."""
+    """Interfaces created by a launch are deleted with the instance unless the request says otherwise."""
     return [
         entry if entry.get("NetworkInterfaceId") else {"DeleteOnTermination": True, **entry} for entry in interfaces
     ]
 
 
 def default_subnet(subnets: dict[str, Any], zone: str | None) -> str | None:
-    """The id of the default VPC's subnet in a zone, in the first zone if none is asked for, or None."""
+    """The id of the default VPC's subnet in a zone, in the first zone if none is requested, or None."""
     subnet = subnets.get(zone or min(subnets, default=""))
     return str(subnet.id) if subnet else None
 
 
 def apply() -> None:
-    """Mend launches."""
+    """Patch launches."""
     original_run = InstanceBackend.run_instances
     original_interfaces = Instance.prep_nics
 

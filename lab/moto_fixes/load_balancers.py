@@ -1,4 +1,4 @@
-"""Classic load balancers: interfaces in their subnets while they exist, and names that no public resolver knows."""
+"""Classic load balancers: interfaces in their subnets while they exist, and names that do not resolve publicly."""
 
 from __future__ import annotations
 
@@ -25,12 +25,12 @@ def dns_name(name: str, region: str, is_internal: bool) -> str:
 
 
 def address_of(balancer: Any) -> str:
-    """The private address at which a load balancer answers: that of its first interface."""
+    """The private address at which a load balancer listens: that of its first interface."""
     return str(getattr(balancer, INTERFACES)[0].private_ip_address)
 
 
 def apply() -> None:
-    """Mend making and deleting."""
+    """Patch creation and deletion."""
     original_create = ELBBackend.create_load_balancer
     original_delete = ELBBackend.delete_load_balancer
 

@@ -1,4 +1,4 @@
-"""Policies that AWS manages, which moto only knows when it is told to."""
+"""AWS managed policies, which moto loads only on request."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from lab.moto_fixes.patching import replace
 
 
 def apply() -> None:
-    """Let every IAM that moto makes from now on know them; they are read once for each partition and account."""
+    """Add them to every new IAM backend of moto; they are loaded once for each partition and account."""
     os.environ["MOTO_IAM_LOAD_MANAGED_POLICIES"] = "true"
     known: dict[tuple[str, str], list[ManagedPolicy]] = {}
 
     def fresh(self: IAMBackend) -> list[ManagedPolicy]:
-        """Copies, since a policy counts what it is attached to."""
+        """Copies, since a policy counts its attachments."""
         key = (self.region_name, self.account_id)
         if key not in known:
             known[key] = original(self)

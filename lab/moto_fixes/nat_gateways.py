@@ -1,4 +1,4 @@
-"""NAT gateways: pending and deleting take time, filters filter, and a deleted one lets go of its address."""
+"""NAT gateways: pending and deleting take time, filters work, and deletion releases the address."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ PENDING_SECONDS = float(os.environ.get("LAMBDAFS_LAB_NAT_SECONDS", "8"))
 
 
 def next_state(state: str, seconds: float, pending_seconds: float) -> str:
-    """The state of a gateway that has been in `state` for so many seconds; deleting takes half as long as making."""
+    """The state of a gateway that has been in `state` for so many seconds; deleting takes half as long as creating."""
     if state == "pending" and seconds >= pending_seconds:
         return "available"
     if state == "deleting" and seconds >= pending_seconds / 2:
@@ -26,7 +26,7 @@ def next_state(state: str, seconds: float, pending_seconds: float) -> str:
 
 
 def settle(now: datetime) -> None:
-    """Let every gateway whose time has come change its state."""
+    """Advance the state of every gateway that is due."""
     for account in list(ec2_backends.values()):
         for backend in list(account.values()):
             for gateway in list(backend.nat_gateways.values()):
@@ -48,7 +48,7 @@ def _settle_one(gateway: Any, now: datetime) -> None:
 
 
 def apply() -> None:
-    """Mend NAT gateways."""
+    """Patch NAT gateways."""
     original_init = NatGateway.__init__
     original_describe = NatGatewayBackend.describe_nat_gateways
 

@@ -1,4 +1,4 @@
-"""EC2 instances of EKS nodes: in the API as any other, but no container runs for them."""
+"""EC2 instances of EKS nodes: visible in the API like any other, but no container runs for them."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def is_node(instance: Instance) -> bool:
 
 
 def of_group(cluster: Cluster, group: NodeGroup) -> list[Any]:
-    """The instances of a node group that are not on their way out, the oldest first."""
+    """The instances of a node group that are not terminating, the oldest first."""
     wanted = (cluster.key, group.shown["nodegroupArn"])
     return [
         instance
@@ -33,7 +33,7 @@ def of_group(cluster: Cluster, group: NodeGroup) -> list[Any]:
 
 
 def launch(cluster: Cluster, group: NodeGroup, number: int) -> None:
-    """Start so many nodes of a group, spread over its subnets."""
+    """Launch this many nodes of a group, spread over its subnets."""
     ec2 = ec2_backends[cluster.account][cluster.region]
     image = images.image_id(cluster.region, next(iter(images.UBUNTU)))
     for _ in range(number):
@@ -83,7 +83,7 @@ def end(instance: Any) -> None:
 
 
 def settle() -> None:
-    """Finish the termination of nodes that somebody terminated through EC2's API."""
+    """Finish the termination of nodes that were terminated through EC2's API."""
     for instance in instances.all_instances():
         if is_node(instance) and instance.state == "shutting-down":
             instances.finish_termination(instance)

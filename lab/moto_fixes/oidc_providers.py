@@ -1,4 +1,4 @@
-"""IAM OIDC providers: client ids are added and removed, lists are lists, what is not there cannot be deleted."""
+"""IAM OIDC providers: add and remove client ids, parse list parameters, and reject deleting a missing provider."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def _remove(self: Any) -> ActionResult:
 
 
 def apply() -> None:
-    """Mend the providers."""
+    """Patch the providers."""
     for name, method in (
         ("add_client_id_to_open_id_connect_provider", _add),
         ("remove_client_id_from_open_id_connect_provider", _remove),

@@ -1,4 +1,4 @@
-"""Replacing a part of moto, loudly where moto no longer has it."""
+"""Replaces parts of moto, and fails if a part no longer exists."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from lab.errors import LabError
 
 
 def replace(owner: Any, name: str, substitute: Any) -> Any:
-    """Put `substitute` in the place of an attribute of a class or module; returns what was there.
+    """Replace an attribute of a class or module with `substitute`; returns the original.
 
     Raises:
-        LabError: the owner has no such attribute, so the installed moto is another one.
+        LabError: the owner has no such attribute, so the installed moto is an unsupported version.
     """
     if not hasattr(owner, name):
         raise LabError(

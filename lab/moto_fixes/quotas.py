@@ -1,4 +1,4 @@
-"""Service quotas of EC2, which moto does not know."""
+"""Service quotas of EC2, which moto lacks."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def ec2_quota(code: str, region: str) -> dict[str, Any] | None:
 
 
 def apply() -> None:
-    """Mend Service Quotas."""
+    """Patch Service Quotas."""
     original = ServiceQuotasBackend.get_service_quota
 
     def get_service_quota(self: Any, service_code: str, quota_code: str) -> dict[str, Any]:

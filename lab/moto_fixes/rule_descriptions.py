@@ -1,4 +1,4 @@
-"""Updating the descriptions of security group rules answers with `Return`, which amazon.aws reads."""
+"""Updating the descriptions of security group rules returns `Return`, which amazon.aws reads."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from lab.moto_fixes.patching import replace
 
 
 def apply() -> None:
-    """Fix the answers for both directions."""
+    """Fix the responses for both directions."""
     for direction in ("ingress", "egress"):
         _answer_true(f"update_security_group_rule_descriptions_{direction}")
 

@@ -8,5 +8,5 @@ SPELLINGS = {"nat": "natgateway", "eipalloc": "elastic-ip"}
 
 
 def apply() -> None:
-    """Mend the names of resource types."""
+    """Patch the names of resource types."""
     EC2_PREFIX_TO_RESOURCE.update(SPELLINGS)

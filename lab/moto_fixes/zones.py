@@ -1,4 +1,4 @@
-"""Availability zones: an account whose first zone is one without EKS, and subnets that EKS refuses for it."""
+"""Availability Zones: an account whose first zone has no EKS, so EKS rejects subnets in it."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ WITHOUT_EKS = frozenset({"use1-az3", "usw1-az2", "cac1-az3"})
 
 
 def apply() -> None:
-    """Let the first name of the lab's region be such a zone, as AWS does it for some accounts."""
+    """Map the first zone name of the lab's Region to such a zone, as AWS does for some accounts."""
     zones = sorted(RegionsAndZonesBackend.zones[REGION], key=lambda zone: str(zone.name))
     barred = next(zone for zone in zones if zone.zone_id in WITHOUT_EKS)
     zones[0].zone_id, barred.zone_id = barred.zone_id, zones[0].zone_id

@@ -1,5 +1,5 @@
 ---
-- name: The cluster serves
+- name: The cluster serves requests
   ansible.builtin.import_playbook: verify/serves.yml
 
 - name: A writer runs during the remaining tests
@@ -17,10 +17,10 @@
 - name: The management server may lose its disk
   ansible.builtin.import_playbook: verify/manager_lost.yml
 
-- name: Data nodes are restarted one after the other
+- name: Data nodes are restarted one at a time
   ansible.builtin.import_playbook: verify/rolling_restart.yml
 
-- name: A data node and the management server may die meanwhile
+- name: A data node and the management server may die during the restart
   ansible.builtin.import_playbook: verify/restart_killed.yml
 
 - name: Runs may be killed

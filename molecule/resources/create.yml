@@ -32,7 +32,7 @@
         cap_add: [SYS_PTRACE] # root of a VM has it, and needrestart needs it
         network: "molecule-{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
         ip: "{{ item.ip }}"
-        # In podman's common one all containers share what a single process would get of the processors
+        # In podman's common cgroup, all containers share the CPU weight of a single process
         cgroup_parent: "{{ '/' if manager.stdout == 'cgroupfs' else omit }}"
         state: started
       loop: "{{ molecule_yml.platforms }}"

@@ -10,7 +10,7 @@ platforms:
   - name: zookeeper-2
     image: *image
     ip: 10.77.0.12
-  # Stands alone, and gets ZooKeeper from an archive
+  # Standalone; installs ZooKeeper from an archive
   - name: zookeeper-archive
     image: *image
     ip: 10.77.0.20

@@ -1,8 +1,8 @@
 ---
-- name: The ensemble serves
+- name: The ensemble serves requests
   ansible.builtin.import_playbook: verify/serves.yml
 
-- name: The ensemble survives its leader
+- name: The ensemble survives the loss of its leader
   ansible.builtin.import_playbook: verify/leader_killed.yml
 
 - name: Settings are rolled out

@@ -1,5 +1,5 @@
 ---
-# What a deployment has in AWS, without its VMs' software
+# A deployment's AWS resources, without the software on its VMs
 - name: Check the account
   hosts: localhost
   connection: local
@@ -7,5 +7,5 @@
   roles:
     - role: lambdafs.cluster.preflight
 
-- name: Make or change it
+- name: Create or update the resources
   ansible.builtin.import_playbook: ../../playbooks/provision.yml

@@ -1,4 +1,4 @@
-"""Reads the command that an error message advises, as a user would."""
+"""Parses the commands that error messages suggest, as a user would read them."""
 
 from __future__ import annotations
 

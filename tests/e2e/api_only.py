@@ -42,7 +42,7 @@ def endpoint() -> Iterator[str]:
 
 @pytest.fixture
 def environment(endpoint: str, tmp_path: Path) -> dict[str, str]:
-    """What ansible-playbook needs to work on that API, and on no other cluster's files."""
+    """The environment for ansible-playbook to use that API, and no other cluster's files."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith(("AWS_", "ANSIBLE_", "LAMBDAFS_"))}
     return kept | {
         "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
@@ -58,7 +58,7 @@ def environment(endpoint: str, tmp_path: Path) -> dict[str, str]:
 
 @pytest.fixture
 def account(endpoint: str) -> Account:
-    """An account with another cluster and a VPC of somebody else in it."""
+    """An account that contains another cluster and a foreign VPC."""
     urllib.request.urlopen(urllib.request.Request(f"{endpoint}/moto-api/reset", method="POST")).close()  # noqa: S310
     session = boto3.Session("testing-key-id", "testing-secret-key", region_name="us-east-1")
     clients = [session.client(service, endpoint_url=endpoint) for service in ("ec2", "autoscaling")]

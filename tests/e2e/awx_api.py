@@ -1,7 +1,7 @@
-"""A stand-in for AWX's REST API: keeps what the modules of awx.awx write, and refuses what AWX refuses.
+"""A fake of AWX's REST API: stores what the modules of awx.awx write, and rejects what AWX rejects.
 
 Lists with filters, objects with ids, associations, surveys and project updates are those of /api/v2. Secrets come back
-as `$encrypted$`. A project knows its playbooks when its first update is done.
+as `$encrypted$`. A project lists its playbooks once its first update is done.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ SURVEY_TYPES = {"text", "textarea", "password", "integer", "float", "multiplecho
 
 
 class Refused(Exception):
-    """An answer with status 400."""
+    """A response with status 400."""
 
     def __init__(self, **reasons: Any) -> None:
         super().__init__(str(reasons))
@@ -38,7 +38,7 @@ class Refused(Exception):
 
 @dataclass
 class Controller:
-    """What AWX has, by endpoint and id."""
+    """AWX's objects, by endpoint and id."""
 
     playbooks: set[str]
     objects: dict[str, dict[int, dict[str, Any]]] = field(default_factory=dict)
@@ -102,7 +102,7 @@ class Controller:
     def read(self, endpoint: str, number: int) -> dict[str, Any]:
         item = self.objects[endpoint][number]
         if endpoint == "project_updates" and item["status"] == "running":
-            # Whoever asks a second time finds it done
+            # The second poll finds it finished
             self.objects[endpoint][number] = item | {"status": "successful"}
             self.objects["projects"][item["project"]]["scm_revision"] = "0123abc"
         return item
@@ -135,7 +135,7 @@ def without_secrets(item: dict[str, Any]) -> dict[str, Any]:
 
 
 class Handler(BaseHTTPRequestHandler):
-    """Requests of the modules."""
+    """Handles the modules' requests."""
 
     controller: Controller
 
@@ -194,12 +194,12 @@ class Handler(BaseHTTPRequestHandler):
         return self._list([{"id": number} for number in associated])
 
     def log_message(self, *_args: Any) -> None:
-        """Nothing on the terminal."""
+        """Suppress the request log."""
 
 
 @contextmanager
 def running_controller(root: Path) -> Iterator[tuple[str, Controller]]:
-    """The address of a controller whose projects hold the playbooks of `root`, and the controller."""
+    """The address of a controller whose projects contain the playbooks of `root`, and the controller."""
     playbooks = {str(path.relative_to(root)) for path in [*root.glob("*.yml"), *root.glob("playbooks/*.yml")]}
     controller = Controller(playbooks)
     handler = type("OwnHandler", (Handler,), {"controller": controller})

@@ -1,6 +1,6 @@
-"""Jobs and inventory syncs as AWX runs them, without AWX: by ansible-runner, from what the role `awx` hands to it.
+"""Jobs and inventory syncs as AWX runs them, without AWX: by ansible-runner, from what the role `awx` passes to it.
 
-Each has a directory, a home and processes of its own, and all of them end with it. Its SSH key is in an agent alone.
+Each has a directory, a home and processes of its own, and all of them end with it. Its SSH key is only in an agent.
 """
 
 from __future__ import annotations
@@ -61,7 +61,7 @@ CONTAINER = ("unshare", "--pid", "--fork", "--kill-child", "--mount-proc")
 
 @dataclass
 class Job:
-    """What AWX keeps of a job."""
+    """AWX's record of a job."""
 
     status: str
     events: list[dict[str, Any]]
@@ -78,7 +78,7 @@ class Job:
 
     @property
     def unmatched(self) -> set[str]:
-        """The groups of plays for which there was no host."""
+        """The host patterns of plays that matched no host."""
         patterns = [found["play_pattern"] for found in self._of("playbook_on_no_hosts_matched")]
         return {group for pattern in patterns for group in pattern.replace(",", ":").split(":")}
 
@@ -86,13 +86,13 @@ class Job:
         return [one["event_data"] for one in self.events if one["event"] == event]
 
     def succeeded(self) -> Job:
-        """This job; an AssertionError with the output when it failed."""
+        """Assert that the job succeeded, and return it."""
         assert self.status == "successful", self.output[-6000:]
         return self
 
 
 class Awx:
-    """The inventory and the job templates that `playbooks/awx.yml` makes for a site."""
+    """The inventory and the job templates that `playbooks/awx.yml` creates for a site."""
 
     def __init__(self, site: Site, folder: Path) -> None:
         self._site = site
@@ -106,7 +106,7 @@ class Awx:
         self._hosts: dict[str, Any] = {}
 
     def _handed_over(self) -> dict[str, Any]:
-        """What the role gives to AWX's modules when the settings of lab and site are its `awx_settings`."""
+        """What the role passes to AWX's modules when `awx_settings` are the settings of the lab and the site."""
         lab = self._site.checkout / "inventory" / "lab" / "group_vars" / "all" / "lab.yml"
         names = yaml.safe_load(lab.read_text(encoding="utf-8")).keys() - OF_A_LAPTOP - OF_A_HOST
         settings = {name: f"{{{{ {name} }}}}" for name in names if not name.startswith("__")}
@@ -119,14 +119,14 @@ class Awx:
         return found
 
     def synchronize(self) -> None:
-        """Ask the inventory's source for hosts, groups and variables."""
+        """Query the inventory source for hosts, groups and variables."""
         with self._place() as place:
             source = place / "job" / "project" / "inventory" / "lambdafs.aws_ec2.yml"
             told = Path("artifacts", IDENT, "told.json")
             command = ["ansible-inventory", "--list", "--export", "-i", source, "--playbook-dir", source.parent]
             command += ["--output", place / "job" / told]
             (place / "data" / "args").write_text(shlex.join(map(str, command)), encoding="utf-8")
-            # What AWX puts before and after
+            # The arguments that AWX adds before and after
             paths = [
                 "/runner/requirements_collections",
                 self._source_vars.get(PATHS, ""),
@@ -139,7 +139,7 @@ class Awx:
             _run(place, self._environment() | given).succeeded()
             self._hosts = json.loads((place / "data" / told).read_text(encoding="utf-8"))
         self._hosts["_meta"] = {"hostvars": self._hosts["_meta"]["hostvars"]}
-        # Those of the source win, and stay
+        # The source's variables take precedence, and persist
         self._variables |= self._hosts.setdefault("all", {}).get("vars", {})
         self._hosts["all"]["vars"] = self._variables
 
@@ -177,11 +177,11 @@ class Awx:
 
 
 def _run(place: Path, environment: dict[str, str], **parameters: Any) -> Job:
-    """Transmit a job, work on it, process what came back."""
+    """Run a job through ansible-runner's transmit, worker and process phases."""
     common = {"private_data_dir": str(place / "data"), "ident": IDENT, "cancel_callback": lambda: False}
     sent, returned = place / "sent", place / "returned"
     with sent.open("wb") as stream:
-        # What the files in env/ would hold, the key among it, goes into the stream alone
+        # The content of the files in env/, including the key, is passed only in the stream
         parameters |= {"envvars": environment, "suppress_env_files": True}
         ansible_runner.run(streamer="transmit", _output=stream, **common, **parameters)
     path = os.pathsep.join([str(Path(program("ansible")).parent), os.environ["PATH"]])
@@ -191,7 +191,7 @@ def _run(place: Path, environment: dict[str, str], **parameters: Any) -> Job:
             env={"HOME": str(place / "home"), "LANG": "C.UTF-8", "PATH": path},
             stdin=given,
             stdout=stream,
-            check=False,  # it ends as the job does
+            check=False,  # its exit status is the job's
         )
     events: list[dict[str, Any]] = []
     with returned.open("rb") as stream:

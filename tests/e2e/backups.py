@@ -1,4 +1,4 @@
-"""What the tests of backup and restore share."""
+"""Shared helpers of the backup and restore tests."""
 
 from __future__ import annotations
 

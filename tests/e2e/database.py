@@ -1,4 +1,4 @@
-"""What a test asks the SQL node of a site as root."""
+"""Queries a site's SQL node as root."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ print(json.dumps(cursor.fetchall(), default=str))
 
 
 def sql(site: Site, statement: str) -> list[list[Any]]:
-    """The rows of a statement that root asks the SQL node by its local socket."""
+    """Run a statement as root over the SQL node's local socket; returns the rows."""
     program = f"import base64; exec(base64.b64decode('{base64.b64encode(_CLIENT.encode()).decode()}'))"
     answer = site.ssh(site.instance(MANAGER), f"sudo python3 -c {shlex.quote(program)} {shlex.quote(statement)}")
     rows: list[list[Any]] = json.loads(answer)

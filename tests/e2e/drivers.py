@@ -1,4 +1,4 @@
-"""What a test does on the driver VMs."""
+"""Helpers that run commands on the driver VMs."""
 
 from __future__ import annotations
 

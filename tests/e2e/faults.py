@@ -25,7 +25,7 @@ def container(site: Site, vm: str) -> str:
 
 @contextmanager
 def unreachable(site: Site, vm: str) -> Iterator[None]:
-    """The VM works on, but its SSH connections end and new ones are refused."""
+    """The VM keeps running, but its SSH connections are closed and new ones are refused."""
     name = container(site, vm)
     end_sessions = 'for p in /proc/[0-9]*; do grep -qs ^sshd $p/comm && kill "${p#/proc/}"; done; exit 0'
     podman.podman("exec", name, "sh", "-c", f"systemctl stop ssh.service; {end_sessions}")

@@ -1,4 +1,4 @@
-"""Everything that an account holds, told without the ids that AWS invents."""
+"""Summarizes the resources of an account, without the ids that AWS generates."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ GONE = {"terminated", "shutting-down", "deleted", "deleting"}
 
 
 def tags(item: Mapping[str, Any]) -> tuple[tuple[str, str], ...]:
-    """An item's tags; those that AWS makes, and host keys, differ from run to run."""
+    """An item's tags, without AWS's own tags and host keys, which differ from run to run."""
     found = {tag["Key"]: tag["Value"] for tag in item.get("Tags", [])}
     return tuple(sorted((key, value) for key, value in found.items() if key != "SshHostKey"))
 
 
 def holdings(ec2: Any) -> Counter[tuple[Any, ...]]:
-    """What the account holds besides its default VPC, tagged or not: each thing with its number."""
+    """Count the account's resources outside its default VPC, tagged or not."""
     default = {vpc["VpcId"] for vpc in ec2.describe_vpcs()["Vpcs"] if vpc["IsDefault"]}
     found: Counter[tuple[Any, ...]] = Counter()
 

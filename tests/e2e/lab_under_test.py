@@ -1,4 +1,4 @@
-"""A lab of a test's own, beside whatever else runs on the machine."""
+"""A separate lab for a test, which can run alongside other labs."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ REGION = "us-east-1"
 
 
 def wait_for(condition: Callable[[], Any], what: str, seconds: float = 180.0) -> Any:
-    """Poll until the condition gives something true, and return that."""
+    """Poll until the condition returns a true value, and return it."""
     deadline = monotonic() + seconds
     pause = threading.Event()
     while True:
@@ -51,7 +51,7 @@ def traces(name: str) -> dict[str, list[Any]]:
 
 
 def _processes(file: str, word: str) -> list[int]:
-    """Ids of the processes in whose file of /proc the word occurs."""
+    """Ids of the processes whose file in /proc contains the word."""
     found = []
     for entry in Path("/proc").iterdir():
         if entry.name.isdigit():
@@ -94,7 +94,7 @@ class Lab:
         return {
             **kept,
             "XDG_STATE_HOME": str(self.state_root),
-            "CONTAINERS_CONF": str(self.state_dir / "containers.conf"),  # as in a shell that knew an earlier lab
+            "CONTAINERS_CONF": str(self.state_dir / "containers.conf"),  # as left in a shell by an earlier lab
             "LAMBDAFS_LAB_NAT_SECONDS": "2",
             "LAMBDAFS_LAB_EKS_SECONDS": "1",
         }
@@ -141,7 +141,7 @@ class Lab:
 
 
 def known_hosts_of(ec2: Any, instance_id: str, address: str, file: Path) -> Path:
-    """A known_hosts file out of the console output, which boto3 hands out decoded."""
+    """A known_hosts file from the console output, which boto3 returns decoded."""
     console = ec2.get_console_output(InstanceId=instance_id)["Output"]
     keys = console.partition("-----BEGIN SSH HOST KEY KEYS-----\n")[2].partition("-----END SSH HOST KEY KEYS-----")[0]
     assert "ssh-ed25519 " in keys
@@ -151,7 +151,7 @@ def known_hosts_of(ec2: Any, instance_id: str, address: str, file: Path) -> Path
 
 @contextmanager
 def started(subnet: str, state_root: Path) -> Iterator[Lab]:
-    """A lab that is up, and leaves nothing when it goes down."""
+    """A running lab; checks that it leaves nothing behind when it goes down."""
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
         port = probe.getsockname()[1]

@@ -1,4 +1,4 @@
-"""Links between λFS's client and its servers, each broken for a while and mended afterwards."""
+"""Temporarily breaks each link between λFS's client and its servers."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ Break = Callable[[Site], AbstractContextManager[object]]
 
 @contextmanager
 def stopped_mysqld(site: Site) -> Iterator[None]:
-    """No SQL node serves."""
+    """No SQL node is running."""
     manager = site.instance(MANAGER)
     site.ssh(manager, "sudo systemctl stop ndb-sql")
     try:
@@ -36,7 +36,7 @@ def stopped_mysqld(site: Site) -> Iterator[None]:
 
 @contextmanager
 def hidden_ndbinfo(site: Site) -> Iterator[None]:
-    """The file systems' account may not ask for NDB's memory."""
+    """The file systems' account cannot query NDB's memory usage."""
     sql(site, "REVOKE SELECT ON ndbinfo.* FROM hops")
     try:
         yield
@@ -46,7 +46,7 @@ def hidden_ndbinfo(site: Site) -> Iterator[None]:
 
 @contextmanager
 def missing_znode(site: Site) -> Iterator[None]:
-    """One deployment has no place for acknowledgements."""
+    """One deployment has no znode for acknowledgements."""
     client = KazooClient(f"{site.instance(ZOOKEEPER)[1]}:2181")
     client.start()
     try:
@@ -72,7 +72,7 @@ def missing_table(site: Site) -> Iterator[None]:
 
 @contextmanager
 def missing_action(site: Site) -> Iterator[None]:
-    """OpenWhisk does not know one of the deployments."""
+    """One deployment's action is missing from OpenWhisk."""
     platform = Platform(site)
     path = "/api/v1/namespaces/_/actions/namenode3"
     action = platform.get(path)
@@ -104,7 +104,7 @@ def blocked_port(site: Site) -> Iterator[None]:
 
 @contextmanager
 def wrong_password(site: Site) -> Iterator[None]:
-    """The driver's file has another password than the database."""
+    """The driver's file has the wrong database password."""
     driver = site.instance(DRIVER)
     file = f"{HADOOP_CONF}/ndb-config.properties"
     site.ssh(driver, f"sudo cp --preserve=all {file} {file}.kept")

@@ -1,8 +1,8 @@
-"""Write rows through an NDB SQL node without a break, over TLS, and count acknowledged rows that are missing.
+"""Write rows through an NDB SQL node continuously, over TLS, and count acknowledged rows that are missing.
 
 `write` inserts /writer/RUN/0000000000, /writer/RUN/0000000001, … into hdfs_path_memcached, which the file systems do
 not read, and appends the path of each acknowledged row to a file, flushed before the next one begins. A row whose
-answer was lost is unknown, not acknowledged: its number is never used again. `check` reads the file and tells how
+response was lost is unknown, not acknowledged: its number is never used again. `check` reads the file and reports how
 many of its rows the database does not have; `clean` removes them all.
 """
 
@@ -34,9 +34,9 @@ PATIENCE = 60.0
 
 
 def connect(arguments: argparse.Namespace) -> Any:
-    """A connection that commits each statement; raises pymysql.MySQLError or OSError when there is none."""
+    """An autocommit connection; raises pymysql.MySQLError or OSError if it cannot connect."""
     context = ssl.create_default_context(cafile=arguments.ca)
-    # The server's certificate is its own work, names no host and has no key identifiers
+    # The server's certificate is self-signed, names no host and has no key identifiers
     context.check_hostname = False
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     if arguments.ca is None:
@@ -56,7 +56,7 @@ def connect(arguments: argparse.Namespace) -> Any:
 
 
 def query(arguments: argparse.Namespace, statement: str, *values: object) -> list[tuple[Any, ...]]:
-    """The rows of one statement on a connection of its own, tried again for a while."""
+    """Run one statement on a new connection, with retries; returns the rows."""
     deadline = monotonic() + PATIENCE
     while True:
         try:
@@ -70,7 +70,7 @@ def query(arguments: argparse.Namespace, statement: str, *values: object) -> lis
 
 
 def write(arguments: argparse.Namespace, stop: Event) -> tuple[int, int]:
-    """Write until told to stop; returns how many rows were acknowledged, and how many are unknown."""
+    """Write until stopped; returns how many rows were acknowledged, and how many are unknown."""
     prefix = f"{ROOT}{secrets.token_hex(4)}/"
     known = unknown = 0
     connection = None
@@ -98,7 +98,7 @@ def write(arguments: argparse.Namespace, stop: Event) -> tuple[int, int]:
 
 
 def missing(arguments: argparse.Namespace) -> list[str]:
-    """The acknowledged rows that the database does not have, or has with another content."""
+    """The acknowledged rows that the database lacks, or has with different content."""
     rows = query(arguments, f"SELECT path, inodeids FROM {TABLE} WHERE path LIKE %s", f"{ROOT}%")  # noqa: S608
     present = {path for path, content in rows if content == path.encode()}
     return [path for path in acknowledged(arguments) if path not in present]
@@ -110,7 +110,7 @@ def acknowledged(arguments: argparse.Namespace) -> list[str]:
 
 
 def run(arguments: argparse.Namespace) -> int:
-    """Carry the command out; returns the exit status."""
+    """Run the command; returns the exit status."""
     if arguments.command == "check":
         lost = missing(arguments)
         print(f"{len(lost)} of {len(acknowledged(arguments))} acknowledged rows missing")
@@ -131,7 +131,7 @@ def run(arguments: argparse.Namespace) -> int:
 
 
 def main() -> int:
-    """Read the command line."""
+    """Parse the command line."""
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("command", choices=["write", "check", "clean"])
     parser.add_argument("--host", required=True, help="address of the SQL node")

@@ -17,7 +17,7 @@ COLLECTION = Path("ansible_collections/lambdafs/cluster")
 
 
 def run(directory: Path, *command: str, **environment: str) -> str:
-    """Run a command of Ansible in `directory` with no setting of ours; returns what it prints."""
+    """Run an Ansible command in `directory` without our settings; returns what it prints."""
     inherited = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "LAMBDAFS_"))}
     done = subprocess.run(
         command,

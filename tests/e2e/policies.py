@@ -1,4 +1,4 @@
-"""Gives the lab's limited operator another policy than the shipped one, as an administrator would."""
+"""Gives the lab's limited operator a policy other than the shipped one, as an administrator would."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ RELEASES = {"0.1.0": "991f2bb", "0.2.0": "212d619"}
 
 @contextmanager
 def attached(iam: Any, document: str) -> Iterator[None]:
-    """The operator has this policy alone."""
+    """The operator has only this policy."""
     with suppress(iam.exceptions.EntityAlreadyExistsException):
         iam.create_user(UserName=OPERATOR)
     before = [one["PolicyArn"] for one in iam.list_attached_user_policies(UserName=OPERATOR)["AttachedPolicies"]]

@@ -1,6 +1,6 @@
 ---
-# A Prometheus of one's own on a VM that reaches all others, as docs/monitoring.md says
-- name: Watch the deployment
+# The user's own Prometheus on a VM that reaches all others, as described in docs/monitoring.md
+- name: Monitor the deployment
   hosts: ndb_mgmd
   become: true
   gather_facts: false
@@ -10,19 +10,19 @@
         name: prometheus
         install_recommends: false
 
-    - name: Bring it what monitoring.yml has written
+    - name: Copy the files that monitoring.yml has written
       ansible.builtin.copy:
         src: "{{ lambdafs_state_dir }}/monitoring/{{ item }}"
         dest: /etc/prometheus/
         mode: "0644"
       loop: [prometheus.yml, alerts.yml]
 
-    - name: Have it judge the files
+    - name: Validate the files
       ansible.builtin.command:
         argv: [promtool, check, config, /etc/prometheus/prometheus.yml]
       changed_when: false
 
-    - name: Have it read them
+    - name: Load the files into Prometheus
       ansible.builtin.systemd_service:
         name: prometheus
         state: restarted

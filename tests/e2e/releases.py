@@ -1,4 +1,4 @@
-"""Other releases than a site begins with: of ZooKeeper and NDB as settings, and of the collection as a checkout."""
+"""Releases to upgrade to or from: ZooKeeper and NDB as settings, and the collection as a checkout."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def ndb(folder: Path, present: Path) -> list[str]:
 
 
 def _packed(home: Path, role: str, digest: str) -> list[str]:
-    """Pack a directory; the settings of the role that name the archive."""
+    """Pack a directory; returns the role's settings that name the archive."""
     archive = home.with_name(f"{home.name}.tar.gz")
     command = ["tar", f"--directory={home.parent}", "--use-compress-program=gzip -1", "-cf", str(archive), home.name]
     subprocess.run(command, check=True)

@@ -1,4 +1,4 @@
-"""The VMs of a site that come and go, and what their peers know and see of them."""
+"""Helpers for scaling tests: a site's running VMs, and how their peers see them."""
 
 from __future__ import annotations
 
@@ -42,12 +42,12 @@ def client_addresses(site: Site) -> list[str]:
 
 
 def followers(site: Site) -> str:
-    """What the benchmark utility knows of its followers."""
+    """The followers in the benchmark utility's configuration."""
     return site.ssh(site.instance(DRIVER), f"cat {BENCHMARK}/config.yaml")
 
 
 def started(site: Site, namenode: dict[str, Any]) -> str:
-    """When systemd started HopsFS's NameNode of a VM, in its own clock."""
+    """When systemd started HopsFS's NameNode on a VM, by that VM's clock."""
     address = (namenode["InstanceId"], namenode["PrivateIpAddress"])
     return site.ssh(address, "systemctl show --property ActiveEnterTimestampMonotonic --value hopsfs-namenode").strip()
 
@@ -63,7 +63,7 @@ def answers(address: str, port: int) -> bool:
 
 @contextmanager
 def answering(addresses: Sequence[str], port: int) -> Iterator[list[int]]:
-    """How many of the servers answered at each of several looks a second, as long as the block runs."""
+    """Count the responding servers several times a second while the block runs."""
     seen: list[int] = []
     with repeatedly(lambda: seen.append(sum(answers(address, port) for address in addresses)), 0.1):
         yield seen

@@ -1,4 +1,4 @@
-"""Every resource of an account and every file of some directories, as they are, to compare them later."""
+"""A snapshot of every resource of an account and every file of some directories, for later comparison."""
 
 from __future__ import annotations
 

@@ -14,7 +14,7 @@ from lab import preconditions
 
 @contextmanager
 def free_subnet() -> Iterator[str]:
-    """A /16 that the machine does not use, reserved as long as the block runs."""
+    """A /16 that the machine does not use, reserved while the block runs."""
     for number in range(100, 200):
         subnet = IPv4Network(f"10.{number}.0.0/16")
         with Path(gettempdir(), f"lambdafs-subnet-{number}.lock").open("w") as lock:

@@ -1,4 +1,4 @@
-"""An AWS account to tear something down in: clusters, what is foreign to them, and a listing of all there is."""
+"""An AWS account for teardown tests: clusters, foreign resources, and a listing of everything in it."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ ENDED = {"terminated", "deleted"}
 
 @dataclass(frozen=True)
 class Network:
-    """Ids of what a cluster, or somebody else, has in a VPC."""
+    """Ids of a cluster's or a foreign owner's resources in a VPC."""
 
     vpc: str
     subnet: str
@@ -39,7 +39,7 @@ class Account:
     autoscaling: Any
 
     def everything(self) -> dict[str, str]:
-        """Every resource that has not ended, as JSON by its id."""
+        """Every resource that is not terminated or deleted, as JSON by its id."""
         found = {
             item[key]: item
             for operation, (items, key) in LISTINGS.items()
@@ -67,7 +67,7 @@ class Account:
         return found
 
     def add_foreign(self) -> Network:
-        """Make a VPC of somebody else, with a gateway, a group and a running instance."""
+        """Create a foreign VPC, with a gateway, a group and a running instance."""
         network = self._add_network("10.9.0.0/16", [])
         gateway = self.ec2.create_internet_gateway()["InternetGateway"]["InternetGatewayId"]
         self.ec2.attach_internet_gateway(InternetGatewayId=gateway, VpcId=network.vpc)
@@ -77,7 +77,7 @@ class Account:
         return network
 
     def add_cluster(self, name: str, cidr: str) -> Network:
-        """Make a cluster with a resource of every kind, as a deployment leaves it."""
+        """Create a cluster with a resource of every kind, as a deployment leaves it."""
         tags = cluster_tags(name)
         network = self._add_network(cidr, tags)
         gateway = self.ec2.create_internet_gateway(**spec("internet-gateway", tags))["InternetGateway"]
@@ -100,7 +100,7 @@ class Account:
         return network
 
     def add_leftovers(self, name: str, vpc: str) -> None:
-        """Make what an interrupted run leaves, and what a cluster has in a VPC that is not its own."""
+        """Create the leftovers of an interrupted run, and a cluster's resources in a foreign VPC."""
         tags = cluster_tags(name)
         self.ec2.create_internet_gateway(**spec("internet-gateway", tags))
         self.ec2.allocate_address(Domain="vpc", **spec("elastic-ip", tags))
@@ -141,7 +141,7 @@ class Account:
         )
 
     def _attach_an_interface(self, network: Network, tags: list[dict[str, str]]) -> None:
-        """Give an instance an interface that outlives it, and that EC2 takes its time to detach then."""
+        """Attach an interface that outlives the instance, and that EC2 is slow to detach."""
         filters = [{"Name": "subnet-id", "Values": [network.subnet]}]
         (instance, *_) = self.ec2.describe_instances(Filters=filters)["Reservations"][0]["Instances"]
         made = self.ec2.create_network_interface(SubnetId=network.subnet, **spec("network-interface", tags))

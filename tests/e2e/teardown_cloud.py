@@ -1,7 +1,7 @@
 """The lab's AWS API without VMs: instances, gateways and clusters change their state by themselves.
 
-Prints its endpoint and serves until its standard input ends. The operator with the key LIMITED_KEY has the rights of
-the shipped policy, less the actions that the command line names.
+Prints its endpoint and serves until its standard input ends. The operator with the key LIMITED_KEY has the
+permissions of the shipped policy, without the actions that the command line names.
 """
 
 from __future__ import annotations
@@ -25,14 +25,14 @@ TICK_SECONDS = 0.2
 
 
 class Quiet(WSGIRequestHandler):
-    """Writes no line for each request."""
+    """A request handler that does not log."""
 
     def log_request(self, *_: Any) -> None:
         pass
 
 
 def settle() -> None:
-    """Let everything that is on its way to a state arrive there."""
+    """Finish all pending state transitions."""
     for instance in list(instances.all_instances()):
         if instance.state == "pending":
             instances.finish_start(instance, [])
@@ -63,7 +63,7 @@ def settle_group(cluster: eks_store.Cluster, group: eks_store.NodeGroup) -> None
 
 
 def end(cluster: eks_store.Cluster) -> None:
-    """Take away what EKS made for a cluster, and the cluster."""
+    """Delete a cluster and the resources that EKS created for it."""
     ec2 = ec2_backends[cluster.account][cluster.region]
     for interface in cluster.interface_ids:
         ec2.delete_network_interface(interface)
@@ -78,7 +78,7 @@ def main() -> None:
     for statement in rights["Statement"]:
         statement["Action"] = [action for action in listed(statement["Action"]) if action not in denied]
     application = Rights(DomainDispatcherApplication(create_backend_app), rights)
-    lock = threading.Lock()  # moto is not made for threads
+    lock = threading.Lock()  # moto is not thread-safe
 
     def in_turn(environ: Any, start_response: Any) -> list[bytes]:
         with lock:
@@ -87,7 +87,7 @@ def main() -> None:
     server = make_server("127.0.0.1", 0, in_turn, threaded=True, request_handler=Quiet)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     print(f"http://127.0.0.1:{server.server_port}", flush=True)
-    # In the main thread, whose error ends the server: playbooks would wait an hour for a cloud that stands still
+    # In the main thread, so that an error stops the server: playbooks would wait an hour for a stalled cloud
     while not select.select([sys.stdin], [], [], TICK_SECONDS)[0]:
         with lock:
             settle()

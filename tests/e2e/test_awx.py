@@ -1,4 +1,4 @@
-"""AWX as code: the modules of awx.awx make a deployment's objects once."""
+"""AWX as code: the modules of awx.awx create a deployment's objects once."""
 
 from __future__ import annotations
 

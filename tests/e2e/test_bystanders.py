@@ -1,4 +1,4 @@
-"""Under the shipped policy, every attempt to change or delete what belongs to somebody else is denied."""
+"""Under the shipped policy, every attempt to change or delete a foreign resource is denied."""
 
 from __future__ import annotations
 

@@ -33,7 +33,7 @@ def test_a_repository_gives_what_the_tarball_gives(git_url: str, installed: Path
 
 
 def content(path: Path) -> dict[Path, bytes]:
-    """What an installed collection consists of, but for the manifest, which knows when it was built."""
+    """The files of an installed collection, except the manifest, which records the build time."""
     root = path / COLLECTION
     files = [file for file in root.rglob("*") if file.is_file() and file.name not in ("FILES.json", "MANIFEST.json")]
     return {file.relative_to(root): file.read_bytes() for file in files}

@@ -1,6 +1,6 @@
-"""What an operator forgets or changes by hand in AWS is remembered, repaired or reported.
+"""Omitted settings are remembered, and manual changes in AWS are repaired or reported.
 
-The tests of this module share one lab with one VM, and run in the order in which they stand.
+The tests of this module share one lab with one VM, and run in file order.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""A deployment beside what is not its own: a VPC that somebody else made, another deployment."""
+"""A deployment alongside foreign resources: an existing VPC, and another deployment."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ SERVER = "lambdafs-zookeeper-0"
 
 @pytest.fixture(scope="module")
 def neighbour(site: Site) -> tuple[str, str]:
-    """Id and address of the only VM of the deployment beside, which has all names in common with the other."""
+    """Id and address of the only VM of the neighbouring deployment, which uses the same names."""
     settings = extra_vars(*(line.replace(": ", "=") for line in SETTINGS.splitlines()[3:]))
     addresses = json.dumps({"lambdafs_zookeeper_private_ips": [site.address("8.200")]})
     site.play("site.yml", "--tags", "provision", *settings, "-e", addresses).succeeded()
@@ -79,7 +79,7 @@ def neighbour(site: Site) -> tuple[str, str]:
 
 @pytest.fixture(scope="module")
 def prod(site: Site, neighbour: tuple[str, str], tmp_path_factory: pytest.TempPathFactory) -> Site:
-    """The deployment that the settings file of a checkout names, against the environment's name and region."""
+    """The deployment that the settings file of a checkout names, overriding the environment's name and region."""
     checkout = copy_checkout(tmp_path_factory.mktemp("prod"))
     with (checkout / "group_vars" / "all.yml").open("a", encoding="utf-8", newline="\r\n") as file:
         file.write(SETTINGS)
@@ -92,7 +92,7 @@ def prod(site: Site, neighbour: tuple[str, str], tmp_path_factory: pytest.TempPa
 
 
 def lab_settings(site: Site) -> list[str]:
-    """What the lab's inventory says, for runs without it."""
+    """The settings of the lab's inventory, for runs without it."""
     return ["-e", f"lambdafs_ssh_private_key_file={site.key}"]
 
 

@@ -127,7 +127,7 @@ def test_actions_that_the_simulator_rejects_together_are_still_checked(client: A
 
 
 def default_key(client: Any, *principals: str) -> str:
-    """Make a new key the default for EBS. Its policy delegates to IAM, and allows the principals."""
+    """Create a new key the default for EBS. Its policy delegates to IAM, and allows the principals."""
     allowed = {"Effect": "Allow", "Principal": {"AWS": [f"{IAM}:root", *principals]}, "Action": "kms:*"}
     arn: str = client("kms").create_key(Policy=json.dumps({"Statement": [allowed]}))["KeyMetadata"]["Arn"]
     client("ec2").modify_ebs_default_kms_key_id(KmsKeyId=arn)

@@ -1,4 +1,4 @@
-"""A second lab, beside whatever else runs on the machine, driven through its AWS API and over SSH."""
+"""A second lab alongside any other on the machine, tested through its AWS API and over SSH."""
 
 from __future__ import annotations
 
@@ -109,7 +109,7 @@ def error_code(call: Callable[[], Any]) -> str:
 
 @pytest.fixture(scope="module")
 def vm(ec2: Any, image_id: str, vpc: Vpc) -> str:
-    """An instance at a fixed address that runs."""
+    """A running instance with a fixed address."""
     instance_id = launch(ec2, image_id, vpc, PrivateIpAddress="10.1.8.233")
     assert instance(ec2, instance_id)["State"]["Name"] == "pending"
     in_state(ec2, instance_id, "running")

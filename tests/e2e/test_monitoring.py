@@ -1,6 +1,6 @@
-"""monitoring.yml, with Debian's Prometheus on a VM of the deployment: it has numbers for all, and says what is lost.
+"""monitoring.yml, with Debian's Prometheus on a VM of the deployment: it scrapes every server and alerts on failures.
 
-The tests of this module share one lab and build on each other, in the order in which they stand.
+The tests of this module share one lab, build on each other, and run in file order.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from tests.e2e.site import Site
 pytestmark = pytest.mark.e2e
 
 MONITORING = "playbooks/monitoring.yml"
-# With alerts for whatever is used at all
+# Thresholds so low that any usage raises an alert
 SETTINGS = (
     "deployment_metrics_interval=5",
     "deployment_metrics_full_percent=0",
@@ -38,19 +38,19 @@ def site(deployed) -> Site:
 
 
 def ask(site: Site, about: str, **given: str) -> Any:
-    """What Prometheus answers by its API."""
+    """Query Prometheus's HTTP API."""
     url = f"http://{site.instance(MANAGER)[1]}:9090/api/v1/{about}?{urlencode(given)}"
     with urlopen(url, timeout=30) as answer:
         return json.load(answer)["data"]
 
 
 def alerts(site: Site) -> set[str]:
-    """Alerts that are given, or will be if nothing changes; file systems of a VM in the lab depend on the machine."""
+    """Firing and pending alerts, except those for file systems, which in the lab depend on the machine."""
     return {alert["labels"]["alertname"] for alert in ask(site, "alerts")["alerts"]} - {"DiskFull"}
 
 
 def has(site: Site, query: str) -> bool:
-    """Whether a query gives numbers."""
+    """Whether a query returns data."""
     return bool(ask(site, "query", query=query)["result"])
 
 
@@ -76,7 +76,7 @@ def test_alerts_say_what_is_lost_until_it_is_back(site: Site) -> None:
     site.ssh(first, "sudo systemctl stop ndb-datanode prometheus-node-exporter")
     wait_for(lambda: alerts(site) == before | {"NodeGroupWithOneNode", "NotAnswering"}, "one data node is left")
     site.ssh(second, "sudo systemctl stop ndb-datanode")
-    # Numbers of nodes that are gone do not stay
+    # Metrics of lost nodes must not persist
     wait_for(lambda: alerts(site) == {"BackupTooOld", "DatabaseNotAnswering", "NotAnswering"}, "no data node is left")
     for vm in (first, second):
         site.ssh(vm, "sudo systemctl start --no-block ndb-datanode prometheus-node-exporter")

@@ -1,6 +1,6 @@
-"""NDB as a tier of site.yml: made from nothing, run again, grown under load, broken, repaired, removed.
+"""NDB as a tier of site.yml: created, rerun, grown under load, broken, repaired, removed.
 
-The tests of this module share one lab and build on each other, in the order in which they stand.
+The tests of this module share one lab, build on each other, and run in file order.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ IMPATIENT = ("-e", "ndb_mgmd_verify_timeout=2", "-e", "ndb_sql_verify_timeout=2"
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    """A lab of its own, which all tests of this module share."""
+    """A separate lab, which all tests of this module share."""
     folder = tmp_path_factory.mktemp("ndb")
     with running_site("ndb", folder, *SETTINGS) as made:
         yield made
@@ -47,7 +47,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
 
 @pytest.fixture(scope="module")
 def first_run(site: Site) -> Result:
-    """The run that makes everything."""
+    """The run that creates everything."""
     return site.play("site.yml").succeeded()
 
 

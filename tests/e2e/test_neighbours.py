@@ -2,7 +2,7 @@
 
 Its neighbours are the owner of the VPC, whose resources have our default names and ranges, a second complete deployment
 in that VPC, and a deployment of the same name in another region. The playbooks run as an administrator, because the
-operator's policy would hide a takeover behind a denial. The tests run in the order in which they stand.
+operator's policy would hide a takeover behind a denial. The tests run in file order.
 """
 
 from __future__ import annotations
@@ -55,7 +55,7 @@ def lab(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def vpc(lab):
-    """Somebody's VPC, with a subnet in our default range and resources of our default names."""
+    """A foreign VPC, with a subnet in our default range and resources of our default names."""
     ec2 = lab.client("ec2")
     vpc = ec2.create_vpc(CidrBlock=lab.subnet)["Vpc"]["VpcId"]
     gateway = ec2.create_internet_gateway()["InternetGateway"]["InternetGatewayId"]

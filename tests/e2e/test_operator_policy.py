@@ -1,4 +1,4 @@
-"""The operator's IAM policy suffices for a deployment's resources, and preflight names what it lacks."""
+"""The operator's IAM policy suffices for a deployment's resources, and preflight reports missing permissions."""
 
 from __future__ import annotations
 
@@ -93,7 +93,7 @@ def test_a_deployment_lives_under_the_policy_for_operators(
     zones = {subnet["AvailabilityZoneId"] for subnet in account.subnets_of(CLUSTER)}
     assert len(zones) == 2
     assert "use1-az3" not in zones
-    # The cluster has no Kubernetes that could be asked for access
+    # The cluster has no Kubernetes API to check access against
     later = ("-e", "lambdafs_eks=false")
     assert changed(live(*later)) == 0
     if policy == "generated":

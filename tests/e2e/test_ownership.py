@@ -1,6 +1,6 @@
 """A deployment changes only what carries its identity.
 
-The tests share one lab without VMs, and run in the order in which they stand. They run as an administrator, because
+The tests share one lab without VMs, and run in file order. They run as an administrator, because
 the operator's policy would hide a takeover behind a denial.
 """
 
@@ -29,7 +29,7 @@ def play(site, *arguments, **environment):
 
 @pytest.fixture(scope="module")
 def guest(tmp_path_factory):
-    """A lab with somebody's VPC, in which our first subnet and the name of our security group are taken."""
+    """A lab with a foreign VPC, in which our first subnet and the name of our security group are taken."""
     settings = (*ONLY_ZOOKEEPER, "lambdafs_driver_lambdafs_count=0", "lambdafs_nat_gateway=false")
     with running_site("ownership", tmp_path_factory.mktemp("ownership"), *settings) as site:
         ec2 = site.client("ec2")

@@ -1,6 +1,6 @@
-"""Whatever breaks a restore, the old data is still there, or the run has printed the command that brings it back.
+"""Whatever breaks a restore, the old data still exists, or the run has printed the command that restores it.
 
-The tests of this module share one lab and run in the order in which they stand.
+The tests of this module share one lab and run in file order.
 """
 
 from __future__ import annotations
@@ -109,7 +109,7 @@ def test_a_fault_before_the_drop_leaves_the_data_in_place(site: Site, task: Task
 
 
 def test_after_the_drop_every_fault_gives_the_same_command_which_brings_the_data_back(site: Site) -> None:
-    """Each run finds what the one before it left."""
+    """Each run starts from the state that the previous one left."""
     faults = [
         (Task("Load the rows"), KILLED),
         (Task("Drop the databases and create empty tables"), MANAGER),

@@ -1,4 +1,4 @@
-"""rolling_restart.yml, renew.yml and upgrade.yml on a deployment that is written to all the time."""
+"""rolling_restart.yml, renew.yml and upgrade.yml on a deployment under continuous writes."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def processes(site: Site) -> dict[str, list[str]]:
 
 
 def same(before: dict[str, list[str]], after: dict[str, list[str]]) -> set[str]:
-    """VMs where a process is the same as before."""
+    """VMs on which the process was not restarted."""
     return {vm for vm, pids in before.items() if set(pids) & set(after[vm])}
 
 
@@ -92,7 +92,7 @@ def test_a_restart_of_ndb_does_not_restart_zookeeper(site: Site) -> None:
 
 
 def logs_in(site: Site, password: str) -> bool:
-    """Whether the SQL node takes this password of the file systems' account."""
+    """Whether the SQL node accepts this password of the file systems' account."""
     context = ssl.create_default_context()
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
@@ -107,7 +107,7 @@ def logs_in(site: Site, password: str) -> bool:
 @pytest.mark.usefixtures("writers")
 def test_both_passwords_are_taken_until_every_client_has_the_new_one(site: Site) -> None:
     old = password_file(site).read_text(encoding="ascii")
-    # The second look is the one before the old password ends: a module that has begun to end it would go on
+    # The second check comes before the old password is discarded: a module that had started that would finish
     assert site.play_until_task(RENEW, 2, 0, "-e", "renew_now=ndb_password", task=Task("Gather NDB host state"))
     new = password_file(site).read_text(encoding="ascii")
     assert (old != new, logs_in(site, old), logs_in(site, new)) == (True, True, True)
@@ -124,7 +124,7 @@ def test_both_passwords_are_taken_until_every_client_has_the_new_one(site: Site)
     "lost", [{MANAGER}, {"ndb-datanode-type2-1", "lambdafs-zookeeper-2"}], ids=["manager", "members"]
 )
 def test_lost_vms_are_replaced_and_get_their_data_back(site: Site, lost: set[str]) -> None:
-    """Also the only management server, whose disk goes with it."""
+    """Also the only management server, whose disk is lost with it."""
     before = {vm: site.instance(vm)[0] for vm in UNITS}
     site.client("ec2").terminate_instances(InstanceIds=[before[vm] for vm in lost])
     site.play("site.yml").succeeded()
@@ -133,7 +133,7 @@ def test_lost_vms_are_replaced_and_get_their_data_back(site: Site, lost: set[str
 
 
 def homes(site: Site) -> dict[str, str]:
-    """The directories below /opt out of which each VM's processes run."""
+    """The directories below /opt from which each VM's processes run."""
     command = "sudo grep -haoE '/opt/[a-z][^/]+' /proc/[0-9]*/cmdline | sort -u"
     return {vm: " ".join(site.ssh(site.instance(vm), command).split()) for vm in UNITS}
 

@@ -1,6 +1,6 @@
-"""A deployment that jobs of AWX and a laptop share, from an empty account back to one.
+"""A deployment that jobs of AWX and a laptop share, from the first run to the teardown.
 
-The tests of this module share one lab and build on each other, in the order in which they stand.
+The tests of this module share one lab, build on each other, and run in file order.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ SHARED = ("-e", "lambdafs_state_store=parameter_store")
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    """A lab of its own, which all tests of this module share, with a laptop's playbooks."""
+    """A separate lab, which all tests of this module share, with a laptop's playbooks."""
     folder = tmp_path_factory.mktemp("runner")
     with running_site("runner", folder, *SETTINGS) as made:
         yield made
@@ -53,7 +53,7 @@ def awx(site: Site, tmp_path_factory: pytest.TempPathFactory) -> Awx:
 
 
 def parameters(site: Site) -> dict[str, str]:
-    """What the deployment has in Parameter Store, by name."""
+    """The deployment's parameters in Parameter Store, by name."""
     pages = site.client("ssm").get_paginator("get_parameters_by_path")
     path = f"/LambdaFS/{CLUSTER}/"
     found: list[dict[str, Any]] = [
@@ -72,7 +72,7 @@ def vms(changed: dict[str, int]) -> dict[str, int]:
 
 
 def worked_on(job: Job, *groups: str) -> dict[str, int]:
-    """The VMs that a job worked on, with the number of changed tasks, when no play missed those of these groups."""
+    """Assert that the plays found the hosts of these groups; returns the number of changed tasks by VM."""
     assert job.unmatched.isdisjoint({*GROUPS, *groups})
     return vms(job.changed)
 

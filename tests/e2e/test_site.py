@@ -1,6 +1,6 @@
-"""site.yml from an empty account to a verified ensemble, again, larger, smaller, and back to nothing.
+"""site.yml from an empty account to a verified ensemble, then rerun, scaled out, scaled in and torn down.
 
-The tests of this module share one lab and build on each other, in the order in which they stand.
+The tests of this module share one lab, build on each other, and run in file order.
 """
 
 from __future__ import annotations
@@ -34,14 +34,14 @@ ADDRESS = re.compile(r"(?<![\d.])\d{1,3}(?:\.\d{1,3}){3}(?![\d./])")
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    """A lab of its own, which all tests of this module share."""
+    """A separate lab, which all tests of this module share."""
     with running_site("site", tmp_path_factory.mktemp("site"), *ONLY_ZOOKEEPER) as made:
         yield made
 
 
 @pytest.fixture(scope="module")
 def uninterrupted(site: Site) -> tuple[Counter[tuple[Any, ...]], dict[str, Any], int]:
-    """What a run without a break leaves: the account's holdings, the report, and how many tasks it had."""
+    """The result of an uninterrupted run: the account's resources, the report, and the number of tasks."""
     result = site.play("site.yml").succeeded()
     left = holdings(site.client("ec2")), ensemble(site), result.output.count("\nTASK [")
     site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
@@ -49,7 +49,7 @@ def uninterrupted(site: Site) -> tuple[Counter[tuple[Any, ...]], dict[str, Any],
 
 
 def ensemble(site: Site) -> dict[str, Any]:
-    """What the status report says of the ensemble, without what differs from run to run."""
+    """The ensemble's part of the status report, without values that differ from run to run."""
     found = site.report()["zookeeper"]
     return {
         "modes": sorted(server["mode"] for server in found["servers"]),
@@ -133,7 +133,7 @@ def test_host_keys_are_pinned_by_instance(site: Site) -> None:
 
 
 def test_a_forged_host_key_is_refused(site: Site) -> None:
-    """Where a VM shows another key than the one that its console told, which a tag keeps."""
+    """The VM presents a key other than the one from its console output, which is stored in a tag."""
     ec2 = site.client("ec2")
     found = ec2.describe_instances(Filters=[{"Name": "instance-state-name", "Values": ["running"]}])["Reservations"]
     running = [vm for reservation in found for vm in reservation["Instances"]]

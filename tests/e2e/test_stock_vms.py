@@ -1,6 +1,6 @@
-"""A region without upstream's AMIs: exported software, stock VMs, a bastion, and the other Ansible unaccelerated.
+"""A region without upstream's AMIs: exported software, stock VMs, a bastion, and the second Ansible unaccelerated.
 
-The tests of this module share one lab and build on each other, in the order in which they stand.
+The tests of this module share one lab, build on each other, and run in file order.
 """
 
 import re
@@ -72,7 +72,7 @@ def test_the_software_of_upstreams_amis_is_exported(site, bundle):
 
 
 def start_bastion(site, directory):
-    """Launch a bastion, and return the file that tells ssh its key and its host key."""
+    """Launch a bastion, and return the ssh config file with its key and its host key."""
     ec2, key, address = site.client("ec2"), site.key, site.address(BASTION)
     vpc = ec2.create_vpc(CidrBlock=site.address("250.0/24"))["Vpc"]["VpcId"]
     subnet = ec2.create_subnet(VpcId=vpc, CidrBlock=site.address("250.0/24"))["Subnet"]["SubnetId"]

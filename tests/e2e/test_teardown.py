@@ -17,7 +17,7 @@ from tests.repository import ROOT
 
 
 def interrupt_teardown(environment: dict[str, str], account: Account) -> None:
-    """Kill a teardown as soon as it has begun to terminate instances."""
+    """Kill a teardown as soon as it has started to terminate instances."""
     command = playbook_command("-e", f"confirm_teardown={CLUSTER}")
     with subprocess.Popen(
         command, cwd=ROOT, env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True

@@ -1,6 +1,6 @@
 """The README's first steps and the tutorial, on a deployment with the default settings, which is of the paper size.
 
-The tests of this module share one lab and build on each other, in the order in which they stand.
+The tests of this module share one lab, build on each other, and run in file order.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""What is looked at again and again while a test does something else."""
+"""Polls in the background while a test does something else."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from contextlib import contextmanager
 
 @contextmanager
 def repeatedly(look: Callable[[], object], interval: float) -> Iterator[None]:
-    """Call `look` every `interval` seconds in a thread, as long as the block runs."""
+    """Call `poll` every `interval` seconds in a thread while the block runs."""
     ended = threading.Event()
 
     def repeat() -> None:

@@ -1,4 +1,4 @@
-"""Clients that write to a site's databases while a test does something to them."""
+"""Clients that write to a site's databases while a test operates on them."""
 
 from __future__ import annotations
 
@@ -40,11 +40,11 @@ class _Client:
         self.process.communicate(timeout=60)
 
     def await_more(self, count: int) -> None:
-        """Wait until so many more are acknowledged."""
+        """Wait until this many more writes are acknowledged."""
         self.await_rows(self.count() + count)
 
     def await_rows(self, count: int) -> None:
-        """Wait until so many are acknowledged."""
+        """Wait until this many writes are acknowledged."""
         found = poll(self.count, lambda rows: rows >= count or self.process.poll() is not None, PATIENCE)
         assert self.process.poll() is None, f"{self.program} has ended, expected it to write on: see its output"
         assert found >= count, f"{found} acknowledged within {PATIENCE:g} s, expected {count}"
@@ -54,12 +54,12 @@ class _Client:
         return len(self.acknowledged.read_text(encoding="ascii").split()) if self.acknowledged.exists() else 0
 
     def keep_first(self, count: int) -> None:
-        """Forget the later ones, which a restore may have removed."""
+        """Discard the later records, which a restore may have removed."""
         lines = self.acknowledged.read_text(encoding="ascii").splitlines(keepends=True)
         self.acknowledged.write_text("".join(lines[:count]), encoding="ascii")
 
     def lost(self) -> int:
-        """How many of those that were acknowledged are missing."""
+        """The number of acknowledged writes that are missing."""
         done = subprocess.run(self.command("check"), cwd=CHECKOUT, capture_output=True, text=True, check=False)
         counted = re.match(rf"(\d+) of {self.count()} ", done.stdout)
         assert counted, done.stdout + done.stderr
@@ -97,7 +97,7 @@ class Writers:
 
     @contextmanager
     def writing(self) -> Iterator[None]:
-        """They write before, during and after the block, and nothing that was ever acknowledged is missing then."""
+        """Write before, during and after the block, then assert that no acknowledged write is missing."""
         with self.rows, self.znodes:
             self._await_writes()
             yield

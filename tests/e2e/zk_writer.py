@@ -1,8 +1,8 @@
-"""Write through a ZooKeeper ensemble without a break, and count acknowledged writes that are missing.
+"""Write through a ZooKeeper ensemble continuously, and count acknowledged writes that are missing.
 
 `write` creates /writer/RUN/0000000000, /writer/RUN/0000000001, … and appends the path of each acknowledged znode to a
-file, flushed before the next one begins. A write whose answer was lost is unknown, not acknowledged: its number is
-never used again. `check` reads the file and tells how many of its znodes the ensemble does not have.
+file, flushed before the next one begins. A write whose response was lost is unknown, not acknowledged: its number is
+never used again. `check` reads the file and reports how many of its znodes the ensemble does not have.
 """
 
 from __future__ import annotations
@@ -32,19 +32,19 @@ PAUSE_AFTER_FAILURE = 0.2
 
 
 def connect(hosts: str) -> KazooClient:
-    """A client that reconnects for as long as it lives; raises KazooTimeoutError when it never connects."""
+    """A client that reconnects indefinitely; raises KazooTimeoutError if it never connects."""
     client = KazooClient(hosts=hosts, timeout=SESSION_TIMEOUT, connection_retry=KazooRetry(max_tries=-1))
     client.start(timeout=60)
     return client
 
 
 def write(client: KazooClient, acknowledged: Path, stop: Event, interval: float) -> tuple[int, int]:
-    """Write until told to stop.
+    """Write until stopped.
 
     Args:
         client: a started client.
-        acknowledged: file that takes one path a line.
-        stop: set when it is enough.
+        acknowledged: file that gets one path per line.
+        stop: set to stop writing.
         interval: seconds between two writes.
 
     Returns:
@@ -71,7 +71,7 @@ def write(client: KazooClient, acknowledged: Path, stop: Event, interval: float)
 
 
 def missing(client: KazooClient, paths: Sequence[str]) -> list[str]:
-    """Those of these znodes that the ensemble does not have."""
+    """The given znodes that are missing from the ensemble."""
     client.sync(ROOT)
     present: set[str] = set()
     for folder in {path.rpartition("/")[0] for path in paths}:
@@ -81,7 +81,7 @@ def missing(client: KazooClient, paths: Sequence[str]) -> list[str]:
 
 
 def run(arguments: argparse.Namespace) -> int:
-    """Carry the command out; returns the exit status."""
+    """Run the command; returns the exit status."""
     client = connect(arguments.hosts)
     try:
         if arguments.command == "check":
@@ -105,7 +105,7 @@ def run(arguments: argparse.Namespace) -> int:
 
 
 def main() -> int:
-    """Read the command line."""
+    """Parse the command line."""
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("command", choices=["write", "check"])
     parser.add_argument("--hosts", required=True, help="host:port of the servers, separated by commas")

@@ -1,7 +1,7 @@
 """A real NDB cluster of plain processes on the loopback address, small enough for a test.
 
     with NdbCluster(programs, folder, data_nodes=2) as cluster:
-        cluster.start()                      # first start of all, waits until SQL is served
+        cluster.start()                      # first start of all, waits until SQL is available
         cluster.connect(database="test")     # PyMySQL as root
         cluster.kill(3); cluster.launch(3); cluster.wait_started()
 
@@ -52,7 +52,7 @@ SMALL = {
 
 
 def host_of(node_id: int) -> str:
-    """Each node's own loopback address; NDB refuses a mixture with 127.0.0.1."""
+    """Each node's own loopback address; NDB rejects mixing them with 127.0.0.1."""
     return f"127.0.9.{node_id}"
 
 
@@ -60,7 +60,7 @@ HOST = host_of(MANAGER)
 
 
 def free_port() -> int:
-    """A TCP port that nobody listens on."""
+    """An unused TCP port."""
     with socket.create_server((HOST, 0)) as listener:
         port: int = listener.getsockname()[1]
     return port
@@ -71,7 +71,7 @@ class NdbCluster:
 
     Args:
         programs: the unpacked archive, with bin/ and lib/.
-        folder: where configuration, data and logs go.
+        directory: where configuration, data and logs go.
         data_nodes: how many data nodes the configuration has at first.
         parameters: data node parameters that differ from `SMALL`.
     """
@@ -110,7 +110,7 @@ class NdbCluster:
         return [Address(HOST, self.port)]
 
     def program(self, name: str) -> str:
-        """Path of a program of the archive."""
+        """Path of a binary in the archive."""
         return str(self.programs / "bin" / name)
 
     def node_folder(self, node_id: int) -> Path:
@@ -123,7 +123,7 @@ class NdbCluster:
         return self.folder / "data"
 
     def config_text(self) -> str:
-        """config.ini; nodes of `newcomers` are to start without node group."""
+        """config.ini; the nodes in `new_nodes` start without a node group."""
         lines = ["[ndbd default]", "NoOfReplicas=2", f"DataDir={self.data_folder}"]
         lines += [f"{name}={value}" for name, value in self.parameters.items()]
         lines += ["[ndb_mgmd]", f"NodeId={MANAGER}", f"HostName={HOST}", f"PortNumber={self.port}"]
@@ -171,11 +171,11 @@ class NdbCluster:
         return [self.program("ndbmtd"), "--foreground", self.own_connectstring(node_id), f"--ndb-nodeid={node_id}"]
 
     def own_connectstring(self, node_id: int) -> str:
-        """The option that has a node connect from its own address."""
+        """The option that makes a node connect from its own address."""
         return f"--ndb-connectstring=bind-address={host_of(node_id)},{self.connectstring}"
 
     def mysqld(self) -> list[str]:
-        """The SQL node's program with what every call of it needs."""
+        """The mysqld command with the options that every call needs."""
         folders = [f"--basedir={self.programs}", f"--datadir={self.node_folder(SQL_NODE)}"]
         return [self.program("mysqld"), "--no-defaults", *folders, "--user=root", "--secure-file-priv=NULL"]
 
@@ -194,22 +194,22 @@ class NdbCluster:
             )
 
     def kill(self, node_id: int) -> None:
-        """End a node's process with SIGKILL and wait for its end."""
+        """Kill a node's process with SIGKILL and wait for it to exit."""
         process = self._running.pop(node_id)
         process.kill()
         process.wait()
 
     def wait_ended(self, node_id: int, timeout: float = 60) -> int:
-        """Wait until a process that was asked to stop has ended; returns its exit code."""
+        """Wait for a stopping process to exit; returns its exit code."""
         return self._running.pop(node_id).wait(timeout)
 
     def terminate(self, node_id: int, timeout: float = 60) -> int:
-        """Ask a node's process to end with SIGTERM; returns its exit code."""
+        """Stop a node's process with SIGTERM; returns its exit code."""
         self._running[node_id].terminate()
         return self.wait_ended(node_id, timeout)
 
     def start(self) -> None:
-        """Start all nodes from nothing, and wait until SQL is served."""
+        """Start all nodes for the first time, and wait until SQL is available."""
         self.folder.mkdir(parents=True, exist_ok=True)
         self.config.write_text(self.config_text(), encoding="utf-8")
         self.launch(MANAGER)
@@ -255,14 +255,14 @@ class NdbCluster:
 
 
 def unpack(archive: Path, folder: Path) -> Path:
-    """Unpack the archive of NDB's programs; returns the folder with bin/ and lib/."""
+    """Unpack the archive of NDB's binaries; returns the directory with bin/ and lib/."""
     folder.mkdir(parents=True)
     subprocess.run(["tar", "-xf", str(archive), "-C", str(folder), "--strip-components=1"], check=True)
     return folder
 
 
 def archive_path() -> Path:
-    """The archive of NDB's programs: `LAMBDAFS_NDB_ARCHIVE`, else the lab's own."""
+    """The archive of NDB's binaries: `LAMBDAFS_NDB_ARCHIVE`, else the lab's own."""
     given = os.environ.get("LAMBDAFS_NDB_ARCHIVE")
     if given:
         return Path(given)

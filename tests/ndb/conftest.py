@@ -1,4 +1,4 @@
-"""The cluster that the tests of this folder share."""
+"""The cluster that the tests of this directory share."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.ndb.cluster import NdbCluster, archive_path, unpack
 
 @pytest.fixture(scope="session")
 def ndb_programs(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The unpacked archive of NDB's programs."""
+    """The unpacked archive of NDB's binaries."""
     return unpack(archive_path(), tmp_path_factory.mktemp("ndb") / "programs")
 
 

@@ -1,4 +1,4 @@
-"""A run of hopsfs_format as a process of its own, which a test can kill: its arguments as JSON, its result as JSON."""
+"""A run of hopsfs_format as a separate process, which a test can kill: its arguments as JSON, its result as JSON."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Databases for the tests of the schema, made without the code under test."""
+"""Databases for the tests of the schema, created without the code under test."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ DISK_OBJECTS = (
     " ENGINE ndbcluster",
 )
 OWN = {"flyway_schema_history", "lambdafs_schema_lock"}
-# What the server tells of a table's structure, without times, statistics and the database's name
+# A table's structure as the server reports it, without times, statistics and the database's name
 VIEWS = {
     "TABLES": "TABLE_NAME, ENGINE, ROW_FORMAT, TABLE_COLLATION, CREATE_OPTIONS, TABLE_COMMENT",
     "COLUMNS": "TABLE_NAME, ORDINAL_POSITION, COLUMN_NAME, COLUMN_DEFAULT, IS_NULLABLE, DATA_TYPE, COLUMN_TYPE,"
@@ -44,13 +44,13 @@ def query(connection: Connection, sql: str) -> list[tuple[Any, ...]]:
 
 
 def make_account(connection: Connection, user: str, password: str, database: str) -> None:
-    """The account by which the file systems use a database, with the rights that they need there."""
+    """Create the file systems' account for a database, with the privileges that they need."""
     query(connection, f"CREATE USER '{user}'@'%' IDENTIFIED WITH caching_sha2_password BY '{password}' REQUIRE SSL")
     query(connection, f"GRANT SELECT, INSERT, UPDATE, DELETE, DROP ON {database}.* TO '{user}'@'%'")
 
 
 def make_database(connection: Connection, database: str) -> None:
-    """An empty database, used by the connection from now on."""
+    """Create an empty database and select it on the connection."""
     query(connection, f"CREATE DATABASE {database}")
     connection.select_db(database)
     made = query(connection, "SELECT COUNT(*) FROM information_schema.FILES WHERE TABLESPACE_NAME = 'ts_1'")
@@ -80,7 +80,7 @@ def _create_table(name: str, table: dict[str, Any]) -> str:
 
 
 def final_by_hand(connection: Connection, database: str, deployments: int) -> None:
-    """The final schema, out of `data/schema.yml`."""
+    """Create the final schema from `data/schema.yml`."""
     make_database(connection, database)
     tables = yaml.safe_load(DATA.read_text(encoding="utf-8"))
     query(connection, "SET foreign_key_checks = 0")
@@ -92,7 +92,7 @@ def final_by_hand(connection: Connection, database: str, deployments: int) -> No
 
 
 def structure(connection: Connection, database: str) -> dict[str, set[tuple[Any, ...]]]:
-    """What information_schema and ndbinfo tell of a database's tables, those of the module itself excepted."""
+    """A database's tables according to information_schema and ndbinfo, except the module's own."""
     found = {
         view: {
             row
@@ -131,7 +131,7 @@ def statements_of(version: str) -> list[str]:
 
 
 def single_changes(sql: str) -> Iterator[str]:
-    """An ALTER TABLE as HopsFS's own scripts have it, one change a statement; a primary key is changed at once."""
+    """An ALTER TABLE as HopsFS's own scripts have it, one change per statement; a primary key is changed at once."""
     found = re.match(r"(ALTER TABLE \S+)\s+(.*)", sql, re.DOTALL)
     if found is None or "PRIMARY KEY" in sql:
         yield sql

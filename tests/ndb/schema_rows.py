@@ -33,7 +33,7 @@ RENAMED = {
     ("hdfs_inodes", "num_xattrs"): "num_user_xattrs",
 }
 RENAMED_TABLES = {"hdfs_inode_attributes": "hdfs_directory_with_quota_feature"}
-# Columns that go, or whose meaning changes so that the old value goes
+# Columns that are dropped, or lose their value because their meaning changes
 GONE = {
     ("hdfs_inodes", "client_node"),
     ("hdfs_pending_blocks", "num_replicas_in_progress"),
@@ -56,7 +56,7 @@ def _tables(connection: Connection, database: str) -> dict[str, list[tuple[str, 
 
 
 def fill(connection: Connection, database: str) -> Rows:
-    """Put a row into every table; returns the tables' rows as they are told afterwards."""
+    """Insert a row into every table; returns the rows as they are read back."""
     tables = _tables(connection, database)
     query(connection, "SET foreign_key_checks = 0")
     for table, columns in tables.items():
@@ -82,7 +82,7 @@ def read(connection: Connection, database: str) -> Rows:
 
 
 def kept(before: Rows, after: Rows, lost: set[str]) -> list[str]:
-    """What is missing or changed of the old rows, in words; rows of `lost` tables do not count."""
+    """Describe the old rows that are missing or changed; skips the `lost` tables."""
     problems = []
     for table, row in before.items():
         name = RENAMED_TABLES.get(table, table)

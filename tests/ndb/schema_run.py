@@ -1,4 +1,4 @@
-"""A run of ndb_schema as a process of its own, which a test can kill: arguments are those of `Wanted` as JSON."""
+"""A run of ndb_schema as a separate process, which a test can kill: arguments are those of `Wanted` as JSON."""
 
 from __future__ import annotations
 

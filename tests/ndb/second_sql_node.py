@@ -17,7 +17,7 @@ NODE = SQL_NODE + 1
 
 @contextmanager
 def second_sql_node(cluster: NdbCluster) -> Iterator[str]:
-    """Run it with no data of an earlier one; gives the path of its socket."""
+    """Run it with no data of an earlier one; yields the path of its socket."""
     folder = cluster.node_folder(NODE)
     socket = cluster.folder / "second.sock"
     program = [cluster.program("mysqld"), "--no-defaults", f"--basedir={cluster.programs}", f"--datadir={folder}"]

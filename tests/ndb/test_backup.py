@@ -44,7 +44,7 @@ STORED_CHECKSUM = 6487078011
 
 
 class Writer(threading.Thread):
-    """Inserts rows one by one, gives their unique names on, and notes those whose commit was acknowledged."""
+    """Inserts rows one by one, reassigns their unique names, and records those whose commit was acknowledged."""
 
     def __init__(self, ndb: NdbCluster) -> None:
         super().__init__(daemon=True)
@@ -68,7 +68,7 @@ class Writer(threading.Thread):
 
 
 class Backup:
-    """What the module told of a backup, and where the data nodes have written it."""
+    """The module's result for a backup, and where the data nodes wrote it."""
 
     def __init__(self, ndb: NdbCluster, number: int) -> None:
         self.number = number
@@ -113,7 +113,7 @@ class Backup:
         return run_module(ndb_restore_info, backup=self.told, deployments=2, drill=drill, **given)
 
     def differences(self, ndb: NdbCluster, prefix: str = "") -> list[str]:
-        """Tables that were not written to while the backup was taken, and are not what they were."""
+        """Tables that differ although they were not written to during the backup."""
         found = run_module(
             ndb_tables_info, databases=[f"{prefix}{DATABASE}"], checksums=True, login_socket=str(ndb.socket)
         )

@@ -1,4 +1,4 @@
-"""What the probes say of links to a real NDB cluster, broken one at a time."""
+"""What the probes report about links to a real NDB cluster, broken one at a time."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Formatting on a real NDB cluster, by a program in place of Hadoop's that does to the database what that does."""
+"""Formatting on a real NDB cluster, with a fake that changes the database as Hadoop's format does."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def sql(ndb: NdbCluster) -> Iterator[Connection]:
 
 
 class Driver:
-    """A driver's files; the database is as after the schema was made."""
+    """A driver's files; the database has a newly created schema."""
 
     def __init__(self, ndb: NdbCluster, folder: Path, name: str) -> None:
         self.folder = folder
@@ -244,7 +244,7 @@ def test_a_database_without_schema_is_told(ndb: NdbCluster, sql: Connection, dri
 
 
 def drop_default(sql: Connection) -> None:
-    """Make the database one of the first release."""
+    """Revert the database to the schema of the first release."""
     query(sql, f"ALTER TABLE {DATABASE}.hdfs_variables MODIFY value VARBINARY(500) NOT NULL")
 
 

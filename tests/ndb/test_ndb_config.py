@@ -29,7 +29,7 @@ def configure(ndb: NdbCluster, **changes: Any) -> dict[str, Any]:
 
 @pytest.fixture
 def taken_over(ndb: NdbCluster) -> Iterator[None]:
-    """The module's own file runs; afterwards it does again."""
+    """The cluster runs with the module's configuration, before and after the test."""
     configure(ndb, reload=True)
     yield
     assert "failed" not in configure(ndb, reload=True)

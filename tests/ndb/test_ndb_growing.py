@@ -98,7 +98,7 @@ def grow_arguments(ndb: NdbCluster) -> dict[str, Any]:
 
 
 def start_growing(ndb: NdbCluster) -> subprocess.Popen[bytes]:
-    """The module in a process of its own, which can be killed."""
+    """The module in a separate process, which can be killed."""
     code = (
         "from tests.ndb.modules import run_module\n"
         "from ansible_collections.lambdafs.cluster.plugins.modules import ndb_node_groups\n"

@@ -22,7 +22,7 @@ def change(socket: str, **options: Any) -> dict[str, Any]:
 
 
 def takes(socket: str, password: str) -> bool:
-    """Whether the SQL node lets the account in with this password."""
+    """Whether the SQL node accepts this password for the account."""
     try:
         pymysql.connect(unix_socket=socket, user=NAME, password=password).close()
     except pymysql.err.OperationalError as error:
@@ -33,7 +33,7 @@ def takes(socket: str, password: str) -> bool:
 
 @pytest.fixture
 def account(ndb: NdbCluster) -> Iterator[str]:
-    """An account that all SQL nodes know, with the password old; gives the socket of the first."""
+    """An account that all SQL nodes know, with the password old; yields the socket of the first."""
     with ndb.connect() as connection, connection.cursor() as cursor:
         cursor.execute(f"CREATE USER {NAME}@'%' IDENTIFIED BY 'old'")
         cursor.execute(f"GRANT NDB_STORED_USER ON *.* TO {NAME}@'%'")

@@ -69,7 +69,7 @@ def made(login: Login) -> Outcome:
 
 @pytest.fixture
 def database(ndb: NdbCluster, request: pytest.FixtureRequest) -> Iterator[str]:
-    """The name of a database that is there for one test."""
+    """The name of a database that exists for one test."""
     name = re.sub(r"\W", "_", request.node.name)[:60]
     yield name
     with ndb.connect() as connection:
@@ -85,7 +85,7 @@ def plan(login: Login, database: str, deployments: int) -> Plan:
 
 
 def assert_final(login: Login, sql: Connection, database: str, deployments: int = 1) -> None:
-    """Assert that nothing is left to do, and that the history tells every version once."""
+    """Assert that nothing is left to do, and that the history lists every version once."""
     left = plan(login, database, deployments)
     assert left.actions == ()
     assert left.drift == {}
@@ -221,7 +221,7 @@ def test_every_version_is_recognised_and_upgraded_with_its_rows(login: Login, sq
 
 
 def test_the_oldest_version_is_upgraded_through_kills(login: Login, sql: Connection, database: str) -> None:
-    """From 2.8.2.1, with a row in every table, killed at random moments: the rows of all tables that stay are kept."""
+    """From 2.8.2.1, with a row in every table, killed at random moments: all remaining tables keep their rows."""
     make_database(sql, database)
     upgrade_by_hand(sql, VERSIONS[0])
     rows = schema_rows.fill(sql, database)
@@ -240,9 +240,9 @@ def test_the_baseline_is_made_through_kills(login: Login, sql: Connection, datab
 
 
 def finish_through_kills(login: Login, database: str, seed: int, confirm_loss: list[str]) -> None:
-    """Run again and again, each run killed a little later than the last, until one is finished; then grow by one.
+    """Rerun, killing each run a little later than the last, until one finishes; then grow by one.
 
-    A run that is killed between its last change and giving back the lock leaves it to the next that changes something.
+    A run that is killed between its last change and releasing the lock leaves it to the next that changes something.
     """
     moment = random.Random(seed)  # noqa: S311 # a test's, the same each time
     for attempt in itertools.count(1):
@@ -279,7 +279,7 @@ def finished(run: Popen[str]) -> int:
 
 
 def test_nodes_die_during_the_load(ndb: NdbCluster, login: Login, database: str) -> None:
-    """First a data node, then the SQL node that the run goes through; nobody repeats the run."""
+    """First a data node, then the SQL node that the run goes through; the run is not repeated."""
     run = schema_run.start(login.socket, database=database, deployments=1)
     for victim, tables in ((ndb.data_node_ids[0], 10), (SQL_NODE, 40)):
         wait_for_tables(login, database, tables)

@@ -1,4 +1,4 @@
-"""The lab's stand-in for Hadoop on a real NDB cluster."""
+"""The lab's fake Hadoop on a real NDB cluster."""
 
 from __future__ import annotations
 

@@ -6,7 +6,7 @@ import ssl
 
 
 def shake_hands(server: ssl.SSLContext, client: ssl.SSLContext, name: str) -> None:
-    """Let both sides of a TLS connection talk in memory until each is content."""
+    """Run a TLS handshake between a client and a server in memory."""
     to_server, to_client = ssl.MemoryBIO(), ssl.MemoryBIO()
     sides = [
         client.wrap_bio(to_client, to_server, server_hostname=name),

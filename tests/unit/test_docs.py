@@ -1,4 +1,4 @@
-"""What the documentation names exists: files, headings, playbooks, tags, variables, targets of make."""
+"""Checks that the files, headings, playbooks, tags, variables and make targets in the documentation exist."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/*.md"), *ROOT.glob("roles/*/README
 LINK = re.compile(r"\]\((?!https?://)([^)#]*)(?:#([^)]*))?\)")
 HEADING = re.compile(r"^#+ (.+)$", re.MULTILINE)
 CODE = re.compile(r"```.*?```|`[^`\n]+`", re.DOTALL)
-# Folders of the checkout that hold a role's own files have other names; `*`, `<` and `…` stand for parts of a name
+# Directories that contain a role's own files have other names; `*`, `<` and `…` stand for parts of a name
 FOLDERS = {path.parts[0] for path in project_files() if path.parent.name} - {"meta"}
 PATH = re.compile(rf"(?<![\w./<>$~:-])(?:{'|'.join(map(re.escape, sorted(FOLDERS)))})/(?:[\w.-]+/?)*+(?![*<…{{])")
 TAGS = re.compile(r"--(?:skip-)?tags[ =]([\w,]+)")
@@ -36,7 +36,7 @@ def text_of(page: Path) -> str:
 
 @pytest.fixture(scope="module")
 def words() -> set[str]:
-    """Every word that the sources hold."""
+    """Every word in the sources."""
     files = [path for path in project_files() if path.parts[0] in SOURCES]
     return {word for path in files for word in re.findall(r"\w+", (ROOT / path).read_text(encoding="utf-8"))}
 

@@ -81,7 +81,7 @@ def test_the_tasks_that_tests_name_exist():
 
 
 def phrases(text):
-    """Each run of so many plain words in the text."""
+    """Each sequence of this many plain words in the text."""
     for run in re.findall(r"(?:[A-Za-z][a-z']*,?\s+)+[a-z']+\b", text):
         words = run.replace(",", "").split()
         yield from (" ".join(words[start:][:WORDS_OF_PROSE]) for start in range(len(words) - WORDS_OF_PROSE + 1))

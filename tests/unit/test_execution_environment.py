@@ -1,4 +1,4 @@
-"""The execution environment: ansible-builder takes its definition, and it holds what the locks hold."""
+"""The execution environment: ansible-builder accepts its definition, and it matches the lock files."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def ansible_builder(*arguments: str) -> str:
 
 
 def required() -> set[str]:
-    """What the collection needs at run time, less Ansible itself, which the definition pins."""
+    """What the collection needs at run time, except Ansible itself, which the definition pins."""
     lines = (ROOT / "requirements.in").read_text(encoding="utf-8").splitlines()
     names = {re.split(r"[ =<>;#]", line)[0] for line in lines if line.strip() and not line.startswith("#")}
     return names - {"ansible"}

@@ -20,14 +20,14 @@ _GROUPS = {"ndb_mgmd": ["manager"], "ndb_datanode": ["data0", "data1"], "driver_
 
 @pytest.mark.parametrize("path", PLAYBOOK_FILES, ids=lambda path: path.stem)
 def test_a_fatal_play_on_vms_ends_the_run(path: Path) -> None:
-    """With any_errors_fatal alone, the hosts of other plays go on when one is unreachable."""
+    """With any_errors_fatal alone, the hosts of other plays continue when one is unreachable."""
     plays = [one for one in yaml.safe_load(path.read_text(encoding="utf-8")) if one.get("any_errors_fatal")]
     on_vms = [one for one in plays if "localhost" not in one["hosts"] and path.stem not in _TOLERANT]
     assert [one["name"] for one in on_vms if one.get("max_fail_percentage") != 0] == []
 
 
 def plays_of(directory: Path, playbook: str, *names: str) -> Path:
-    """A playbook of some plays of one of ours: those before them need AWS."""
+    """A playbook with selected plays of one of ours; the plays before them need AWS."""
     plays = yaml.safe_load((ROOT / "playbooks" / f"{playbook}.yml").read_text(encoding="utf-8"))
     chosen = [one for one in plays if one["name"] in names]
     assert len(chosen) == len(names)

@@ -1,4 +1,4 @@
-"""What the real ssh makes of the inventory's options. tests/e2e/test_installed_collection.py logs in with them."""
+"""How the real ssh interprets the inventory's options. tests/e2e/test_installed_collection.py logs in with them."""
 
 from __future__ import annotations
 

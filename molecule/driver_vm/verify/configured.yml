@@ -20,7 +20,7 @@
           serverless.endpoint: https://openwhisk.example.com/api/v1/web/whisk.system/default/namenode
           serverless.zookeepers.hosts: 10.77.0.10:2181,10.77.0.11:2181,10.77.0.12:2181,10.77.0.13:2181,10.77.0.14:2181
           dfs.storage.driver.configfile: /opt/hadoop-lambdafs/etc/hadoop/ndb-config.properties
-          # What the archive has and nobody manages
+          # Properties from the archive that the role does not manage
           dfs.replication: "3"
           serverless.deployments.baseline: "5"
         core:

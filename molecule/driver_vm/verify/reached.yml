@@ -1,5 +1,5 @@
 ---
-- name: The driver reaches the client by the deployment's key
+- name: The driver reaches the client with the deployment's key
   hosts: driver
   gather_facts: false
   become: true

@@ -13,8 +13,8 @@
         cmd: mv /data/ndb/ndb_*_fs /data/put-away
         creates: /data/put-away
 
-# A run of its own: a refusal that is rescued leaves its exit status in the run that rescues it
-- name: A run is refused
+# A separate run: a rescued failure would set the exit status of the run that rescues it
+- name: A run is rejected
   hosts: localhost
   gather_facts: false
   tasks:
@@ -31,7 +31,7 @@
       changed_when: false
       failed_when: refused.rc == 0
 
-    - name: Check the refusal, which names both directories
+    - name: Check that the error names both directories
       ansible.builtin.assert:
         that:
           - >-
@@ -54,7 +54,7 @@
         name: lambdafs.cluster.ndb_datanode
         tasks_from: run.yml
 
-- name: The rows are there
+- name: The rows still exist
   hosts: ndb_sql
   gather_facts: false
   tasks:

@@ -38,13 +38,13 @@
       changed_when: false
       failed_when: refused.rc == 0
 
-    - name: Check the refusal
+    - name: Check the error
       ansible.builtin.assert:
         that: >-
           (refused.stdout ~ refused.stderr) is search('3, 4.*ndb_config.ini.*ndb_mgmd_confirm_new_configuration')
         fail_msg: "{{ refused.stdout ~ refused.stderr }}"
 
-    - name: Run where the copy is
+    - name: Run on the control node that has the copy
       ansible.builtin.command:
         argv: "{{ run }}"
       changed_when: true

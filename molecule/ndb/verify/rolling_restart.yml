@@ -1,5 +1,5 @@
 ---
-- name: A changed unit restarts one data node after the other
+- name: A changed unit restarts one data node at a time
   hosts: ndb_datanode
   gather_facts: false
   any_errors_fatal: true

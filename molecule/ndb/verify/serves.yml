@@ -1,5 +1,5 @@
 ---
-- name: The cluster serves
+- name: The cluster serves requests
   hosts: ndb_sql
   gather_facts: false
   tasks:

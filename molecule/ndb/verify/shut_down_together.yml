@@ -1,5 +1,5 @@
 ---
-# The writer's VM runs on, as NameNodes on EKS do: rows are committed until the last data node has stopped
+# The writer's VM keeps running, as NameNodes on EKS do: rows are committed until the last data node has stopped
 - name: Shut down the VMs of management server and data nodes together, and start them again
   hosts: localhost
   gather_facts: false
@@ -25,7 +25,7 @@
         argv: [timeout, "28", systemctl, restart, ndb-mgmd.service]
       changed_when: true
 
-- name: Every acknowledged row is there
+- name: Every acknowledged row exists
   hosts: ndb_sql
   gather_facts: false
   tasks:

@@ -20,7 +20,7 @@
         timeout: 1200
       run_once: true
 
-- name: Every acknowledged row is there
+- name: Every acknowledged row exists
   hosts: ndb_sql
   gather_facts: false
   tasks:
@@ -54,7 +54,7 @@
         name: "{{ (group_names | first) | replace('_', '-') }}.service"
         state: started
 
-- name: Every acknowledged row is there again
+- name: Every acknowledged row still exists
   hosts: ndb_sql
   gather_facts: false
   tasks:

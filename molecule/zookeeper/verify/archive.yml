@@ -1,5 +1,5 @@
 ---
-# An archive in the layout of Apache's, made of the package's programs
+# An archive in the layout of Apache's, built from the package's files
 - name: Build and serve a ZooKeeper archive
   hosts: zookeeper-0
   gather_facts: false

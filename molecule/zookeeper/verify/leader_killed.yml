@@ -1,5 +1,5 @@
 ---
-- name: The ensemble survives its leader
+- name: The ensemble survives the loss of its leader
   hosts: zookeeper
   gather_facts: false
   vars:

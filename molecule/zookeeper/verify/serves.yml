@@ -1,5 +1,5 @@
 ---
-- name: The ensemble serves
+- name: The ensemble serves requests
   hosts: zookeeper
   gather_facts: false
   tasks:

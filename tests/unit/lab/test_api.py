@@ -1,4 +1,4 @@
-"""What the gateway reads out of requests, and what the mends decide."""
+"""How the gateway parses requests, and the pure functions of the moto patches."""
 
 from __future__ import annotations
 

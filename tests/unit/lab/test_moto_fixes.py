@@ -1,4 +1,4 @@
-"""The mends at work in moto itself, without containers: instances stay `pending`."""
+"""Tests the patches in moto itself, without containers: instances stay `pending`."""
 
 from __future__ import annotations
 
@@ -154,12 +154,12 @@ def test_a_root_volume_takes_the_snapshot_of_its_image(ec2: Any, subnet: dict[st
 
 @pytest.fixture
 def autoscaling(ec2: Any) -> Any:
-    """A client of auto scaling beside `ec2`."""
+    """An Auto Scaling client for the same account as `ec2`."""
     return boto3.client("autoscaling", region_name="eu-west-1")
 
 
 def scaling_group(ec2: Any, autoscaling: Any, subnet: dict[str, str], size: int) -> Callable[[], list[dict[str, Any]]]:
-    """Make a template and a group `clients`, and return what lists the group's members."""
+    """Create a template and a group `clients`, and return a function that lists the group's members."""
     image = ec2.describe_images(Owners=["099720109477"])["Images"][0]["ImageId"]
     ec2.create_launch_template(
         LaunchTemplateName="clients", LaunchTemplateData={"ImageId": image, "InstanceType": "t3.micro"}
@@ -199,7 +199,7 @@ def test_members_keep_the_version_that_launched_them(ec2: Any, autoscaling: Any,
 
 
 def version_data(ec2: Any, instance_type: str) -> dict[str, str]:
-    """The whole data of a version: moto takes nothing over from the source version."""
+    """The whole data of a version: moto inherits nothing from the source version."""
     image = ec2.describe_images(Owners=["099720109477"])["Images"][0]["ImageId"]
     return {"ImageId": image, "InstanceType": instance_type}
 

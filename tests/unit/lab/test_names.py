@@ -1,4 +1,4 @@
-"""Host names of load balancers, as the lab's VMs get to know them."""
+"""Host names of load balancers in the hosts files of the lab's VMs."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from lab.podman import Container
 
 @pytest.fixture
 def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A folder with the hosts file of this machine and those of VMs, `vm1` and so on."""
+    """A directory with the hosts file of this machine and those of VMs, `vm1` and so on."""
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     monkeypatch.setattr(names, "HOSTS", tmp_path / "machine")
     for name in ("machine", "vm1", "vm2"):
@@ -22,7 +22,7 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def offer(machine: Path, monkeypatch: pytest.MonkeyPatch, *looks: tuple[str, ...]) -> None:
-    """Have podman see other running VMs at each look, and know the files of those alone that exist."""
+    """Make podman list other running VMs on each call, and return hosts files only for those that exist."""
     seen = iter(looks)
 
     def hosts_files(*vms: str) -> list[Path]:

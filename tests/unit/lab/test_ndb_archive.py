@@ -1,4 +1,4 @@
-"""NDB's archive: names, versions, and what is read of other programs' output."""
+"""NDB's archive: names, versions, and the parsing of other programs' output."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ LISTING = """\tlinux-vdso.so.1 (0x00007ffd0d1f2000)
 
 
 def pack(directory: Path, version: str, program: bytes, programs: Iterable[str] = ndb_programs.PROGRAMS) -> Path:
-    """An archive whose programs have the given content."""
+    """An archive whose binaries have the given content."""
     archive = directory / ndb_archive.archive_name(version)
     folder = directory / archive.name.removesuffix(".tar.gz")
     (folder / "bin").mkdir(parents=True)

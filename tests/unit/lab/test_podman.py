@@ -1,4 +1,4 @@
-"""Containers whose removal was cut off: podman refuses to stop them, and removes them by force."""
+"""Containers whose removal was interrupted: podman refuses to stop them, and removes them by force."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Which networks of the machine a lab's subnet must keep clear of."""
+"""Which networks of the machine a lab's subnet must not overlap."""
 
 from __future__ import annotations
 

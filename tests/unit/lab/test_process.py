@@ -1,4 +1,4 @@
-"""A pid file names a process by pid and start time, so that a recycled pid is never taken for it."""
+"""A pid file identifies a process by pid and start time, so that a recycled pid is never mistaken for it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which rights a request needs, and whether a policy gives them."""
+"""Which permissions a request needs, and whether a policy grants them."""
 
 from __future__ import annotations
 

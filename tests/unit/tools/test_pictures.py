@@ -1,4 +1,4 @@
-"""The picture of a terminal shows the end of what was printed, and loads nothing from elsewhere."""
+"""The picture of a terminal shows the end of what was printed, and loads no external resources."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The list of prices that is written anew is the one that was there, where AWS's prices are the same."""
+"""Regenerating the price list reproduces it if AWS's prices are unchanged."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tools.prices import read, render
 
 
 class Client:
-    """As much of boto3's client as is used."""
+    """A fake with the methods of boto3's client that the tool uses."""
 
     def get_paginator(self, operation: str) -> Client:
         assert operation == "get_products"

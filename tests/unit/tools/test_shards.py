@@ -1,4 +1,4 @@
-"""tools/shards.py runs shards, says how each ended, and remembers a pass for exactly the tested files."""
+"""tools/shards.py runs shards, reports their results, and records a pass for exactly the tested files."""
 
 import json
 import os

@@ -1,4 +1,4 @@
-"""The script runs against stand-ins for dpkg-query, apt-cache, apt-get and id that come first on PATH."""
+"""The script runs against fakes of dpkg-query, apt-cache, apt-get and id that come first on PATH."""
 
 from __future__ import annotations
 

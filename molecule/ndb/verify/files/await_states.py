@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Returns when a data node has been in one state after the other, as a management server sees it.
+"""Waits until a data node has passed through the given states, as a management server reports them.
 
-Arguments: the server as HOST:PORT, the node's id, the states in their order. While no server answers, it waits.
+Arguments: the server as HOST:PORT, the node's id, the states in their order. It retries while no server responds.
 """
 
 import sys

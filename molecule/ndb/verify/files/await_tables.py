@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Returns when a database has as many tables; runs on an SQL node. Arguments: socket, database, number."""
+"""Waits until a database has this many tables; runs on an SQL node. Arguments: socket, database, number."""
 
 import sys
 from threading import Event

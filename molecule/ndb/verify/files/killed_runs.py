@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Starts a playbook again and again, and kills it each time at a random point, with all processes of its own.
+"""Starts a playbook repeatedly, and kills it each time at a random point, with all of its child processes.
 
 Arguments: the seed, how many runs, the command line. A run is killed up to three seconds after a random one of its
-tasks has begun, so that the speed of the machine does not matter; one that ends before that is not counted. What is
-under way on the hosts goes on, as it does when a connection breaks.
+tasks has begun, so that the speed of the machine does not matter; one that ends before that is not counted. Work
+in progress on the hosts continues, as it does when a connection breaks.
 """
 
 import subprocess
@@ -22,13 +22,13 @@ _ENDED = 3
 
 
 def task_count(command: Sequence[str]) -> int:
-    """How many tasks every run begins; those of included files come on top."""
+    """The number of tasks that every run starts, without those of included files."""
     listed = subprocess.run([*command, "--list-tasks"], check=True, stdout=subprocess.PIPE, text=True).stdout
     return sum(line.startswith("      ") and "TAGS: [" in line for line in listed.splitlines())
 
 
 def kill_tree(root: psutil.Process) -> None:
-    """Kill a process and all its descendants; none gets the time to start another."""
+    """Kill a process and all its descendants; none of them can start another in between."""
     stopped: set[psutil.Process] = set()
     while found := {root, *root.children(recursive=True)} - stopped:
         for process in found:
@@ -41,7 +41,7 @@ def kill_tree(root: psutil.Process) -> None:
 
 
 def killed_run(command: Sequence[str], number: int, delay: float) -> str | None:
-    """Run until some task has begun and a time has passed; returns that task's line, None if the run ended before.
+    """Kill a run after a random task and delay; returns that task's line, or None if the run ended first.
 
     Raises:
         RuntimeError: it ended with a failure.

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Inserts row after row through the local SQL node, and notes the number of each that was acknowledged.
+"""Inserts rows continuously through the local SQL node, and records the number of each that was acknowledged.
 
-A row whose insertion failed is tried again until it is acknowledged, or found in the table. Arguments: the server's
+A row whose insertion failed is retried until it is acknowledged, or found in the table. Arguments: the server's
 socket and the file of the acknowledged numbers. Failures go to standard error.
 """
 
@@ -14,13 +14,13 @@ from typing import TextIO
 import pymysql
 from pymysql.constants.ER import DUP_ENTRY
 
-# Seconds; a row every few milliseconds leaves the machine to what is tested
+# Seconds; one row every few milliseconds leaves enough CPU for the system under test
 _BETWEEN_ROWS = 0.005
 _BETWEEN_ATTEMPTS = 0.2
 
 
 class Writer:
-    """Knows the number of the row that is next."""
+    """Tracks the number of the next row."""
 
     def __init__(self, socket: str, acknowledged: TextIO) -> None:
         self._socket = socket
@@ -44,7 +44,7 @@ class Writer:
 
 
 def main() -> None:
-    """Write until the end."""
+    """Write until the process is stopped."""
     with Path(sys.argv[2]).open("w", encoding="ascii") as acknowledged:
         writer = Writer(sys.argv[1], acknowledged)
         while True:

@@ -1,6 +1,6 @@
 ---
 # Kills the main process of `kill_unit` on `kill_host` as soon as the command `kill_when` returns; it has to print
-# "watching" first. tasks/killed.yml tells afterwards whether it has happened; both know the kill by `kill_name`.
+# "watching" first. tasks/killed.yml checks afterwards that it happened; both identify the kill by `kill_name`.
 - name: Create the watchers' output directory
   ansible.builtin.file:
     path: "{{ kill_directory }}"

@@ -1,5 +1,5 @@
 ---
-# The writer goes on: of what it was told to be committed so far, and a little later, every row is in the table
+# The writer keeps running: every row that was acknowledged so far, and a few more, must be in the table
 - name: Read the acknowledged rows
   ansible.builtin.command:
     argv: [tail, --lines=1, /var/tmp/acknowledged]

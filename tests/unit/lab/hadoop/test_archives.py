@@ -1,4 +1,4 @@
-"""The archives, and what a VM makes of them."""
+"""The archives, and how they behave when unpacked on a VM."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What HopsFS's NameNode answers before it asks NDB."""
+"""What HopsFS's NameNode responds before it queries NDB."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The stand-in for java."""
+"""The fake java."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What clients, NameNodes, leaders and followers say to each other, over real connections."""
+"""The protocols between clients, NameNodes, leaders and followers, over real connections."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Somebody's own builds of λFS and HopsFS in the place of the stand-ins."""
+"""The user's own builds of λFS and HopsFS, which replace the fakes."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.unit.roles.role_templates import Roles
 
 @pytest.fixture
 def builds(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A folder with small builds, and no Java 8 on this machine."""
+    """A directory with small builds, and no Java 8 on this machine."""
     home = tmp_path / "hadoop-own"
     for name in ("bin", "etc/hadoop", "lib/native", "share/hadoop/common/lib", "share/hadoop/hdfs"):
         (home / name).mkdir(parents=True)
@@ -74,7 +74,7 @@ def test_a_build_comes_in_the_place_of_the_stand_in_and_goes_again(
     assert archives.write(directory)
     listed = subprocess.run(["tar", "-tf", str(directory / own_builds.HADOOP)], capture_output=True, check=True).stdout
     assert b"hadoop-own/bin/hdfs" in listed
-    # Real Java runs no stand-in's classes
+    # Real Java cannot run the fake classes
     assert {path.name for path in directory.glob("*.[gj]*") if path.suffix in (".gz", ".jar")} == {
         own_builds.HADOOP,
         own_builds.HOPSFS,
