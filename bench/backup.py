@@ -35,7 +35,7 @@ SETTINGS = (
     "backup_accept_collapse=true",
     "backup_before_restore=false",
 )
-_ROWS_AT_ONCE = 4000
+_BATCH_ROWS = 4000
 _HUNDRED = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 100)"
 Figures = tuple[float, float]
 """Seconds, and the peak memory of the largest process of the control node in MiB."""
@@ -43,9 +43,9 @@ Figures = tuple[float, float]
 
 def _fill(site: Site, count: int) -> None:
     """Add rows with a path and 32 incompressible bytes."""
-    for start in range(rows(site), count, _ROWS_AT_ONCE):
+    for start in range(rows(site), count, _BATCH_ROWS):
         path = f"CONCAT('/{start}/', a.i, '/', b.i)"
-        added = f"SELECT {path}, UNHEX(SHA2({path}, 256)) FROM n a, n b WHERE b.i <= {_ROWS_AT_ONCE // 100}"  # noqa: S608
+        added = f"SELECT {path}, UNHEX(SHA2({path}, 256)) FROM n a, n b WHERE b.i <= {_BATCH_ROWS // 100}"  # noqa: S608
         sql(site, f"INSERT INTO {TABLE} {_HUNDRED} {added}")
 
 

@@ -35,7 +35,7 @@ def hopsfs_script(scripts: Scripts, deployments: int) -> list[str]:
     return [*changes, *tables]
 
 
-def by_client(cluster: NdbCluster, statements: list[str]) -> None:
+def run_with_client(cluster: NdbCluster, statements: list[str]) -> None:
     """Send the statements through the mysql client."""
     script = f"CREATE DATABASE {DATABASE}; USE {DATABASE};\n" + "".join(f"{sql};\n" for sql in statements)
     subprocess.run(
@@ -65,15 +65,15 @@ def measure(cluster: NdbCluster, table: Table) -> None:
         for size in SIZES:
             statements = hopsfs_script(scripts, size)
             altered = sum(sql.startswith("ALTER") for sql in statements)
-            theirs = seconds(lambda statements=statements: by_client(cluster, statements))  # type: ignore[misc]
+            theirs = seconds(lambda statements=statements: run_with_client(cluster, statements))  # type: ignore[misc]
             query(connection, f"DROP DATABASE {DATABASE}")
-            made = seconds(ours(size))
+            first_run = seconds(ours(size))
             again = seconds(ours(size))
             planned = seconds(ours(PLANNED, dry=True))
             query(connection, f"DROP DATABASE {DATABASE}")
             what = f"mysql client, {len(statements)} statements, {altered} of them ALTERs"
             table.add_row(f"{size}", what, f"{theirs:.1f}", "1")
-            table.add_row("", "ndb_schema from nothing", f"{made:.1f}", f"{made / theirs:.2f}")
+            table.add_row("", "ndb_schema from nothing", f"{first_run:.1f}", f"{first_run / theirs:.2f}")
             table.add_row("", "ndb_schema again, nothing to do", f"{again:.2f}", f"{again / theirs:.3f}")
             table.add_row("", f"its plan for {PLANNED} deployments", f"{planned:.2f}", "")
 
@@ -81,9 +81,9 @@ def measure(cluster: NdbCluster, table: Table) -> None:
 def main() -> None:
     """Print the table."""
     table = Table("deployments", "what", "s", "ratio", title="Metadata schema, two data nodes", title_justify="left")
-    with tempfile.TemporaryDirectory() as folder:
-        programs = unpack(archive_path(), Path(folder) / "programs")
-        with NdbCluster(programs, Path(folder) / "cluster") as cluster:
+    with tempfile.TemporaryDirectory() as directory:
+        programs = unpack(archive_path(), Path(directory) / "programs")
+        with NdbCluster(programs, Path(directory) / "cluster") as cluster:
             cluster.start()
             measure(cluster, table)
     Console(width=100).print(table)

@@ -52,7 +52,7 @@ def register(server: Server, count: int, **arguments: Any) -> tuple[dict[str, An
     return result, Run(seconds, result["peak_bytes"])
 
 
-def one_by_one(client: JavaScriptClient, jar: Path, count: int) -> Run:
+def register_sequentially(client: JavaScriptClient, jar: Path, count: int) -> Run:
     """Register with the JavaScript client."""
     began = time.monotonic()
     for index in range(count):
@@ -72,12 +72,14 @@ def one_by_one(client: JavaScriptClient, jar: Path, count: int) -> Run:
 def measure(server: Server, jar: Path, count: int) -> tuple[Run, Run, Run]:
     """Time the JavaScript client, the module, and the module once more with nothing to do."""
     with javascript_client(server.url, SYSTEM) as client:
-        sequential = one_by_one(client, jar, count)
+        sequential = register_sequentially(client, jar, count)
     register(server, count, state="absent")
-    made, parallel = register(server, count, jar=str(jar))
+    first_run, parallel = register(server, count, jar=str(jar))
     again, idle = register(server, count, jar=str(jar))
-    if len(made["created"]) != count or again["changed"]:
-        raise SystemExit(f"bench: {len(made['created'])} of {count} deployments made, rerun changed {again['changed']}")
+    if len(first_run["created"]) != count or again["changed"]:
+        raise SystemExit(
+            f"bench: {len(first_run['created'])} of {count} deployments made, rerun changed {again['changed']}"
+        )
     register(server, count, state="absent")
     return sequential, parallel, idle
 
@@ -90,9 +92,9 @@ def main() -> None:
         title_justify="left",
     )  # fmt: skip
     worst = 0.0
-    with tempfile.TemporaryDirectory() as folder, serving(Path(folder)) as server:
+    with tempfile.TemporaryDirectory() as directory, serving(Path(directory)) as server:
         for count, size in CASES:
-            jar = Path(folder) / f"{size}.jar"
+            jar = Path(directory) / f"{size}.jar"
             jar.write_bytes(os.urandom(size * MEGABYTE))
             sequential, parallel, idle = measure(server, jar, count)
             jars = parallel.peak / (size * MEGABYTE)

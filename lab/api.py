@@ -14,7 +14,7 @@ LIMITED_KEY = "LABPOLICYNOTAREALKEY"
 
 _VERSIONS = {"2016-11-15": "ec2", "2011-06-15": "sts", "2010-05-08": "iam", "2011-01-01": "autoscaling"}
 _UNSIGNED_BY_DESIGN = {"AssumeRoleWithSAML", "AssumeRoleWithWebIdentity"}
-_READING = ("Describe", "Get", "List", "Simulate", "Decode")
+_READ_ONLY_PREFIXES = ("Describe", "Get", "List", "Simulate", "Decode")
 
 
 @dataclass(frozen=True)
@@ -37,7 +37,7 @@ class ApiRequest:
 
     @property
     def changes_something(self) -> bool:
-        return not self.action.startswith((*_READING, "GET ", "HEAD "))
+        return not self.action.startswith((*_READ_ONLY_PREFIXES, "GET ", "HEAD "))
 
     @property
     def may_be_unsigned(self) -> bool:

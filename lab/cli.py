@@ -28,22 +28,26 @@ from lab.errors import LabError
 from lab.hadoop import archives
 from lab.report import reporting
 
-WIDTH_IN_A_FILE = 120
+NON_TERMINAL_WIDTH = 120
 
 
 def parser() -> argparse.ArgumentParser:
     """The argument parser; the lab's own options may come before or after the command."""
-    which = argparse.ArgumentParser(add_help=False, argument_default=argparse.SUPPRESS)
-    which.add_argument("--name", help=f"the lab's name (LAMBDAFS_LAB_NAME, {settings.DEFAULT_NAME})")
-    which.add_argument("--subnet", help=f"the lab's IPv4 network (LAMBDAFS_LAB_SUBNET, {settings.DEFAULT_SUBNET})")
-    which.add_argument(
+    lab_options = argparse.ArgumentParser(add_help=False, argument_default=argparse.SUPPRESS)
+    lab_options.add_argument("--name", help=f"the lab's name (LAMBDAFS_LAB_NAME, {settings.DEFAULT_NAME})")
+    lab_options.add_argument(
+        "--subnet", help=f"the lab's IPv4 network (LAMBDAFS_LAB_SUBNET, {settings.DEFAULT_SUBNET})"
+    )
+    lab_options.add_argument(
         "--port", type=int, help=f"loopback port of its AWS API (LAMBDAFS_LAB_PORT, {settings.DEFAULT_PORT})"
     )
-    top = argparse.ArgumentParser(prog="python -m lab", description="Emulate AWS on one machine.", parents=[which])
+    top = argparse.ArgumentParser(
+        prog="python -m lab", description="Emulate AWS on one machine.", parents=[lab_options]
+    )
     commands = top.add_subparsers(dest="command", required=True)
 
     def add(name: str, text: str, run: Callable[[argparse.Namespace, Console], int]) -> argparse.ArgumentParser:
-        command = commands.add_parser(name, help=text, description=text, parents=[which])
+        command = commands.add_parser(name, help=text, description=text, parents=[lab_options])
         command.set_defaults(run=run)
         return command
 
@@ -141,7 +145,7 @@ def _status(arguments: argparse.Namespace, console: Console) -> int:
     if arguments.json:
         print(json.dumps(state, indent=2))
     else:
-        status.show(state, Console(highlight=False, width=None if sys.stdout.isatty() else WIDTH_IN_A_FILE))
+        status.show(state, Console(highlight=False, width=None if sys.stdout.isatty() else NON_TERMINAL_WIDTH))
     return 0 if status.is_up(state) else 1
 
 

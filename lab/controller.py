@@ -20,7 +20,7 @@ class Vm:
     Attributes:
         state: pending, running, stopping, stopped, shutting-down or terminated.
         authorized_key: public key of the instance's key pair in OpenSSH form, or an empty string.
-        reboot_asked: RebootInstances was called and the reboot is pending.
+        reboot_requested: RebootInstances was called and the reboot is pending.
     """
 
     instance_id: str
@@ -28,7 +28,7 @@ class Vm:
     hostname: str
     state: str
     authorized_key: str = ""
-    reboot_asked: bool = False
+    reboot_requested: bool = False
     image_id: str = ""
 
 
@@ -115,9 +115,9 @@ def _for_vm(vm: Vm, container: Container | None, addresses: _Addresses) -> Actio
     """The next action for one instance, or None if there is nothing to do."""
     match vm.state:
         case "pending":
-            return _towards_running(vm, container, addresses)
+            return _for_pending_vm(vm, container, addresses)
         case "running":
-            return _while_running(vm, container)
+            return _for_running_vm(vm, container)
         case "stopping" | "stopped":
             if container is not None and container.is_running:
                 return Action(Kind.STOP, vm.instance_id, container.name)
@@ -128,7 +128,7 @@ def _for_vm(vm: Vm, container: Container | None, addresses: _Addresses) -> Actio
             return Action(Kind.MARK_TERMINATED, vm.instance_id) if vm.state == "shutting-down" else None
 
 
-def _towards_running(vm: Vm, container: Container | None, addresses: _Addresses) -> Action | None:
+def _for_pending_vm(vm: Vm, container: Container | None, addresses: _Addresses) -> Action | None:
     if container is not None:
         match container.state:
             case "running":
@@ -156,11 +156,11 @@ def _towards_running(vm: Vm, container: Container | None, addresses: _Addresses)
     return None
 
 
-def _while_running(vm: Vm, container: Container | None) -> Action | None:
+def _for_running_vm(vm: Vm, container: Container | None) -> Action | None:
     if container is None:
         return Action(Kind.REFUSE, vm.instance_id, reason="its container was removed by something other than the lab")
     if not container.is_running:
         return Action(Kind.MARK_STOPPED, vm.instance_id, container.name)
-    if vm.reboot_asked:
+    if vm.reboot_requested:
         return Action(Kind.RESTART, vm.instance_id, container.name)
     return None

@@ -77,13 +77,13 @@ class Gateway:
         elif environ["PATH_INFO"] == ADDRESS_PATH:
             answer = Answer("200 OK", [("Content-Type", "text/plain")], f"{self._operator_address}\n".encode())
         elif environ["PATH_INFO"].startswith(WEBHOOK_PATH):
-            answer = self._reviewed(environ)
+            answer = self._webhook_response(environ)
         else:
             answer = self._aws(environ)
         start_response(answer.status, answer.headers)
         return [answer.body]
 
-    def _reviewed(self, environ: dict[str, Any]) -> Answer:
+    def _webhook_response(self, environ: dict[str, Any]) -> Answer:
         """The response to a webhook request of a Kubernetes API server."""
         body = environ["wsgi.input"].read(int(environ.get("CONTENT_LENGTH") or 0))
         found = self._webhook(environ["PATH_INFO"], json.loads(body))
@@ -115,9 +115,9 @@ class Gateway:
         with self._lock:
             if not request.client_token:
                 return _call(self._app, environ)
-            return self._once(request, environ)
+            return self._idempotent_call(request, environ)
 
-    def _once(self, request: ApiRequest, environ: dict[str, Any]) -> Answer:
+    def _idempotent_call(self, request: ApiRequest, environ: dict[str, Any]) -> Answer:
         """Execute a request that has a client token, or repeat its earlier response."""
         key = (request.service, request.region, request.action, request.client_token)
         if key in self._answers:
@@ -145,7 +145,7 @@ class Gateway:
 
 
 def only_s3(app: WsgiApp) -> WsgiApp:
-    """The application for requests that are signed for S3, by header or by URL; all others are refused."""
+    """The application for requests that are signed for S3, by header or by URL; all others are rejected."""
 
     def filtered(environ: dict[str, Any], start_response: StartResponse) -> Iterable[bytes]:
         signature = environ.get("HTTP_AUTHORIZATION") or unquote(environ.get("QUERY_STRING", ""))

@@ -78,7 +78,7 @@ def _build(suite: str, target: Path, report: Report) -> None:
             if step := mmdebstrap.step(line):
                 report(*step)
 
-        mmdebstrap.make(
+        mmdebstrap.create(
             suite,
             scratch / "root.tar",
             packages(suite),

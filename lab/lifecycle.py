@@ -51,12 +51,12 @@ def up(lab: LabSettings, report: Report) -> None:
     report("checking this machine")
     preconditions.check_machine()
     own_builds.check(lab.vm)
-    _refuse_other_settings(lab)
+    _reject_other_settings(lab)
     preconditions.check_subnet(lab, network.bridge(lab.name))
     if process.recorded(lab.files.pid) is None:
         preconditions.check_port(lab.port)
     with exclusive(lab.files.state_dir) as lock:
-        _refuse_other_settings(lab)
+        _reject_other_settings(lab)
         _write_files(lab)
         image_name = image.ensure(lab.vm, report)
         kubernetes = packages.ensure(report)
@@ -64,13 +64,13 @@ def up(lab: LabSettings, report: Report) -> None:
         chart_repository.write(lab.files)
         report("packaging the fake Hadoop")
         archives.write(lab.files.hadoop_archives)
-        if _serves(lab):
+        if _is_serving(lab):
             network.ensure(lab)
             return
         process.end(lab.files.pid)
         report("creating the network")
         podman.remove(*(container.name for container in podman.containers(lab.name)))
-        _end_clusters(lab.name, lab.files)
+        _stop_clusters(lab.name, lab.files)
         network.ensure(lab)
         lab.files.amis_withdrawn.unlink(missing_ok=True)
         if not upstream_amis.are_published():
@@ -89,7 +89,7 @@ def down(name: str, purge: bool, report: Report) -> None:
     with exclusive(files.state_dir):
         report("stopping the API server")
         process.end(files.pid)
-        _end_clusters(name, files)
+        _stop_clusters(name, files)
         containers_conf.write(files.containers_conf)
         os.environ["CONTAINERS_CONF"] = str(files.containers_conf)
         report("removing containers and network")
@@ -103,7 +103,7 @@ def down(name: str, purge: bool, report: Report) -> None:
         state_root().rmdir()
 
 
-def _end_clusters(name: str, files: LabFiles) -> None:
+def _stop_clusters(name: str, files: LabFiles) -> None:
     """Stop the EKS processes that a crashed server left running."""
     process.end_marked(control_plane.MARKER, str(files.clusters))
     addresses.release(name, *addresses.held(name))
@@ -112,7 +112,7 @@ def _end_clusters(name: str, files: LabFiles) -> None:
         shutil.rmtree(files.clusters)
 
 
-def _refuse_other_settings(lab: LabSettings) -> None:
+def _reject_other_settings(lab: LabSettings) -> None:
     known = load(lab.name)
     if known is not None and known != lab and process.recorded(lab.files.pid):
         raise LabError(
@@ -133,7 +133,7 @@ def _write_files(lab: LabSettings) -> None:
     files.namenode_jar.write_bytes(namenode_jar.content())
 
 
-def _serves(lab: LabSettings) -> bool:
+def _is_serving(lab: LabSettings) -> bool:
     """Whether the recorded server is running and responds; waits for its startup."""
     recorded = process.recorded(lab.files.pid)
     return recorded is not None and _await_ready(lab, lambda: process.recorded(lab.files.pid) == recorded)
@@ -164,11 +164,11 @@ def _start_server(lab: LabSettings, image_name: str, kubernetes: Path, lock: int
     )
 
 
-def _await_ready(lab: LabSettings, still_runs: Callable[[], bool]) -> bool:
+def _await_ready(lab: LabSettings, is_running: Callable[[], bool]) -> bool:
     """Wait until the lab's server responds; False if it exited or timed out."""
     deadline = monotonic() + READY_SECONDS
     never = threading.Event()
-    while monotonic() < deadline and still_runs():
+    while monotonic() < deadline and is_running():
         if server_state(lab) is not None:
             return True
         never.wait(_POLL_SECONDS)

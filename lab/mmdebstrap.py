@@ -29,7 +29,7 @@ EXTRACT = ("--variant=extract",)
 INSTALL = ("--variant=minbase",)
 
 
-def make(
+def create(
     suite: str, target: Path, packages: Iterable[str], on_line: Callable[[str], None], *options: str, scratch: Path
 ) -> None:
     """Create a root file system.
@@ -79,7 +79,7 @@ def once(suite: str, target: Path, packages: Sequence[str], report: Report, *opt
     report(f"fetching {', '.join(packages)} from Debian {suite}")
     partial = target.with_name(f".{target.name}")
     shutil.rmtree(partial, ignore_errors=True)
-    make(
+    create(
         suite,
         partial,
         packages,

@@ -19,7 +19,7 @@ def content() -> bytes:
     """
     builds = own_builds.of_this_process()
     if own_builds.HADOOP in builds:
-        return namenode_image.action_jar(builds[own_builds.HADOOP].folder()).read_bytes()
+        return namenode_image.action_jar(builds[own_builds.HADOOP].directory()).read_bytes()
     buffer = io.BytesIO()
     with zipfile.ZipFile(buffer, "w") as jar:
         for name, text in (("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\r\n\r\n"), (MAIN_CLASS, "the lab's own")):

@@ -35,7 +35,7 @@ def publish(lab: str, names: Mapping[str, str]) -> None:
     vms = _running(lab)
     while vms:
         try:
-            tell(vms, lab, names)
+            write_to_vms(vms, lab, names)
         except LabError:
             # Ignore a VM that has stopped in the meantime
             left = _running(lab)
@@ -57,7 +57,7 @@ def write(lab: str, names: Mapping[str, str]) -> None:
         _write(HOSTS, lab, names)
 
 
-def tell(containers: Sequence[str], lab: str, names: Mapping[str, str]) -> None:
+def write_to_vms(containers: Sequence[str], lab: str, names: Mapping[str, str]) -> None:
     """Set the lab's entries in the hosts files of running VMs.
 
     Raises:

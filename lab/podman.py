@@ -62,12 +62,12 @@ def podman(*arguments: str) -> str:
     """
     command, *others = arguments
     if command in ("create", "run"):
-        arguments = (command, *_weight(), *others)
+        arguments = (command, *_cpu_weight_options(), *others)
     return _run(arguments).stdout
 
 
 @cache
-def _weight() -> tuple[str, ...]:
+def _cpu_weight_options() -> tuple[str, ...]:
     """The options that give each new container the CPU weight of one host process.
 
     Without systemd podman puts all containers into one cgroup, and they share what a single process would get.
@@ -230,12 +230,12 @@ def networks(lab: str) -> list[str]:
 
 def network_subnets(network: str) -> list[str]:
     """The subnets (CIDR) of a network."""
-    return subnets_of(_described(network))
+    return subnets_of(_inspect_network(network))
 
 
 def network_device(network: str) -> str:
     """The bridge device of a network."""
-    return device_of(_described(network))
+    return device_of(_inspect_network(network))
 
 
 def subnets_of(described: dict[str, Any]) -> list[str]:
@@ -255,7 +255,7 @@ def _bridge_of(described: dict[str, Any]) -> dict[str, Any]:
     return next(plugin for plugin in described["plugins"] if plugin["type"] == "bridge")
 
 
-def _described(network: str) -> dict[str, Any]:
+def _inspect_network(network: str) -> dict[str, Any]:
     """The output of `podman network inspect` for one network."""
     described: dict[str, Any] = json.loads(podman("network", "inspect", network))[0]
     return described

@@ -18,7 +18,7 @@ Policy = Mapping[str, Any]
 
 
 @dataclass(frozen=True)
-class Question:
+class Permission:
     """One permission that a request needs.
 
     Attributes:
@@ -48,26 +48,26 @@ def shipped() -> Policy:
     return document
 
 
-def allows(policy: Policy, question: Question) -> bool:
+def allows(policy: Policy, permission: Permission) -> bool:
     """Whether one of the policy's statements allows it; the operator's policy denies nothing explicitly."""
-    return any(_applies(statement, question) for statement in policy["Statement"])
+    return any(_applies(statement, permission) for statement in policy["Statement"])
 
 
-def _applies(statement: Mapping[str, Any], question: Question) -> bool:
+def _applies(statement: Mapping[str, Any], permission: Permission) -> bool:
     if statement["Effect"] != "Allow":
         raise LabError(f"the lab knows no {statement['Effect']} in a policy, expected Allow; extend lab/policy.py")
     return (
-        any(fnmatchcase(question.action.lower(), action.lower()) for action in listed(statement["Action"]))
-        and any(fnmatchcase(question.resource, resource) for resource in listed(statement["Resource"]))
+        any(fnmatchcase(permission.action.lower(), action.lower()) for action in listed(statement["Action"]))
+        and any(fnmatchcase(permission.resource, resource) for resource in listed(statement["Resource"]))
         and all(
-            _holds(operator, listed(wanted), question.context.get(key))
+            _condition_matches(operator, listed(wanted), permission.context.get(key))
             for operator, pairs in statement.get("Condition", {}).items()
             for key, wanted in pairs.items()
         )
     )
 
 
-def _holds(operator: str, wanted: list[str], value: str | None) -> bool:
+def _condition_matches(operator: str, wanted: list[str], value: str | None) -> bool:
     if operator == "Null":
         return (value is None) == (wanted[0] == "true")
     if value is None:

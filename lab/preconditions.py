@@ -88,8 +88,8 @@ def route_networks(shown: Iterable[routes.Route], own_bridge: str | None) -> dic
             continue
         if own_bridge is not None and (is_fence or route.get("dev") == own_bridge):
             continue
-        way = "the fence of another lab" if is_fence else f"by {route.get('dev', kind)}"
-        found[f"route {destination} {way}"] = ipaddress.IPv4Network(destination, strict=False)
+        via = "the fence of another lab" if is_fence else f"by {route.get('dev', kind)}"
+        found[f"route {destination} {via}"] = ipaddress.IPv4Network(destination, strict=False)
     return found
 
 

@@ -29,24 +29,24 @@ class PriceList:
             return answered
         body = environ["wsgi.input"].read(int(environ.get("CONTENT_LENGTH") or 0))
         environ["wsgi.input"] = BytesIO(body)
-        answer = json.dumps({"FormatVersion": "aws_v1", "PriceList": answer_to(json.loads(body))}).encode()
+        answer = json.dumps({"FormatVersion": "aws_v1", "PriceList": matching_products(json.loads(body))}).encode()
         start_response("200 OK", [("Content-Type", "application/x-amz-json-1.1"), ("Content-Length", str(len(answer)))])
         return [answer]
 
 
-def answer_to(question: Mapping[str, Any]) -> list[str]:
+def matching_products(request: Mapping[str, Any]) -> list[str]:
     """The products that match a request's filters, each as a JSON string."""
-    wanted = {item["Field"]: item["Value"] for item in question.get("Filters", [])}
+    wanted = {item["Field"]: item["Value"] for item in request.get("Filters", [])}
     return [
         json.dumps(product(service, attributes, unit, price))
-        for region, prices in sold_in().items()
+        for region, prices in regional_prices().items()
         for service, attributes, unit, price in products(region, prices)
-        if service == question["ServiceCode"] and wanted.items() <= attributes.items()
+        if service == request["ServiceCode"] and wanted.items() <= attributes.items()
     ]
 
 
 @cache
-def sold_in() -> dict[str, Any]:
+def regional_prices() -> dict[str, Any]:
     """The prices by region, read once."""
     regions: dict[str, Any] = yaml.safe_load(PRICE_FILE.read_text(encoding="utf-8"))["regions"]
     return regions
@@ -60,26 +60,35 @@ def products(region: str, prices: Mapping[str, Any]) -> Iterator[tuple[str, dict
     for family, price in prices["instances"].items():
         for size, factor in SIZES.items():
             name = f"{family}.{size}"
-            about = {"instanceType": name, "operatingSystem": "Linux", "preInstalledSw": "NA", "tenancy": "Shared"}
+            volume_attributes = {
+                "instanceType": name,
+                "operatingSystem": "Linux",
+                "preInstalledSw": "NA",
+                "tenancy": "Shared",
+            }
             for status, kind in (("Used", "BoxUsage"), ("UnusedCapacityReservation", "UnusedBox")):
                 more = {"capacitystatus": status, "usagetype": f"{usage}{kind}:{name}"}
-                yield "AmazonEC2", {**place, **about, **more}, "Hrs", price * factor
+                yield "AmazonEC2", {**place, **volume_attributes, **more}, "Hrs", price * factor
     for name, price in prices.get("volumes", {}).items():
-        about = {"productFamily": "Storage", "volumeApiName": name, "usagetype": f"{usage}EBS:VolumeUsage.{name}"}
-        yield "AmazonEC2", {**place, **about}, "GB-Mo", price
+        volume_attributes = {
+            "productFamily": "Storage",
+            "volumeApiName": name,
+            "usagetype": f"{usage}EBS:VolumeUsage.{name}",
+        }
+        yield "AmazonEC2", {**place, **volume_attributes}, "GB-Mo", price
     if "nat_gateway" in prices:
         for kind, unit in (("Hours", "Hrs"), ("Bytes", "GB")):
-            about = {"productFamily": "NAT Gateway", "usagetype": f"{usage}NatGateway-{kind}"}
-            yield "AmazonEC2", {**place, **about}, unit, prices["nat_gateway"]
+            volume_attributes = {"productFamily": "NAT Gateway", "usagetype": f"{usage}NatGateway-{kind}"}
+            yield "AmazonEC2", {**place, **volume_attributes}, unit, prices["nat_gateway"]
     if "load_balancer" in prices:
-        about = {"productFamily": "Load Balancer", "usagetype": f"{usage}LoadBalancerUsage"}
-        yield "AWSELB", {**place, **about}, "Hrs", prices["load_balancer"]
+        volume_attributes = {"productFamily": "Load Balancer", "usagetype": f"{usage}LoadBalancerUsage"}
+        yield "AWSELB", {**place, **volume_attributes}, "Hrs", prices["load_balancer"]
     for kind in ("InUse", "Idle"):
-        about = {"group": "VPCPublicIPv4Address", "usagetype": f"{usage}PublicIPv4:{kind}Address"}
-        yield "AmazonVPC", {**place, **about}, "Hrs", prices["public_address"]
-    for kind, dearer in (("perCluster", 0.0), ("extendedSupport", 0.4)):
-        about = {"usagetype": f"{usage}AmazonEKS-Hours:{kind}"}
-        yield "AmazonEKS", {**place, **about}, "Hrs", prices["eks_cluster"] + dearer
+        volume_attributes = {"group": "VPCPublicIPv4Address", "usagetype": f"{usage}PublicIPv4:{kind}Address"}
+        yield "AmazonVPC", {**place, **volume_attributes}, "Hrs", prices["public_address"]
+    for kind, surcharge in (("perCluster", 0.0), ("extendedSupport", 0.4)):
+        volume_attributes = {"usagetype": f"{usage}AmazonEKS-Hours:{kind}"}
+        yield "AmazonEKS", {**place, **volume_attributes}, "Hrs", prices["eks_cluster"] + surcharge
 
 
 def product(service: str, attributes: Mapping[str, str], unit: str, price: float) -> dict[str, Any]:

@@ -30,7 +30,7 @@ STOPPERS = 64
 """EC2 stops all VMs of a call at once, and a stop costs no processor time."""
 TICK_SECONDS = 1.0
 RELIST_SECONDS = 4.0
-MOST_ATTEMPTS = 4
+MAX_ATTEMPTS = 4
 KEPT_ERRORS = 20
 _UNSETTLED = frozenset({"pending", "stopping", "shutting-down"})
 
@@ -121,7 +121,7 @@ class Reconciler(threading.Thread):
             nat_gateways.settle(utcnow())
             auto_scaling.settle()
             vms = self._vms()
-        unsettled = any(vm.state in _UNSETTLED or vm.reboot_asked for vm in vms)
+        unsettled = any(vm.state in _UNSETTLED or vm.reboot_requested for vm in vms)
         if unsettled or monotonic() - self._listed_at > RELIST_SECONDS:
             self._containers = podman.containers(self._settings.name)
             self._listed_at = monotonic()
@@ -132,14 +132,14 @@ class Reconciler(threading.Thread):
         for action in plan(vms, self._containers, self._settings.network, busy):
             self._busy.add(action.instance_id)
             pool = self._stoppers if action.kind is Kind.STOP else self._workers
-            pool.submit(self._carry_out, action)
+            pool.submit(self._execute, action)
 
     def _vms(self) -> list[Vm]:
-        return [instances.as_vm(instance) for instance in instances.all_instances() if _matters(instance)]
+        return [instances.as_vm(instance) for instance in instances.all_instances() if _needs_reconciling(instance)]
 
-    def _carry_out(self, action: Action) -> None:
+    def _execute(self, action: Action) -> None:
         try:
-            self._do(action)
+            self._dispatch(action)
             if action.kind is not Kind.REMOVE:
                 self._failures.pop(action.instance_id, None)
         except Exception as error:
@@ -151,7 +151,7 @@ class Reconciler(threading.Thread):
             self._busy.discard(action.instance_id)
             self.wake()
 
-    def _do(self, action: Action) -> None:
+    def _dispatch(self, action: Action) -> None:
         _log.info("%s %s %s", action.kind.value, action.instance_id, action.reason)
         match action.kind:
             case Kind.LAUNCH:
@@ -176,7 +176,7 @@ class Reconciler(threading.Thread):
                 self._apply(action.instance_id, instances.finish_termination)
             case Kind.REFUSE:
                 self.note(action.instance_id, action.reason)
-                self._apply(action.instance_id, lambda instance: instances.give_up(instance, action.reason))
+                self._apply(action.instance_id, lambda instance: instances.fail_launch(instance, action.reason))
 
     def _launch(self, instance_id: str) -> None:
         vm = self._vm(instance_id)
@@ -225,10 +225,10 @@ class Reconciler(threading.Thread):
         failure = self._failures.setdefault(action.instance_id, Failure())
         failure.count += 1
         failure.retry_at = monotonic() + 2.0**failure.count
-        if failure.count >= MOST_ATTEMPTS and action.kind in (Kind.LAUNCH, Kind.START, Kind.AWAIT_SSH):
+        if failure.count >= MAX_ATTEMPTS and action.kind in (Kind.LAUNCH, Kind.START, Kind.AWAIT_SSH):
             self._failures.pop(action.instance_id)
-            reason = f"{action.kind.value} failed {MOST_ATTEMPTS} times, see the lab's log"
-            self._apply(action.instance_id, lambda instance: instances.give_up(instance, reason))
+            reason = f"{action.kind.value} failed {MAX_ATTEMPTS} times, see the lab's log"
+            self._apply(action.instance_id, lambda instance: instances.fail_launch(instance, reason))
 
     def note(self, subject: str, message: str) -> None:
         """Record an error for `status`."""
@@ -237,7 +237,7 @@ class Reconciler(threading.Thread):
             self._errors.append({"time": now, "subject": subject, "message": message})
 
 
-def _matters(instance: Instance) -> bool:
+def _needs_reconciling(instance: Instance) -> bool:
     """Whether an instance may need something; the container of one that does not is removed as unknown."""
     return instance.state != "terminated" and not node_instances.is_node(instance)
 

@@ -69,9 +69,9 @@ def serve(lab: settings.LabSettings, image: str, kubernetes: Path) -> None:
     from lab.gateway import Gateway, only_s3
     from lab.kubernetes import addresses
     from lab.kubernetes.clusters import Clusters
+    from lab.permissions import PolicyEnforcer
     from lab.price_list import PriceList
     from lab.reconciler import Reconciler
-    from lab.rights import Rights
 
     moto_fixes.apply()
     lock = threading.RLock()
@@ -94,13 +94,13 @@ def serve(lab: settings.LabSettings, image: str, kubernetes: Path) -> None:
         reconciler.wake()
         clusters.wake()
 
-    def introduce(container: str) -> None:
+    def publish_names(container: str) -> None:
         if found := clusters.names():
-            names.tell([container], lab.name, found)
+            names.write_to_vms([container], lab.name, found)
 
-    reconciler = Reconciler(lab, image, lock, is_wanted, ended.set, introduce)
+    reconciler = Reconciler(lab, image, lock, is_wanted, ended.set, publish_names)
     clusters = Clusters(lab, kubernetes, lock, reconciler.note)
-    moto = Rights(PriceList(DomainDispatcherApplication(create_backend_app)), policy.shipped())
+    moto = PolicyEnforcer(PriceList(DomainDispatcherApplication(create_backend_app)), policy.shipped())
     application = Gateway(moto, lock, lab.files.api_log, wake, state, clusters.answer, str(lab.network[1]))
     server = make_server(HOST, lab.port, application, threaded=True, request_handler=MotoRequestHandler)
     # VMs reach S3 as they do on AWS, without passing through the control node's loopback address

@@ -15,8 +15,8 @@ from importlib.resources import files
 from xml.sax.saxutils import escape
 
 from lab.api import error_body
-from lab.needed_rights import Parameters
-from lab.policy import Policy, Question, allows
+from lab.policy import Permission, Policy, allows
+from lab.required_permissions import Parameters
 
 _ADMINISTRATOR = {"Statement": [{"Effect": "Allow", "Action": "*", "Resource": "*"}]}
 _PLACE = re.compile(r"\\\$\\\{(?:Partition|Region|Account)\\\}")
@@ -85,7 +85,7 @@ def _result(policy: Policy, action: str, resources: list[str], context: Mapping[
             f"<MissingContextValues>{'' if allowed else missing}</MissingContextValues>"
         )
 
-    decisions = {one: fits(action, one) and allows(policy, Question(action, one, context)) for one in resources}
+    decisions = {one: fits(action, one) and allows(policy, Permission(action, one, context)) for one in resources}
     each = "".join(f"<member>{fields(one, 'EvalResourceDecision', decisions[one])}</member>" for one in resources)
     specific = "" if resources == ["*"] else f"<ResourceSpecificResults>{each}</ResourceSpecificResults>"
     overall = fields(resources[0], "EvalDecision", all(decisions.values()))

@@ -25,7 +25,7 @@ def await_ssh(address: str, stop: threading.Event, timeout_seconds: float = 60.0
     """
     deadline = monotonic() + timeout_seconds
     pause = _FIRST_PAUSE_SECONDS
-    while not _greets(address):
+    while not _sends_banner(address):
         if monotonic() > deadline:
             raise LabError(
                 f"sshd at {address}:{PORT} did not answer within {timeout_seconds:.0f} s; "
@@ -38,7 +38,7 @@ def await_ssh(address: str, stop: threading.Event, timeout_seconds: float = 60.0
         pause = min(pause * 1.5, _LONGEST_PAUSE_SECONDS)
 
 
-def _greets(address: str) -> bool:
+def _sends_banner(address: str) -> bool:
     try:
         with socket.create_connection((address, PORT), timeout=_CONNECT_SECONDS) as connection:
             return connection.recv(4) == b"SSH-"

@@ -64,15 +64,15 @@ class _Layer:
 
     def _placed(self, member: tarfile.TarInfo) -> tarfile.TarInfo:
         path = PurePosixPath(member.name)
-        is_users = path.is_relative_to(_HOME)
-        if is_users and path.parent not in self._directories:
+        is_in_home = path.is_relative_to(_HOME)
+        if is_in_home and path.parent not in self._directories:
             parent = tarfile.TarInfo(str(path.parent))
             parent.type = tarfile.DIRTYPE
             self._archive.addfile(self._placed(parent))
         if member.isdir():
             self._directories.add(path)
         member.mode = 0o755 if member.isdir() or member.mode & 0o100 else 0o644
-        member.uid = member.gid = VM_USER_ID if is_users else 0
+        member.uid = member.gid = VM_USER_ID if is_in_home else 0
         member.uname = member.gname = ""
         return member
 

@@ -75,7 +75,7 @@ def browser() -> str:
     return found
 
 
-def photograph(page: Path, picture: Path) -> None:
+def screenshot(page: Path, picture: Path) -> None:
     """Take a screenshot of the upper part of a page with Chromium."""
     picture.unlink(missing_ok=True)
     with tempfile.TemporaryDirectory() as profile:
@@ -109,7 +109,7 @@ def main() -> None:
     results = Path(lab["LAMBDAFS_LAB_STATE"], "pictures")
     page, drawn = results / "status.html", results / "status.png"
     run([playbook, "playbooks/status.yml", "-e", f"status_html={page}"], lab)
-    photograph(page, drawn)
+    screenshot(page, drawn)
     shrink(drawn, PICTURES / "status.png")
 
     series = ("-e", f"experiment_file={EXPERIMENT}", "-e", f"experiment_dir={results}")

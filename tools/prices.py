@@ -34,19 +34,19 @@ REGION = re.compile(r"[a-z]{2}(?:-[a-z]+)+-[0-9]+")
 def read(client: Any, families: list[str]) -> dict[str, dict[str, Any]]:
     """Query AWS's price list for all regions, and return their prices."""
     regions: dict[str, dict[str, Any]] = {}
-    questions: list[tuple[str, Question]] = [
+    queries: list[tuple[str, Question]] = [
         *((family, instance_question(f"{family}.large")) for family in families),
         *((name, volume_question(name)) for name in ("gp2", "gp3")),
-        *(("", question) for question in OTHER_QUESTIONS),
+        *(("", query) for query in OTHER_QUESTIONS),
     ]
-    for name, question in questions:
-        for region, price in ask(client, question).items():
+    for name, query in queries:
+        for region, price in ask(client, query).items():
             if REGION.fullmatch(region):
                 prices = regions.setdefault(region, {})
                 if name:
-                    prices.setdefault(question.kind, {})[name] = price
+                    prices.setdefault(query.kind, {})[name] = price
                 else:
-                    prices[question.kind] = price
+                    prices[query.kind] = price
     return {region: prices for region, prices in sorted(regions.items()) if "instances" in prices}
 
 

@@ -122,9 +122,9 @@ def _run(shards: Sequence[Shard], records: Records, jobs: int, timeout_minutes: 
     with ThreadPoolExecutor(jobs) as pool:
         list(pool.map(run_one, shards))
     _print_failures(shards, problems)
-    if open_shards := [shard.name for shard in shards if problems.get(shard.name, "not started")]:
-        print(f"\nNot passed: {' '.join(open_shards)}")
-    return not open_shards
+    if not_passed := [shard.name for shard in shards if problems.get(shard.name, "not started")]:
+        print(f"\nNot passed: {' '.join(not_passed)}")
+    return not not_passed
 
 
 def _print_status(shards: Sequence[Shard], records: Records) -> bool:

@@ -42,7 +42,7 @@ _NOT_ON_VMS = {
     "packing.py",
 }
 _BUNDLED = ("pymysql", "kazoo")
-_TEST_FOLDERS = {"tests", "testing", "__pycache__"}
+_TEST_DIRECTORIES = {"tests", "testing", "__pycache__"}
 
 
 def contents(has_client: bool = False) -> dict[str, bytes]:
@@ -63,7 +63,7 @@ def contents(has_client: bool = False) -> dict[str, bytes]:
         "config.yaml": Entry(_file("config.yaml")),
         "README": Entry(_file("README-benchmark")),
     }
-    made = [
+    packed = [
         *(
             packing.tarball(f"hadoop-{version}", _distribution(system, version, library, has_client))
             for system, version in VERSIONS.items()
@@ -73,7 +73,7 @@ def contents(has_client: bool = False) -> dict[str, bytes]:
         packing.jar(_program("BasicTest", "basic_test")),
         packing.tarball("LambdaFS-BenchmarkingUtility", benchmark),
     ]
-    return dict(zip(NAMES, made, strict=True))
+    return dict(zip(NAMES, packed, strict=True))
 
 
 def write(directory: Path) -> list[str]:
@@ -88,15 +88,15 @@ def write(directory: Path) -> list[str]:
     builds = own_builds.of_this_process()
     directory.mkdir(parents=True, exist_ok=True)
     written = []
-    stand_ins = contents(has_client=bool(builds))
+    fakes = contents(has_client=bool(builds))
     for name in own_builds.VARIABLES:
         if name in builds:
             is_new = builds[name].place(directory)
-        elif name not in stand_ins or (builds and name not in (own_builds.HADOOP, own_builds.HOPSFS)):
+        elif name not in fakes or (builds and name not in (own_builds.HADOOP, own_builds.HOPSFS)):
             is_new = own_builds.remove(directory / name)
         else:
             own_builds.note_of(directory / name).unlink(missing_ok=True)
-            is_new = packing.write(directory / name, stand_ins[name])
+            is_new = packing.write(directory / name, fakes[name])
         if is_new:
             written.append(name)
     _write_checksums(directory)
@@ -151,7 +151,7 @@ def _bundled(name: str) -> dict[str, bytes]:
     files = {
         path.relative_to(root.parent).as_posix(): path.read_bytes()
         for path in root.rglob("*.py")
-        if not _TEST_FOLDERS & set(path.relative_to(root).parts)
+        if not _TEST_DIRECTORIES & set(path.relative_to(root).parts)
     }
     for licence in root.parent.glob(f"{name}-*.dist-info/**/LICENSE*"):
         files[f"META-INF/licenses/{name}/{licence.name}"] = licence.read_bytes()

@@ -13,11 +13,11 @@ from lab.hadoop.errors import HadoopError
 DEFAULT_CONFIGURATION = Path(
     "/home/ubuntu/repos/LambdaFS/hadoop-dist/target/hadoop-3.2.0.3-SNAPSHOT/etc/hadoop/hdfs-site.xml"
 )
-LEAST, MOST = 1, 100
+MIN_FILES, MAX_FILES = 1, 100
 DIRECTORY, FILE = "/basic_test", "/test.txt"
 
 
-def asked_number(text: str) -> int:
+def parse_file_count(text: str) -> int:
     """The number of files.
 
     Raises:
@@ -26,9 +26,9 @@ def asked_number(text: str) -> int:
     try:
         found = int(text.strip())
     except ValueError:
-        found = LEAST - 1
-    if not LEAST <= found <= MOST:
-        raise ValueError(f"{text.strip()!r} found, expected an integer from {LEAST} to {MOST}")
+        found = MIN_FILES - 1
+    if not MIN_FILES <= found <= MAX_FILES:
+        raise ValueError(f"{text.strip()!r} found, expected an integer from {MIN_FILES} to {MAX_FILES}")
     return found
 
 
@@ -73,9 +73,9 @@ def main(arguments: Sequence[str]) -> int:
     if arguments:
         print(f"Unrecognized option: {arguments[0]}")
         return 1
-    print(f"How many files ({LEAST}-{MOST})?", flush=True)
+    print(f"How many files ({MIN_FILES}-{MAX_FILES})?", flush=True)
     try:
-        files = asked_number(sys.stdin.readline())
+        files = parse_file_count(sys.stdin.readline())
     except ValueError as error:
         print(f"[ERROR] {error}")
         return 1

@@ -6,14 +6,14 @@ import random
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
-Ask = Callable[[str], str]
+Prompt = Callable[[str], str]
 Operation = tuple[str, str]
 Plan = Sequence[Sequence[Operation]]
 """For each thread, operations and their paths."""
 
 # The fake runs a small version of each benchmark
-MOST_THREADS, MOST_OPERATIONS, MOST_TRIALS, MOST_DEPTH = 4, 8, 3, 3
-MOST_SECONDS = 120
+MAX_THREADS, MAX_OPERATIONS, MAX_TRIALS, MAX_DEPTH = 4, 8, 3, 3
+MAX_SECONDS = 120
 SHARES = {
     "interleaved.create.files.percentage": "create",
     "interleaved.delete.files.percentage": "delete",
@@ -27,7 +27,7 @@ SHARES = {
 """Name of each share of the random workload → operation; a rename is none of the stand-in's."""
 
 
-def number(text: str, most: int) -> int:
+def number(text: str, maximum: int) -> int:
     """Parse a positive integer, capped at the fake's limit.
 
     Raises:
@@ -35,7 +35,7 @@ def number(text: str, most: int) -> int:
     """
     if not text.strip().isdigit() or int(text) < 1:
         raise ValueError(f"Invalid argument specified: {text.strip()!r}, expected a whole number of 1 or more")
-    return min(int(text), most)
+    return min(int(text), maximum)
 
 
 def lines_of(path: str) -> list[str]:
@@ -67,11 +67,13 @@ def properties_of(path: str) -> dict[str, str]:
     return found
 
 
-def ask_directories(ask: Ask) -> list[str]:
+def prompt_directories(prompt: Prompt) -> list[str]:
     """Directories, as a list or from a file."""
-    if ask("Manually input (comma-separated list) [1], or specify file containing directories [2]?").strip() == "2":
-        return lines_of(ask("Please provide path to file containing directories:").strip())
-    return [name.strip() for name in ask("Please enter the directories as a comma-separated list:").split(",") if name]
+    if prompt("Manually input (comma-separated list) [1], or specify file containing directories [2]?").strip() == "2":
+        return lines_of(prompt("Please provide path to file containing directories:").strip())
+    return [
+        name.strip() for name in prompt("Please enter the directories as a comma-separated list:").split(",") if name
+    ]
 
 
 def entries(directories: Sequence[str], operation: str, threads: int, count: int, mark: str) -> Plan:
@@ -103,10 +105,10 @@ def subtree(root: str, depth: int, width: int) -> Iterator[str]:
 
 def bursts(properties: dict[str, str]) -> list[int]:
     """Operations of each thread in each second of the Spotify workload: a Pareto variate for each interval."""
-    seconds = min(max(int(properties.get("interleaved.bm.duration", "0")) // 1000, 2), MOST_SECONDS)
-    interval = number(properties.get("interleaved.bm.iat.unit", "1"), MOST_SECONDS)
+    seconds = min(max(int(properties.get("interleaved.bm.duration", "0")) // 1000, 2), MAX_SECONDS)
+    interval = number(properties.get("interleaved.bm.iat.unit", "1"), MAX_SECONDS)
     alpha = float(properties.get("interleaved.bm.iat.pareto.alpha", "2"))
-    rates = [min(round(2 * random.paretovariate(alpha)), MOST_OPERATIONS) for _ in range(seconds)]
+    rates = [min(round(2 * random.paretovariate(alpha)), MAX_OPERATIONS) for _ in range(seconds)]
     return [rates[second // interval] for second in range(seconds)]
 
 
@@ -125,11 +127,11 @@ def mixture(shares: dict[str, str], count: int, mark: str) -> list[Operation]:
     for position, name in enumerate(drawn):
         operation = SHARES[name]
         own = f"{base}/{'dir' if operation == 'mkdirs' else 'new'}{position}"
-        about_directory = ".dir" in name or ".dirs" in name
+        is_directory_operation = ".dir" in name or ".dirs" in name
         if operation in ("create", "mkdirs"):
             done.append((operation, own))
         elif operation == "delete":
             done += [("create", own), (operation, own)]
         else:
-            done.append((operation, base if about_directory else f"{base}/file"))
+            done.append((operation, base if is_directory_operation else f"{base}/file"))
     return done

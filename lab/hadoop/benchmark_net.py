@@ -44,8 +44,8 @@ class Leader:
         """
         if not jobs:
             return []
-        with ThreadPoolExecutor(len(jobs)) as several:
-            return list(several.map(_give, self.followers, jobs))
+        with ThreadPoolExecutor(len(jobs)) as pool:
+            return list(pool.map(_send_job, self.followers, jobs))
 
     def close(self) -> None:
         """Disconnect the followers."""
@@ -65,7 +65,7 @@ class Leader:
             print(f"[kryonet] Follower connected: /{address[0]}", flush=True)
 
 
-def _give(connection: socket.socket, job: Job) -> Result:
+def _send_job(connection: socket.socket, job: Job) -> Result:
     connection.sendall(json.dumps(job.message()).encode() + b"\n")
     # Unbuffered, so that no later response is left in a buffer
     with connection.makefile("rb") as stream:

@@ -97,10 +97,10 @@ def run(job: Job) -> Result:
         print(f"ERROR: {error}", flush=True)
         return Result(0, 0.0, (str(error),))
     try:
-        parts = _paced(file_system, job) if job.released else [_side_by_side(file_system, job.threads)]
+        parts = _paced(file_system, job) if job.released else [_run_concurrently(file_system, job.threads)]
     finally:
         file_system.close()
-    result = replace(together(parts), seconds=time.monotonic() - started)
+    result = replace(combine(parts), seconds=time.monotonic() - started)
     if not job.released:
         # The branch for HopsFS keeps the total in a double
         failed = len(result.errors) if is_lambda(job.site) else float(len(result.errors))
@@ -122,7 +122,7 @@ def _paced(file_system: FileSystem, job: Job) -> list[Result]:
     for count in job.released:
         threads = [work[first : first + count] for work in job.threads]
         info("limiter.DistributionRateLimiter", f"Completed: {parts[-1].operations} Released: {sum(map(len, threads))}")
-        parts.append(_side_by_side(file_system, threads))
+        parts.append(_run_concurrently(file_system, threads))
         first += count
         threading.Event().wait(max(1 - parts[-1].seconds, 0))
     ended = (
@@ -132,9 +132,9 @@ def _paced(file_system: FileSystem, job: Job) -> list[Result]:
     return parts
 
 
-def _side_by_side(file_system: FileSystem, threads: Sequence[Sequence[tuple[str, str]]]) -> Result:
-    with ThreadPoolExecutor(max(len(threads), 1)) as several:
-        return together(list(several.map(lambda work: _work(file_system, work), threads)))
+def _run_concurrently(file_system: FileSystem, threads: Sequence[Sequence[tuple[str, str]]]) -> Result:
+    with ThreadPoolExecutor(max(len(threads), 1)) as pool:
+        return combine(list(pool.map(lambda work: _work(file_system, work), threads)))
 
 
 def _work(file_system: FileSystem, work: Sequence[tuple[str, str]]) -> Result:
@@ -143,18 +143,18 @@ def _work(file_system: FileSystem, work: Sequence[tuple[str, str]]) -> Result:
     records: list[Record] = []
     started = time.monotonic()
     for name, path in work:
-        epoch_ms, begun = time.time_ns() // 1_000_000, time.monotonic()
+        epoch_ms, start_time = time.time_ns() // 1_000_000, time.monotonic()
         try:
             _OPERATIONS[name](file_system, path)
         except HadoopError as error:
             sys.stderr.write(f"{java_trace(error)}\n")
             errors.append(f"{name} {path}: {error}")
         else:
-            records.append((name, epoch_ms, round((time.monotonic() - begun) * 1000, 3)))
+            records.append((name, epoch_ms, round((time.monotonic() - start_time) * 1000, 3)))
     return Result(len(records), time.monotonic() - started, errors, records)
 
 
-def together(results: Sequence[Result]) -> Result:
+def combine(results: Sequence[Result]) -> Result:
     """The combined result of several concurrent clients."""
     errors = tuple(error for result in results for error in result.errors)
     records = tuple(record for result in results for record in result.records)

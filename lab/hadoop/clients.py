@@ -19,7 +19,7 @@ from lab.hadoop.tcp_server import TcpServer
 from lab.hadoop.users import current_user
 from lab.hadoop.web import Web
 
-_SEVERAL = 4
+_PREWARM_THREADS = 4
 _CALL_SECONDS = 30.0
 
 
@@ -69,13 +69,13 @@ class FileSystem:
         self._caller.close()
 
 
-def own_address(towards: str) -> str:
+def own_address(destination: str) -> str:
     """This machine's source address for connections to a host."""
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
         try:
-            probe.connect((towards, 9))
+            probe.connect((destination, 9))
         except OSError as error:
-            raise HadoopError(CONNECT, f"no route to {towards}: {error}") from error
+            raise HadoopError(CONNECT, f"no route to {destination}: {error}") from error
         return str(probe.getsockname()[0])
 
 
@@ -113,8 +113,8 @@ class LambdaCaller:
             HadoopError: one does not respond, reports another number of deployments, or does not connect.
         """
         deployments = range(self._configuration.all_deployments)
-        with ThreadPoolExecutor(_SEVERAL) as several:
-            answers = list(several.map(lambda number: self._invoke(number, PREWARM, {}), deployments))
+        with ThreadPoolExecutor(_PREWARM_THREADS) as pool:
+            answers = list(pool.map(lambda number: self._invoke(number, PREWARM, {}), deployments))
         own = self._configuration.deployments
         for number, answer in zip(deployments, answers, strict=True):
             counted = answer.get("DEPLOYMENTS")
@@ -151,7 +151,7 @@ class LambdaCaller:
         if answer["EXCEPTIONS"]:
             raise HadoopError(REMOTE, f"namenode{deployment}: {'; '.join(map(str, answer['EXCEPTIONS']))}")
         seconds = self._configuration.number("serverless.tcp.timeout", 12_000) / 1000
-        if self._server is not None and self._server.greeter(identity, seconds) != deployment:
+        if self._server is not None and self._server.await_namenode(identity, seconds) != deployment:
             raise HadoopError(
                 CONNECT,
                 f"the NameNode of deployment {deployment} did not connect to {self._address}:{self._server.port}"
@@ -183,7 +183,7 @@ class HopsCaller:
         failures = []
         for host, port in self._addresses:
             try:
-                answer = ask(host, port, request)
+                answer = send_request(host, port, request)
             except (OSError, ValueError) as error:
                 failures.append(f"{host}:{port}: {error}")
                 continue
@@ -199,7 +199,7 @@ class HopsCaller:
         """Nothing is open between two calls."""
 
 
-def ask(host: str, port: int, request: Mapping[str, Any]) -> dict[str, Any]:
+def send_request(host: str, port: int, request: Mapping[str, Any]) -> dict[str, Any]:
     """Send one line of JSON to a HopsFS NameNode and return its response.
 
     Raises:

@@ -15,7 +15,7 @@ from lab.hadoop.configuration import NdbLogin
 from lab.hadoop.errors import STORAGE, HadoopError
 
 CONNECT_SECONDS = 5
-ANSWER_SECONDS = 30
+RESPONSE_SECONDS = 30
 # Lock wait timeout, deadlock, and NDB's own temporary errors
 _TEMPORARY = {1205, 1213, 1297}
 _ATTEMPTS = 5
@@ -83,22 +83,22 @@ class Database:
             _close(connection)
 
     def _attempt(self, work: Callable[[Cursor], T]) -> T:
-        connection = self._take()
+        connection = self._acquire()
         try:
             with connection.cursor() as cursor:
                 result = work(cursor)
             connection.commit()
         except HadoopError:
             connection.rollback()
-            self._give(connection)
+            self._release(connection)
             raise
         except BaseException:
             _close(connection)
             raise
-        self._give(connection)
+        self._release(connection)
         return result
 
-    def _take(self) -> pymysql.Connection[Cursor]:
+    def _acquire(self) -> pymysql.Connection[Cursor]:
         while True:
             with self._lock:
                 connection = self._idle.pop() if self._idle else None
@@ -111,7 +111,7 @@ class Database:
             else:
                 return connection
 
-    def _give(self, connection: pymysql.Connection[Cursor]) -> None:
+    def _release(self, connection: pymysql.Connection[Cursor]) -> None:
         with self._lock:
             self._idle.append(connection)
 
@@ -129,8 +129,8 @@ class Database:
             database=login.database,
             charset="utf8mb4",
             connect_timeout=CONNECT_SECONDS,
-            read_timeout=ANSWER_SECONDS,
-            write_timeout=ANSWER_SECONDS,
+            read_timeout=RESPONSE_SECONDS,
+            write_timeout=RESPONSE_SECONDS,
             ssl=context,
         )
 

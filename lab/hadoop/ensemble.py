@@ -69,8 +69,8 @@ class Ensemble:
     def missing(self, deployments: int) -> list[str]:
         """The missing znodes of the deployments 0 to `deployments` - 1."""
         paths = [deployment_path(number, node) for number in range(deployments) for node in NODES]
-        asked = [(path, self.client.exists_async(path)) for path in paths]
-        return [path for path, answer in asked if self.call(path, lambda _path, answer=answer: answer) is None]
+        requests = [(path, self.client.exists_async(path)) for path in paths]
+        return [path for path, answer in requests if self.call(path, lambda _path, answer=answer: answer) is None]
 
     def close(self) -> None:
         """Close the session, which removes its ephemeral znodes."""

@@ -82,7 +82,7 @@ class Descriptor:
         self._http = f"{address}:{HTTP_PORT}"
         self._id = 0
 
-    def enter(self) -> int:
+    def register(self) -> int:
         """Register, replacing an earlier NameNode with this address; returns the id."""
 
         def work(cursor: Cursor) -> int:
@@ -99,16 +99,16 @@ class Descriptor:
         self._id = self._database.run(work)
         return self._id
 
-    def beat(self) -> None:
+    def heartbeat(self) -> None:
         """Increment the counter, and register again if the row is gone."""
 
         def work(cursor: Cursor) -> int:
             return cursor.execute("UPDATE hdfs_le_descriptors SET counter = counter + 1 WHERE id = %s", [self._id])
 
         if not self._database.run(work):
-            self.enter()
+            self.register()
 
-    def leave(self) -> None:
+    def deregister(self) -> None:
         """Remove the row."""
         self._database.run(lambda cursor: cursor.execute("DELETE FROM hdfs_le_descriptors WHERE id = %s", [self._id]))
 
@@ -123,7 +123,7 @@ def run(directory: Path) -> int:
         database = Database(loaded.login)
         namespace = Namespace(database)
         _check(database, namespace)
-        server = _bound(host, port, namespace)
+        server = _bind(host, port, namespace)
     except HadoopError as error:
         _log.error("Failed to start namenode.\n%s", java_trace(error))
         logging.getLogger("util.ExitUtil").info("Exiting with status 1: %s", error)
@@ -147,7 +147,7 @@ def _check(database: Database, namespace: Namespace) -> None:
         raise HadoopError(IO, f"{database.login}: NameNode is not formatted.")
 
 
-def _bound(host: str, port: int, namespace: Namespace) -> _Server:
+def _bind(host: str, port: int, namespace: Namespace) -> _Server:
     try:
         return _Server((host, port), namespace)
     except OSError as error:
@@ -162,14 +162,14 @@ def _serve(server: _Server, descriptor: Descriptor) -> None:
 
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, end)
-    _log.info("NameNode %s serves at %s:%s", descriptor.enter(), *server.server_address[:2])
+    _log.info("NameNode %s serves at %s:%s", descriptor.register(), *server.server_address[:2])
     threading.Thread(target=server.serve_forever, daemon=True).start()
     while not ended.wait(HEARTBEAT_SECONDS):
         try:
-            descriptor.beat()
+            descriptor.heartbeat()
         except HadoopError as error:
             # NDB may recover; until then every request gets the error
             _log.error("no heartbeat: %s", error)
     server.shutdown()
     with suppress(HadoopError):
-        descriptor.leave()
+        descriptor.deregister()

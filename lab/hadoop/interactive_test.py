@@ -12,7 +12,7 @@ from pathlib import Path
 
 from lab.hadoop import benchmark_menu as menu
 from lab.hadoop import benchmark_net, benchmark_work, log
-from lab.hadoop.benchmark_menu import MOST_DEPTH, MOST_OPERATIONS, MOST_THREADS, MOST_TRIALS, Plan, number
+from lab.hadoop.benchmark_menu import MAX_DEPTH, MAX_OPERATIONS, MAX_THREADS, MAX_TRIALS, Plan, number
 from lab.hadoop.benchmark_work import Job, Result
 
 _ENTRIES = {
@@ -73,7 +73,7 @@ def read_config(text: str) -> dict[str, str]:
     return found
 
 
-def ask(question: str) -> str:
+def prompt(question: str) -> str:
     """Print a prompt and return the next line of input.
 
     Raises:
@@ -89,11 +89,11 @@ def ask(question: str) -> str:
 class Commander:
     """Runs benchmarks, itself and with its followers."""
 
-    def __init__(self, config: dict[str, str], leader: benchmark_net.Leader | None, most: int) -> None:
+    def __init__(self, config: dict[str, str], leader: benchmark_net.Leader | None, max_followers: int) -> None:
         self._site = config["hdfsConfigFile"]
-        self._takes_part = config.get("commanderExecutesToo", "true").lower() == "true"
+        self._runs_jobs = config.get("commanderExecutesToo", "true").lower() == "true"
         self._leader = leader
-        self._most = most
+        self._max_followers = max_followers
         self._trial = 0
         self._latencies: list[float] = []
 
@@ -106,14 +106,14 @@ class Commander:
         if chosen == -12:
             self._save_latencies()
         elif chosen == -4:
-            if ask("Are you sure? (y/N)").lower() == "y":
+            if prompt("Are you sure? (y/N)").lower() == "y":
                 self._latencies.clear()
         elif chosen == 8:
             self._subtree()
         elif chosen == 10:
             self._prewarm()
         elif chosen in (14, 17, 25):
-            self._make(chosen)
+            self._create_entries(chosen)
         elif chosen in (20, 23, 24):
             self._visit(chosen)
         elif chosen == 21:
@@ -124,7 +124,7 @@ class Commander:
             raise ValueError(f"Invalid option specified: {chosen}, expected one of {', '.join(map(str, _ENTRIES))}")
 
     def _save_latencies(self) -> None:
-        name = ask("Please enter a filename (without an extension):").strip()
+        name = prompt("Please enter a filename (without an extension):").strip()
         _LATENCIES.mkdir(exist_ok=True)
         text = "".join(f"{latency}\n" for latency in self._latencies)
         kinds = ("-tcp", "-merged") if self._is_lambda() else ("",)
@@ -132,29 +132,29 @@ class Commander:
             (_LATENCIES / f"{name}{kind}.dat").write_text(text, encoding="ascii")
 
     def _subtree(self) -> None:
-        root = ask("Subtree root?").strip()
-        depth = int(ask("Subtree depth?"))
-        width = number(ask("Max subdirs?"), MOST_OPERATIONS)
-        ask("Write the paths to a file? [y/n]")
-        paths = list(menu.subtree(root, min(depth, MOST_DEPTH), width))
+        root = prompt("Subtree root?").strip()
+        depth = int(prompt("Subtree depth?"))
+        width = number(prompt("Max subdirs?"), MAX_OPERATIONS)
+        prompt("Write the paths to a file? [y/n]")
+        paths = list(menu.subtree(root, min(depth, MAX_DEPTH), width))
         self._report("create_subtree", [self._run(lambda mark: [[("mkdirs", path) for path in paths]], alone=True)])
         self._write_paths("createSubtree", paths)
 
     def _prewarm(self) -> None:
-        threads = number(ask("How many threads?"), MOST_THREADS)
-        count = number(ask("How many pings?"), MOST_OPERATIONS)
+        threads = number(prompt("How many threads?"), MAX_THREADS)
+        count = number(prompt("How many pings?"), MAX_OPERATIONS)
         self._report("prewarm", [self._run(lambda mark: [[("prewarm", "")] * count] * threads)])
 
-    def _make(self, chosen: int) -> None:
+    def _create_entries(self, chosen: int) -> None:
         operation = "mkdirs" if chosen == 25 else "create"
         if chosen != 14:
-            ask("Same directories [1], different ones [2] or random ones [3] for all threads?")
-        directories = menu.ask_directories(ask)
-        threads = number(ask("How many threads?"), MOST_THREADS)
-        count = number(ask("How many for each thread?"), MOST_OPERATIONS)
-        trials = number(ask("How many trials?"), MOST_TRIALS) if chosen != 14 else 1
+            prompt("Same directories [1], different ones [2] or random ones [3] for all threads?")
+        directories = menu.prompt_directories(prompt)
+        threads = number(prompt("How many threads?"), MAX_THREADS)
+        count = number(prompt("How many for each thread?"), MAX_OPERATIONS)
+        trials = number(prompt("How many trials?"), MAX_TRIALS) if chosen != 14 else 1
         if chosen == 25 or (chosen == 17 and not self._is_lambda()):
-            ask("Write the paths to a file? [y/n]")
+            prompt("Write the paths to a file? [y/n]")
         plans: list[Plan] = []
 
         def plan(mark: str) -> Plan:
@@ -162,15 +162,15 @@ class Commander:
             return plans[-1]
 
         self._report(_ENTRIES[chosen], [self._run(plan) for _ in range(trials)], shows_throughput=chosen != 14)
-        made = [path for made in plans for work in made for _, path in work]
-        self._write_paths("writeToDirectoryPaths", made)
+        client_plan = [path for client_plan in plans for work in client_plan for _, path in work]
+        self._write_paths("writeToDirectoryPaths", client_plan)
 
     def _visit(self, chosen: int) -> None:
-        threads = number(ask("How many threads?"), MOST_THREADS)
-        count = number(ask("How many for each thread?"), MOST_OPERATIONS)
-        paths = menu.lines_of(ask("Please provide path to file containing paths:").strip())
-        shuffled = ask("Shuffle? [y/n]").strip() == "y"
-        trials = number(ask("How many trials?"), MOST_TRIALS)
+        threads = number(prompt("How many threads?"), MAX_THREADS)
+        count = number(prompt("How many for each thread?"), MAX_OPERATIONS)
+        paths = menu.lines_of(prompt("Please provide path to file containing paths:").strip())
+        shuffled = prompt("Shuffle? [y/n]").strip() == "y"
+        trials = number(prompt("How many trials?"), MAX_TRIALS)
         operation = "list" if chosen == 23 else "stat"
         results = [
             self._run(lambda mark: menu.visits(paths, operation, threads, count, shuffled)) for _ in range(trials)
@@ -178,14 +178,14 @@ class Commander:
         self._report(_ENTRIES[chosen], results, shows_throughput=True)
 
     def _file_stat(self) -> None:
-        paths = menu.lines_of(ask("Please provide path to file containing paths:").strip())
-        count = number(ask("How many for each thread?"), MOST_OPERATIONS)
-        threads = number(ask("How many threads?"), MOST_THREADS)
+        paths = menu.lines_of(prompt("Please provide path to file containing paths:").strip())
+        count = number(prompt("How many for each thread?"), MAX_OPERATIONS)
+        threads = number(prompt("How many threads?"), MAX_THREADS)
         self._report(_ENTRIES[21], [self._run(lambda mark: menu.visits(paths, "stat", threads, count, False))])
 
     def _random_workload(self) -> None:
-        properties = menu.properties_of(ask("Please enter path to workload config file:").strip())
-        threads = number(properties.get("num.worker.threads", "1"), MOST_THREADS)
+        properties = menu.properties_of(prompt("Please enter path to workload config file:").strip())
+        threads = number(properties.get("num.worker.threads", "1"), MAX_THREADS)
         print("The stand-in has no rename: its share is left out.")
         released = menu.bursts(properties)
         result = self._run(
@@ -220,14 +220,14 @@ class Commander:
             released: see `Job`.
         """
         followers = self._leader.followers if self._leader and not alone else []
-        if self._most >= 0:
-            followers = followers[: self._most]
+        if self._max_followers >= 0:
+            followers = followers[: self._max_followers]
         self._trial += 1
         marks = [f"{uuid.uuid4().hex[:8]}-{self._trial}-{client}" for client in range(len(followers) + 1)]
         jobs = [Job(self._site, plan(mark), released) for mark in marks]
-        own = [benchmark_work.run(jobs[0])] if self._takes_part or alone or not followers else []
+        own = [benchmark_work.run(jobs[0])] if self._runs_jobs or alone or not followers else []
         others = self._leader.run(jobs[1:]) if self._leader else []
-        result = benchmark_work.together([*own, *others])
+        result = benchmark_work.combine([*own, *others])
         self._latencies += result.latencies
         return result
 
@@ -258,7 +258,7 @@ class Commander:
         print(f"Wrote {len(paths)} paths to {path}.")
 
 
-def lead(options: argparse.Namespace) -> int:
+def run_leader(options: argparse.Namespace) -> int:
     """Show the menu until the exit is chosen; returns the exit status."""
     try:
         config = read_config(options.yaml_path.read_text(encoding="utf-8"))
@@ -271,7 +271,7 @@ def lead(options: argparse.Namespace) -> int:
     try:
         while True:
             print("".join(f"({entry}) {name}\n" for entry, name in _ENTRIES.items()), end="")
-            answer = ask("What would you like to do?").strip()
+            answer = prompt("What would you like to do?").strip()
             if answer == "0":
                 return 0
             try:
@@ -291,7 +291,7 @@ def main(arguments: Sequence[str]) -> int:
     log.set_up()
     options = parser().parse_args(arguments)
     if not options.worker:
-        return lead(options)
+        return run_leader(options)
     try:
         print(f"{benchmark_net.follow(options.leader_ip, options.leader_port)} jobs done.")
     except OSError as error:

@@ -110,12 +110,12 @@ class Namespace:
         def work(cursor: Cursor) -> dict[str, Any]:
             parent = self._directories(cursor, names[:-1])
             depth = len(names)
-            there = _find(cursor, inodes.partition(parent.id, names[-1], depth), parent.id, names[-1])
-            if there is not None and (there.is_dir or not overwrite):
-                kind = "directory" if there.is_dir else "file"
+            existing = _find(cursor, inodes.partition(parent.id, names[-1], depth), parent.id, names[-1])
+            if existing is not None and (existing.is_dir or not overwrite):
+                kind = "directory" if existing.is_dir else "file"
                 raise HadoopError(EXISTS, f"{path} already exists as a {kind}")
-            if there is not None:
-                self._remove(cursor, parent, there)
+            if existing is not None:
+                self._remove(cursor, parent, existing)
             return inodes.status(self._add(cursor, parent, names[-1], depth, client), path)
 
         return self._database.run(work)
@@ -162,7 +162,7 @@ class Namespace:
             target = _locked(cursor, found[-1])
             if target.is_dir and not recursive and _children(cursor, target.id):
                 raise HadoopError(NOT_EMPTY, f"`{path} is non empty': Directory is not empty")
-            for inode in reversed(_below(cursor, target)):
+            for inode in reversed(_descendants(cursor, target)):
                 cursor.execute(f"DELETE FROM hdfs_inodes WHERE {_BY_KEY}", inode.key)  # noqa: S608
             self._remove(cursor, parent, target)
             return True
@@ -191,8 +191,10 @@ class Namespace:
         last = _locked(cursor, found[-1])
         for depth in range(len(found), len(names) + 1):
             # Another client may have created it in the meantime
-            there = _find(cursor, inodes.partition(last.id, names[depth - 1], depth), last.id, names[depth - 1], _LOCK)
-            last = there or self._add(cursor, last, names[depth - 1], depth, None)
+            existing = _find(
+                cursor, inodes.partition(last.id, names[depth - 1], depth), last.id, names[depth - 1], _LOCK
+            )
+            last = existing or self._add(cursor, last, names[depth - 1], depth, None)
             if not last.is_dir:
                 break
         if not last.is_dir:
@@ -201,10 +203,10 @@ class Namespace:
 
     def _add(self, cursor: Cursor, parent: Inode, name: str, depth: int, client: str | None) -> Inode:
         """Write a new entry of a directory whose row is locked."""
-        made = inodes.child(parent, name, depth, _take_id(cursor), now_ms(), client)
-        _insert(cursor, made)
+        created = inodes.child(parent, name, depth, _allocate_id(cursor), now_ms(), client)
+        _insert(cursor, created)
         _count(cursor, parent, 1)
-        return made
+        return created
 
     def _remove(self, cursor: Cursor, parent: Inode, target: Inode) -> None:
         cursor.execute(f"DELETE FROM hdfs_inodes WHERE {_BY_KEY}", target.key)  # noqa: S608
@@ -256,7 +258,7 @@ def _children(cursor: Cursor, parent: int, lock: str = "") -> list[Inode]:
     return [inodes.of_row(row) for row in cursor.fetchall()]
 
 
-def _below(cursor: Cursor, target: Inode) -> list[Inode]:
+def _descendants(cursor: Cursor, target: Inode) -> list[Inode]:
     """Everything below a directory, parents before their children; all of it stays locked."""
     found = _children(cursor, target.id, _LOCK) if target.is_dir else []
     for inode in found:
@@ -283,7 +285,7 @@ def _count(cursor: Cursor, parent: Inode, change: int) -> None:
     )
 
 
-def _take_id(cursor: Cursor) -> int:
+def _allocate_id(cursor: Cursor) -> int:
     """Allocate an unused inode id; other allocations wait until the transaction ends."""
     cursor.execute("SELECT value FROM hdfs_variables WHERE id = %s FOR UPDATE", [_INODE_ID])
     row = cursor.fetchone()

@@ -50,7 +50,7 @@ class Build:
             digest.update(f"\0{file}\0{stat.st_size}\0{stat.st_mtime_ns}".encode())
         return digest.hexdigest()
 
-    def folder(self) -> Path:
+    def directory(self) -> Path:
         """The build as a directory: itself, or the archive, unpacked into the cache.
 
         Raises:
@@ -168,19 +168,19 @@ def check(vm: str) -> None:
         vm: what VMs run, as `LAMBDAFS_LAB_VM` names it.
 
     Raises:
-        LabError: see `find` and `Build.folder`; or VMs cannot run a program.
+        LabError: see `find` and `Build.directory`; or VMs cannot run a program.
     """
     for archive, build in of_this_process().items():
         if archive not in _PROGRAMS:
             continue
-        for file in build.folder().rglob("*"):
+        for file in build.directory().rglob("*"):
             if not file.is_file() or not (file.parent.name == "bin" or ".so" in file.suffixes):
                 continue
             needed = needed_glibc(file.read_bytes())
             if needed > _GLIBC[vm]:
-                able = [name for name, version in _GLIBC.items() if version >= needed]
-                way_out = f"set LAMBDAFS_LAB_VM={able[0]}, or " if able else ""
+                compatible = [name for name, version in _GLIBC.items() if version >= needed]
+                remedy = f"set LAMBDAFS_LAB_VM={compatible[0]}, or " if compatible else ""
                 raise LabError(
                     f"{VARIABLES[archive]}: {file} needs glibc 2.{needed}, VMs of {vm} have 2.{_GLIBC[vm]}:"
-                    f" {way_out}give a build for older systems"
+                    f" {remedy}give a build for older systems"
                 )

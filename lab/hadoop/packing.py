@@ -74,7 +74,7 @@ def checksum_file(path: Path) -> Path:
 def write(path: Path, content: bytes) -> bool:
     """Write an archive and its checksum unless they are up to date; returns whether they changed."""
     digest = hashlib.sha256(content).hexdigest()
-    if _holds(path, digest):
+    if _is_current(path, digest):
         return False
     partial = path.with_name(f".{path.name}.partial")
     partial.write_bytes(content)
@@ -83,10 +83,10 @@ def write(path: Path, content: bytes) -> bool:
     return True
 
 
-def _holds(path: Path, digest: str) -> bool:
+def _is_current(path: Path, digest: str) -> bool:
     """Whether an archive and its checksum exist and match."""
     try:
-        noted = checksum_file(path).read_text(encoding="utf-8")
-        return noted == digest == hashlib.sha256(path.read_bytes()).hexdigest()
+        recorded = checksum_file(path).read_text(encoding="utf-8")
+        return recorded == digest == hashlib.sha256(path.read_bytes()).hexdigest()
     except FileNotFoundError:
         return False

@@ -21,13 +21,13 @@ class TcpServer:
     """
 
     def __init__(self, first_port: int) -> None:
-        self._socket = _listening(first_port)
+        self._socket = _listen(first_port)
         self.port: int = self._socket.getsockname()[1]
         self._greeted: dict[str, int] = {}
         self._changed = threading.Condition()
         threading.Thread(target=self._serve, daemon=True).start()
 
-    def greeter(self, request: str, seconds: float) -> int | None:
+    def await_namenode(self, request: str, seconds: float) -> int | None:
         """Deployment of the NameNode that connected for a request, or None if none did before the timeout."""
         with self._changed:
             self._changed.wait_for(lambda: request in self._greeted, seconds)
@@ -45,9 +45,9 @@ class TcpServer:
                 connection, _ = self._socket.accept()
             except OSError:
                 return
-            threading.Thread(target=self._hear, args=[connection], daemon=True).start()
+            threading.Thread(target=self._read_greeting, args=[connection], daemon=True).start()
 
-    def _hear(self, connection: socket.socket) -> None:
+    def _read_greeting(self, connection: socket.socket) -> None:
         # Ignore connections that send anything else
         with connection, suppress(OSError, ValueError, KeyError, TypeError):
             connection.settimeout(_LINE_SECONDS)
@@ -58,7 +58,7 @@ class TcpServer:
                 self._changed.notify_all()
 
 
-def _listening(first_port: int) -> socket.socket:
+def _listen(first_port: int) -> socket.socket:
     last: OSError | None = None
     for port in range(first_port, first_port + _PORTS_TRIED):
         try:

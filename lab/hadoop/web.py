@@ -16,7 +16,7 @@ from lab.hadoop.errors import CONNECT, REMOTE, HadoopError
 _SHOWN = 300
 _FIRST_PAUSE = 0.2
 # The proxy returns these while its backend is unavailable
-_LATER = (429, 502, 503, 504)
+_RETRYABLE_STATUSES = (429, 502, 503, 504)
 
 
 class Web:
@@ -49,7 +49,7 @@ class Web:
                 with error:
                     shown = error.read(_SHOWN).decode("utf-8", "replace")
                 failure = HadoopError(REMOTE, f"POST {url}: HTTP {error.code}, {shown}; expected a NameNode's answer")
-                if error.code not in _LATER or not left:
+                if error.code not in _RETRYABLE_STATUSES or not left:
                     raise failure from error
             except OSError as error:
                 if not left:

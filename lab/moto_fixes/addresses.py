@@ -50,7 +50,7 @@ def taken_addresses(subnet: Subnet) -> set[str]:
     return taken
 
 
-def give_address(self: Subnet, instance: Any) -> str:
+def allocate_in_subnet(self: Subnet, instance: Any) -> str:
     """Replaces Subnet.get_available_subnet_ip."""
     kept = {str(address) for address in self._reserved_ips}
     taken = taken_addresses(self) | kept
@@ -119,17 +119,17 @@ def _association(self: NetworkInterface) -> dict[str, Any]:
 
 def apply() -> None:
     """Patch subnets, network interfaces and Elastic IP addresses."""
-    replace(Subnet, "get_available_subnet_ip", give_address)
+    replace(Subnet, "get_available_subnet_ip", allocate_in_subnet)
     replace(Subnet, "request_ip", request_address)
     replace(Subnet, "del_subnet_ip", release_in_subnet)
-    _mend_reservations()
+    _patch_reservations()
     replace(NetworkInterface, "check_auto_public_ip", _assign_public_address)
     replace(NetworkInterface, "association", property(_association))
-    _mend_interfaces()
-    _mend_elastic_addresses()
+    _patch_interfaces()
+    _patch_elastic_addresses()
 
 
-def _mend_reservations() -> None:
+def _patch_reservations() -> None:
     """Add tags to address reservations."""
     original_init = SubnetCidrReservation.__init__
 
@@ -141,15 +141,15 @@ def _mend_reservations() -> None:
     SubnetCidrReservation.tags = property(lambda self: self.get_tags())  # type: ignore[attr-defined]
 
 
-def _mend_interfaces() -> None:
+def _patch_interfaces() -> None:
     original_create = NetworkInterfaceBackend.create_network_interface
     original_delete = NetworkInterfaceBackend.delete_network_interface
 
     def create_network_interface(
         self: Any, subnet: Any, private_ip_address: Any, private_ip_addresses: Any = None, *args: Any, **kwargs: Any
     ) -> NetworkInterface:
-        is_of_launch = "device_index" in kwargs
-        if not is_of_launch:
+        is_from_launch = "device_index" in kwargs
+        if not is_from_launch:
             subnet = self.get_subnet(subnet) if isinstance(subnet, str) else subnet
             entries = private_ip_addresses or []
             primary = next((entry["PrivateIpAddress"] for entry in entries if entry.get("Primary")), None)
@@ -173,7 +173,7 @@ def _mend_interfaces() -> None:
 
     replace(NetworkInterfaceBackend, "create_network_interface", create_network_interface)
     replace(NetworkInterfaceBackend, "delete_network_interface", delete_network_interface)
-    _mend_detachment()
+    _patch_detachment()
 
 
 def is_being_detached(interface: Any) -> bool:
@@ -182,7 +182,7 @@ def is_being_detached(interface: Any) -> bool:
     return since is not None and utcnow() - since < DETACHMENT
 
 
-def _mend_detachment() -> None:
+def _patch_detachment() -> None:
     original = Instance.detach_eni
 
     def detach_eni(self: Any, eni: Any) -> None:
@@ -199,7 +199,7 @@ def _mend_detachment() -> None:
     replace(Instance, "detach_eni", detach_eni)
 
 
-def _mend_elastic_addresses() -> None:
+def _patch_elastic_addresses() -> None:
     backend = elastic_ip_addresses.ElasticAddressBackend
     original_allocate = backend.allocate_address
     original_release = backend.release_address

@@ -115,7 +115,7 @@ def _launch(self: Any, count_needed: int, propagated_tags: dict[str, str]) -> No
             instance.autoscaling_group = self
             protected = self.new_instances_protected_from_scale_in
             member = InstanceState(instance, protected_from_scale_in=protected)
-            member.lab_launched_by = self.template_now()  # type: ignore[attr-defined]
+            member.lab_launched_by = self.current_template()  # type: ignore[attr-defined]
             self.instance_states.append(member)
 
 
@@ -127,7 +127,7 @@ def _active(self: Any) -> list[InstanceState]:
     return [member for member in self.instance_states if member.__dict__["lifecycle_state"] in ("InService", "Pending")]
 
 
-def _template_now(self: Any) -> dict[str, Any] | None:
+def _current_template(self: Any) -> dict[str, Any] | None:
     """The launch template and the version number that the group currently uses."""
     template = self.ec2_launch_template
     if template is None:
@@ -146,7 +146,7 @@ def _refreshes(backend: AutoScalingBackend) -> list[Refresh]:
     return found
 
 
-def _under_way(backend: AutoScalingBackend, group: str) -> Refresh | None:
+def _active_refresh(backend: AutoScalingBackend, group: str) -> Refresh | None:
     return next((one for one in _refreshes(backend) if one.group == group and one.status == "InProgress"), None)
 
 
@@ -160,12 +160,12 @@ def _named_group(self: Any) -> Any:
 
 def _start_refresh(self: Any) -> ActionResult:
     group = _named_group(self)
-    if _under_way(self.autoscaling_backend, group.name):
+    if _active_refresh(self.autoscaling_backend, group.name):
         raise AutoscalingClientError(
             "InstanceRefreshInProgress", "An Instance Refresh is already in progress and blocks the execution."
         )
     skip = str((self._get_param("Preferences", {}) or {}).get("SkipMatching", False)).lower() == "true"
-    now = group.template_now()
+    now = group.current_template()
     old = [member.instance.id for member in group.instance_states if not skip or member.launch_template != now]
     refresh = Refresh(group.name, old, len(old))
     _refreshes(self.autoscaling_backend).insert(0, refresh)
@@ -173,7 +173,7 @@ def _start_refresh(self: Any) -> ActionResult:
 
 
 def _cancel_refresh(self: Any) -> ActionResult:
-    refresh = _under_way(self.autoscaling_backend, _named_group(self).name)
+    refresh = _active_refresh(self.autoscaling_backend, _named_group(self).name)
     if refresh is None:
         raise AutoscalingClientError(
             "ActiveInstanceRefreshNotFound", "No in progress or pending Instance Refresh found."
@@ -198,10 +198,10 @@ def settle() -> None:
         for backend in list(account.values()):
             for refresh in _refreshes(backend):
                 if refresh.status == "InProgress":
-                    _go_on(backend, refresh)
+                    _advance(backend, refresh)
 
 
-def _go_on(backend: AutoScalingBackend, refresh: Refresh) -> None:
+def _advance(backend: AutoScalingBackend, refresh: Refresh) -> None:
     group = backend.autoscaling_groups.get(refresh.group)
     if group is None:
         refresh.end("Cancelled")
@@ -228,7 +228,7 @@ def apply() -> None:
     """Patch Auto Scaling groups."""
     replace(FakeAutoScalingGroup, "replace_autoscaling_group_instances", _launch)
     replace(FakeAutoScalingGroup, "active_instances", _active)
-    FakeAutoScalingGroup.template_now = _template_now  # type: ignore[attr-defined]
+    FakeAutoScalingGroup.current_template = _current_template  # type: ignore[attr-defined]
     InstanceState.launch_template = property(lambda self: self.__dict__.get("lab_launched_by"))  # type: ignore[assignment]
     answers = (_cancel_refresh, _describe_refreshes, _disable_metrics, _start_refresh)
     for method, answer in zip(RESPONSE_METHODS, answers, strict=True):

@@ -159,10 +159,10 @@ def bootstrap(cluster: Cluster) -> None:
         }
         cluster.entries[cluster.creator] = entry
     for group in cluster.node_groups.values():
-        admit_nodes(cluster, group.shown["nodeRole"])
+        create_node_entry(cluster, group.shown["nodeRole"])
 
 
-def admit_nodes(cluster: Cluster, role_arn: str) -> None:
+def create_node_entry(cluster: Cluster, role_arn: str) -> None:
     """Create the access entry of a node role, if there is none."""
     if has_entries(cluster) and role_arn not in cluster.entries:
         cluster.entries[role_arn] = _entry(cluster, role_arn, "EC2_LINUX", [], None, {})
@@ -173,7 +173,7 @@ def can_join(cluster: Cluster, role_arn: str) -> bool:
     return role_arn in cluster.entries or role_arn.partition(":role/")[2].count("/") == 0
 
 
-def dismiss_nodes(cluster: Cluster, role_arn: str) -> None:
+def delete_node_entry(cluster: Cluster, role_arn: str) -> None:
     """Remove the access entry of a node role that no node group uses any more."""
     entry = cluster.entries.get(role_arn)
     is_used = any(group.shown["nodeRole"] == role_arn for group in cluster.node_groups.values())

@@ -82,22 +82,22 @@ def update(call: Call) -> dict[str, Any]:
         raise eks_store.in_use(f"Addon {addon.name} cannot be updated in status {addon.shown['status']}", **names)
     version = params.get("addonVersion") or addon.shown["addonVersion"]
     _check(addon.name, version, cluster.shown["version"], params, names)
-    asked: dict[str, Any] = {}
+    requested: dict[str, Any] = {}
     shown = addon.shown
     if version != shown["addonVersion"]:
-        asked["AddonVersion"] = version
+        requested["AddonVersion"] = version
     if params.get("serviceAccountRoleArn") != shown["serviceAccountRoleArn"]:
-        asked["ServiceAccountRoleArn"] = params.get("serviceAccountRoleArn") or ""
+        requested["ServiceAccountRoleArn"] = params.get("serviceAccountRoleArn") or ""
     if "configurationValues" in params and params["configurationValues"] != shown["configurationValues"]:
-        asked["ConfigurationValues"] = params["configurationValues"]
+        requested["ConfigurationValues"] = params["configurationValues"]
         shown["configurationValues"] = params["configurationValues"]
     if params.get("resolveConflicts"):
-        asked["ResolveConflicts"] = params["resolveConflicts"]
+        requested["ResolveConflicts"] = params["resolveConflicts"]
     shown["addonVersion"] = version
     shown["serviceAccountRoleArn"] = params.get("serviceAccountRoleArn")
     shown["status"] = "UPDATING"
     shown["modifiedAt"] = addon.since = now()
-    return {"update": eks_store.new_update(cluster, "AddonUpdate", asked, addon).shown}
+    return {"update": eks_store.new_update(cluster, "AddonUpdate", requested, addon).shown}
 
 
 def delete(call: Call) -> dict[str, Any]:

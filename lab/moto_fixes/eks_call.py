@@ -7,7 +7,7 @@ from typing import Any
 
 from lab.moto_fixes import eks_store
 
-MOST_RESULTS = 100
+MAX_RESULTS = 100
 
 
 @dataclass(frozen=True)
@@ -37,7 +37,7 @@ def page(call: Call, key: str, items: list[Any]) -> dict[str, Any]:
     if not str(token).isdigit():
         raise eks_store.invalid_parameter("Invalid next token")
     first = int(token)
-    after = first + int(call.params.get("maxResults") or MOST_RESULTS)
+    after = first + int(call.params.get("maxResults") or MAX_RESULTS)
     answer: dict[str, Any] = {key: items[first:after]}
     if after < len(items):
         answer["nextToken"] = str(after)

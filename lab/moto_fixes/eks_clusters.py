@@ -106,7 +106,7 @@ def delete(call: Call) -> dict[str, Any]:
 def update_config(call: Call) -> dict[str, Any]:
     """UpdateClusterConfig: one kind of change at a time, as EKS does it."""
     cluster, params = call.cluster, call.params
-    _require_quiet(cluster)
+    _require_no_update(cluster)
     kinds = [kind for kind in ("resourcesVpcConfig", "logging", "accessConfig", "upgradePolicy") if params.get(kind)]
     if "deletionProtection" in params:
         kinds.append("deletionProtection")
@@ -130,7 +130,7 @@ def update_config(call: Call) -> dict[str, Any]:
 def update_version(call: Call) -> dict[str, Any]:
     """UpdateClusterVersion: one minor version up."""
     cluster = call.cluster
-    _require_quiet(cluster)
+    _require_no_update(cluster)
     wanted, current = call.params["version"], cluster.shown["version"]
     if wanted not in eks_versions.offered(now()):
         raise invalid_parameter(f"unsupported Kubernetes version {wanted}", clusterName=cluster.name)
@@ -195,9 +195,11 @@ def list_tags(call: Call) -> dict[str, Any]:
     return {"tags": _tagged(call).get("tags") or {}}
 
 
-def cluster_logging(asked: dict[str, Any]) -> list[dict[str, Any]]:
+def cluster_logging(requested: dict[str, Any]) -> list[dict[str, Any]]:
     """The full logging configuration: the requested log types, and all others disabled (the default)."""
-    enabled = {kind for setup in asked.get("clusterLogging") or [] if setup.get("enabled") for kind in setup["types"]}
+    enabled = {
+        kind for setup in requested.get("clusterLogging") or [] if setup.get("enabled") for kind in setup["types"]
+    }
     groups = [
         {"types": [kind for kind in LOG_TYPES if kind in enabled], "enabled": True},
         {"types": [kind for kind in LOG_TYPES if kind not in enabled], "enabled": False},
@@ -223,7 +225,7 @@ def group_suffix(name: str, vpc_id: str) -> int:
     return int(hashlib.sha256(f"{name} {vpc_id}".encode()).hexdigest()[:8], 16)
 
 
-def _require_quiet(cluster: Cluster) -> None:
+def _require_no_update(cluster: Cluster) -> None:
     if cluster.status == "UPDATING":
         raise eks_store.in_use(
             f"Cannot update cluster {cluster.name}: an update is in progress", clusterName=cluster.name
@@ -231,43 +233,43 @@ def _require_quiet(cluster: Cluster) -> None:
     eks_store.require_active(cluster)
 
 
-def _network(call: Call, asked: dict[str, Any]) -> dict[str, Any]:
+def _network(call: Call, requested: dict[str, Any]) -> dict[str, Any]:
     """The network part of a new cluster, checked against the account's network."""
     ec2 = ec2_backends[call.account][call.region]
-    subnet_ids = list(asked.get("subnetIds") or [])
+    subnet_ids = list(requested.get("subnetIds") or [])
     known = {subnet.id: subnet for zone in ec2.subnets.values() for subnet in zone.values()}
     if missing := [subnet_id for subnet_id in subnet_ids if subnet_id not in known]:
         raise invalid_parameter(f"The subnet ID '{missing[0]}' does not exist")
     subnets = [known[subnet_id] for subnet_id in subnet_ids]
-    if barred := [subnet.availability_zone for subnet in subnets if subnet.availability_zone_id in WITHOUT_EKS]:
+    if unsupported := [subnet.availability_zone for subnet in subnets if subnet.availability_zone_id in WITHOUT_EKS]:
         valid = [zone.name for zone in ec2.describe_availability_zones() if zone.zone_id not in WITHOUT_EKS]
-        raise eks_store.unsupported_zone(str(call.params.get("name")), barred[0], valid)
+        raise eks_store.unsupported_zone(str(call.params.get("name")), unsupported[0], valid)
     if len({subnet.availability_zone for subnet in subnets}) < 2:
         raise invalid_parameter("Subnets specified must be in at least two different AZs")
     if len({subnet.vpc_id for subnet in subnets}) > 1:
         raise invalid_parameter("Subnets specified must belong to the same VPC")
-    for group_id in asked.get("securityGroupIds") or []:
+    for group_id in requested.get("securityGroupIds") or []:
         if ec2.get_security_group_from_id(group_id) is None:
             raise invalid_parameter(f"The security group ID '{group_id}' does not exist")
-    is_public = asked.get("endpointPublicAccess")
-    is_private = bool(asked.get("endpointPrivateAccess"))
+    is_public = requested.get("endpointPublicAccess")
+    is_private = bool(requested.get("endpointPrivateAccess"))
     is_public = True if is_public is None else bool(is_public)
     if not (is_public or is_private):
         raise invalid_parameter("Private and public endpoint access cannot both be disabled")
     return {
         "subnetIds": subnet_ids,
-        "securityGroupIds": list(asked.get("securityGroupIds") or []),
+        "securityGroupIds": list(requested.get("securityGroupIds") or []),
         "vpcId": subnets[0].vpc_id,
         "endpointPublicAccess": is_public,
         "endpointPrivateAccess": is_private,
-        "publicAccessCidrs": list(asked.get("publicAccessCidrs") or ["0.0.0.0/0"]) if is_public else [],
+        "publicAccessCidrs": list(requested.get("publicAccessCidrs") or ["0.0.0.0/0"]) if is_public else [],
     }
 
 
-def _service_range(asked: dict[str, Any], call: Call, vpc_id: str) -> str:
+def _service_range(requested: dict[str, Any], call: Call, vpc_id: str) -> str:
     """The service CIDR: the requested one, else whichever of EKS's two defaults the VPC does not use."""
     vpc = ipaddress.IPv4Network(ec2_backends[call.account][call.region].get_vpc(vpc_id).cidr_block)
-    if cidr := asked.get("serviceIpv4Cidr"):
+    if cidr := requested.get("serviceIpv4Cidr"):
         if ipaddress.IPv4Network(cidr).overlaps(vpc):
             raise invalid_parameter(f"The serviceIpv4Cidr {cidr} overlaps with the VPC's range {vpc}")
         return str(cidr)
@@ -311,19 +313,19 @@ def _interfaces(call: Call, name: str, network: dict[str, Any], group_id: str) -
     ]
 
 
-def _update_network(call: Call, cluster: Cluster, _: str, asked: dict[str, Any]) -> tuple[str, dict[str, Any]]:
+def _update_network(call: Call, cluster: Cluster, _: str, requested: dict[str, Any]) -> tuple[str, dict[str, Any]]:
     shown = cluster.shown["resourcesVpcConfig"]
-    merged = {**shown, **asked}
+    merged = {**shown, **requested}
     checked = _network(call, merged)
     if checked["vpcId"] != shown["vpcId"]:
         raise invalid_parameter("Provided subnets belong to a different VPC", clusterName=cluster.name)
-    is_network = "subnetIds" in asked or "securityGroupIds" in asked
-    is_endpoint = bool({"endpointPublicAccess", "endpointPrivateAccess", "publicAccessCidrs"} & set(asked))
+    is_network = "subnetIds" in requested or "securityGroupIds" in requested
+    is_endpoint = bool({"endpointPublicAccess", "endpointPrivateAccess", "publicAccessCidrs"} & set(requested))
     if is_network and is_endpoint:
         raise invalid_parameter(
             "Subnets and endpoint access cannot be updated in one request", clusterName=cluster.name
         )
-    if not is_network and all(checked[key] == shown[key] for key in asked):
+    if not is_network and all(checked[key] == shown[key] for key in requested):
         raise invalid_parameter(
             "Cluster is already at the desired configuration with endpointPrivateAccess: "
             f"{shown['endpointPrivateAccess']}, endpointPublicAccess: {shown['endpointPublicAccess']}, "
@@ -338,28 +340,28 @@ def _update_network(call: Call, cluster: Cluster, _: str, asked: dict[str, Any])
         "subnetIds": "Subnets",
         "securityGroupIds": "SecurityGroups",
     }
-    values = {names[key]: value for key, value in asked.items() if key in names}
+    values = {names[key]: value for key, value in requested.items() if key in names}
     return ("VpcConfigUpdate" if is_network else "EndpointAccessUpdate"), values
 
 
-def _update_logging(call: Call, cluster: Cluster, _: str, asked: dict[str, Any]) -> tuple[str, dict[str, Any]]:
+def _update_logging(call: Call, cluster: Cluster, _: str, requested: dict[str, Any]) -> tuple[str, dict[str, Any]]:
     current = {
         kind: setup["enabled"] for setup in cluster.shown["logging"]["clusterLogging"] for kind in setup["types"]
     }
     wanted = dict(current)
-    for setup in asked.get("clusterLogging") or []:
+    for setup in requested.get("clusterLogging") or []:
         wanted.update(dict.fromkeys(setup["types"], bool(setup.get("enabled"))))
     if wanted == current:
         raise invalid_parameter("No changes needed for the logging config provided", clusterName=cluster.name)
     enabled = [{"types": [kind for kind, is_on in wanted.items() if is_on], "enabled": True}]
     cluster.shown["logging"]["clusterLogging"] = cluster_logging({"clusterLogging": enabled})
     _write_logs(cluster)
-    return "LoggingUpdate", {"ClusterLogging": asked}
+    return "LoggingUpdate", {"ClusterLogging": requested}
 
 
-def _update_access(call: Call, cluster: Cluster, _: str, asked: dict[str, Any]) -> tuple[str, dict[str, Any]]:
+def _update_access(call: Call, cluster: Cluster, _: str, requested: dict[str, Any]) -> tuple[str, dict[str, Any]]:
     order = ["CONFIG_MAP", "API_AND_CONFIG_MAP", "API"]
-    wanted, current = asked["authenticationMode"], cluster.shown["accessConfig"]["authenticationMode"]
+    wanted, current = requested["authenticationMode"], cluster.shown["accessConfig"]["authenticationMode"]
     if order.index(wanted) <= order.index(current):
         raise invalid_parameter(
             f"Unsupported authentication mode update from {current} to {wanted}", clusterName=cluster.name
@@ -369,11 +371,11 @@ def _update_access(call: Call, cluster: Cluster, _: str, asked: dict[str, Any]) 
     return "AccessConfigUpdate", {"AuthenticationMode": wanted}
 
 
-def _update_plain(call: Call, cluster: Cluster, kind: str, asked: Any) -> tuple[str, dict[str, Any]]:
-    cluster.shown[kind] = asked
+def _update_plain(call: Call, cluster: Cluster, kind: str, requested: Any) -> tuple[str, dict[str, Any]]:
+    cluster.shown[kind] = requested
     return {
-        "upgradePolicy": ("UpgradePolicyUpdate", {"UpgradePolicy": asked}),
-        "deletionProtection": ("DeletionProtectionUpdate", {"DeletionProtection": asked}),
+        "upgradePolicy": ("UpgradePolicyUpdate", {"UpgradePolicy": requested}),
+        "deletionProtection": ("DeletionProtectionUpdate", {"DeletionProtection": requested}),
     }[kind]
 
 

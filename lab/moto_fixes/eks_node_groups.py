@@ -13,7 +13,7 @@ from lab.moto_fixes.eks_roles import check_role
 from lab.moto_fixes.eks_store import NodeGroup, invalid_parameter, now
 
 NODE_SERVICE = "ec2.amazonaws.com"
-MOST_NODES = 450
+MAX_NODES = 450
 TAINT_EFFECTS = {"NO_SCHEDULE", "NO_EXECUTE", "PREFER_NO_SCHEDULE"}
 
 
@@ -68,7 +68,7 @@ def create(call: Call) -> dict[str, Any]:
         }
     )
     cluster.node_groups[name] = group
-    eks_access.admit_nodes(cluster, params["nodeRole"])
+    eks_access.create_node_entry(cluster, params["nodeRole"])
     return {"nodegroup": group.shown}
 
 
@@ -94,42 +94,42 @@ def update_config(call: Call) -> dict[str, Any]:
     """UpdateNodegroupConfig."""
     cluster, params = call.cluster, call.params
     group = eks_store.get_node_group(cluster, params["nodegroupName"])
-    _require_quiet(cluster, group)
+    _require_no_update(cluster, group)
     names = {"clusterName": cluster.name, "nodegroupName": group.name}
     shown = group.shown
     labels, taints = params.get("labels") or {}, params.get("taints") or {}
-    asked: dict[str, Any] = {}
+    requested: dict[str, Any] = {}
     scaled = scaling(params.get("scalingConfig") or {}, shown["scalingConfig"], names)
     added = checked_taints(taints.get("addOrUpdateTaints") or [], names)
     if labels:
         removed = set(labels.get("removeLabels") or [])
         kept = {key: value for key, value in shown["labels"].items() if key not in removed}
         shown["labels"] = {**kept, **(labels.get("addOrUpdateLabels") or {})}
-        asked["LabelsToAdd"] = labels.get("addOrUpdateLabels") or {}
-        asked["LabelsToRemove"] = sorted(removed)
+        requested["LabelsToAdd"] = labels.get("addOrUpdateLabels") or {}
+        requested["LabelsToRemove"] = sorted(removed)
     if taints:
         gone = {(taint["key"], taint["effect"]) for taint in [*(taints.get("removeTaints") or []), *added]}
         shown["taints"] = [taint for taint in shown["taints"] if (taint["key"], taint["effect"]) not in gone] + added
-        asked["TaintsToAdd"], asked["TaintsToRemove"] = added, taints.get("removeTaints") or []
+        requested["TaintsToAdd"], requested["TaintsToRemove"] = added, taints.get("removeTaints") or []
     if params.get("scalingConfig"):
         shown["scalingConfig"] = scaled
-        asked |= {"MinSize": scaled["minSize"], "MaxSize": scaled["maxSize"], "DesiredSize": scaled["desiredSize"]}
+        requested |= {"MinSize": scaled["minSize"], "MaxSize": scaled["maxSize"], "DesiredSize": scaled["desiredSize"]}
     if params.get("updateConfig"):
         shown["updateConfig"] = params["updateConfig"]
-        asked |= {key[0].upper() + key[1:]: value for key, value in params["updateConfig"].items()}
+        requested |= {key[0].upper() + key[1:]: value for key, value in params["updateConfig"].items()}
     if params.get("nodeRepairConfig"):
         shown["nodeRepairConfig"] = params["nodeRepairConfig"]
-        asked["NodeRepairEnabled"] = bool(params["nodeRepairConfig"].get("enabled"))
-    if not asked:
+        requested["NodeRepairEnabled"] = bool(params["nodeRepairConfig"].get("enabled"))
+    if not requested:
         raise invalid_parameter("No changes needed for the nodegroup config provided", **names)
-    return _begin(cluster, group, "ConfigUpdate", asked)
+    return _start_update(cluster, group, "ConfigUpdate", requested)
 
 
 def update_version(call: Call) -> dict[str, Any]:
     """UpdateNodegroupVersion."""
     cluster, params = call.cluster, call.params
     group = eks_store.get_node_group(cluster, params["nodegroupName"])
-    _require_quiet(cluster, group)
+    _require_no_update(cluster, group)
     names = {"clusterName": cluster.name, "nodegroupName": group.name}
     version = params.get("version") or cluster.shown["version"]
     if version not in eks_versions.CALENDAR or not (
@@ -142,11 +142,11 @@ def update_version(call: Call) -> dict[str, Any]:
     group.shown["releaseVersion"] = params.get("releaseVersion") or eks_versions.release_version(version)
     if params.get("launchTemplate"):
         group.shown["launchTemplate"] = params["launchTemplate"]
-    asked = {"Version": version, "ReleaseVersion": group.shown["releaseVersion"]}
-    return _begin(cluster, group, "VersionUpdate", asked)
+    requested = {"Version": version, "ReleaseVersion": group.shown["releaseVersion"]}
+    return _start_update(cluster, group, "VersionUpdate", requested)
 
 
-def scaling(asked: dict[str, int], current: dict[str, int], names: dict[str, str]) -> dict[str, int]:
+def scaling(requested: dict[str, int], current: dict[str, int], names: dict[str, str]) -> dict[str, int]:
     """The whole scaling configuration after a request.
 
     Args:
@@ -155,12 +155,12 @@ def scaling(asked: dict[str, int], current: dict[str, int], names: dict[str, str
         names: resource names for error messages.
     """
     if current:
-        merged = {**current, **asked}
+        merged = {**current, **requested}
     else:
-        desired = asked.get("desiredSize", asked.get("minSize", 2))
-        merged = {"minSize": min(desired, 2), "maxSize": max(desired, 2), "desiredSize": desired, **asked}
-    if merged["minSize"] < 0 or merged["maxSize"] < 1 or merged["maxSize"] > MOST_NODES:
-        raise invalid_parameter(f"Nodegroup size must be between 0 and {MOST_NODES}, max at least 1", **names)
+        desired = requested.get("desiredSize", requested.get("minSize", 2))
+        merged = {"minSize": min(desired, 2), "maxSize": max(desired, 2), "desiredSize": desired, **requested}
+    if merged["minSize"] < 0 or merged["maxSize"] < 1 or merged["maxSize"] > MAX_NODES:
+        raise invalid_parameter(f"Nodegroup size must be between 0 and {MAX_NODES}, max at least 1", **names)
     if merged["minSize"] > merged["desiredSize"]:
         raise invalid_parameter(
             f"Minimum capacity {merged['minSize']} can't be greater than desired size {merged['desiredSize']}", **names
@@ -180,13 +180,19 @@ def checked_taints(taints: list[dict[str, str]], names: dict[str, str]) -> list[
     return [dict(taint) for taint in taints]
 
 
-def _template(call: Call, asked: dict[str, str], names: dict[str, str]) -> dict[str, str]:
+def _template(call: Call, requested: dict[str, str], names: dict[str, str]) -> dict[str, str]:
     """Name, id and version of a launch template; EKS keeps the version that is the default at this moment."""
     ec2 = ec2_backends[call.account][call.region]
-    found = ec2.launch_templates.get(asked.get("id") or ec2.launch_template_name_to_ids.get(asked.get("name", ""), ""))
+    found = ec2.launch_templates.get(
+        requested.get("id") or ec2.launch_template_name_to_ids.get(requested.get("name", ""), "")
+    )
     if found is None:
         raise invalid_parameter("Launch template could not be found", **names)
-    return {"name": found.name, "id": found.id, "version": asked.get("version") or str(found.default_version_number)}
+    return {
+        "name": found.name,
+        "id": found.id,
+        "version": requested.get("version") or str(found.default_version_number),
+    }
 
 
 def _check_subnets(call: Call, cluster: eks_store.Cluster, subnet_ids: list[str], names: dict[str, str]) -> None:
@@ -199,7 +205,7 @@ def _check_subnets(call: Call, cluster: eks_store.Cluster, subnet_ids: list[str]
             raise invalid_parameter("Subnets are not in the cluster's VPC", **names)
 
 
-def _require_quiet(cluster: eks_store.Cluster, group: NodeGroup) -> None:
+def _require_no_update(cluster: eks_store.Cluster, group: NodeGroup) -> None:
     eks_store.require_active(cluster)
     if group.shown["status"] not in ("ACTIVE", "DEGRADED"):
         raise eks_store.in_use(
@@ -209,7 +215,7 @@ def _require_quiet(cluster: eks_store.Cluster, group: NodeGroup) -> None:
         )
 
 
-def _begin(cluster: eks_store.Cluster, group: NodeGroup, kind: str, asked: dict[str, Any]) -> dict[str, Any]:
+def _start_update(cluster: eks_store.Cluster, group: NodeGroup, kind: str, requested: dict[str, Any]) -> dict[str, Any]:
     group.shown["status"] = "UPDATING"
     group.shown["modifiedAt"] = group.since = now()
-    return {"update": eks_store.new_update(cluster, kind, asked, group).shown}
+    return {"update": eks_store.new_update(cluster, kind, requested, group).shown}

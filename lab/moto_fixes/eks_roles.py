@@ -24,14 +24,14 @@ UNKNOWN = (
     "Role could not be assumed because the trusted entity is not correct",
     "IAM role's policy must include the `ec2:DescribeSubnets` action",
 )
-_wordings = itertools.cycle(UNKNOWN)
+_messages = itertools.cycle(UNKNOWN)
 
 
 def check_role(arn: str, service: str) -> None:
     """Raise EKS's error unless the role exists, has propagated, and trusts the service."""
     role = find_role(arn)
     if role is not None and utcnow() - role.create_date < timedelta(seconds=UNKNOWN_SECONDS):
-        raise invalid_parameter(next(_wordings).format(arn=arn))
+        raise invalid_parameter(next(_messages).format(arn=arn))
     if role is None:
         raise invalid_parameter(f"Role with arn: {arn}, could not be assumed because it does not exist")
     if not trusts_service(document(role), service):

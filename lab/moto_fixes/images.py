@@ -52,13 +52,13 @@ def snapshot_gib(image: Any) -> int:
 
 def check_root_volume(image: Any, mappings: Iterable[Mapping[str, Any]]) -> None:
     """Raise EC2's error if a launch requests a root volume that is smaller than the image's snapshot."""
-    least = snapshot_gib(image)
+    limit = snapshot_gib(image)
     for mapping in mappings:
-        size = int((mapping.get("Ebs") or {}).get("VolumeSize") or least)
-        if mapping.get("DeviceName") == image.root_device_name and size < least:
+        size = int((mapping.get("Ebs") or {}).get("VolumeSize") or limit)
+        if mapping.get("DeviceName") == image.root_device_name and size < limit:
             raise ec2_error(
                 "InvalidBlockDeviceMapping",
-                f"Volume of size {size}GB is smaller than snapshot '{image.ebs_snapshot.id}', expect size >= {least}GB",
+                f"Volume of size {size}GB is smaller than snapshot '{image.ebs_snapshot.id}', expect size >= {limit}GB",
             )
 
 

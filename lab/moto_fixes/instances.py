@@ -47,7 +47,7 @@ def as_vm(instance: Instance) -> Vm:
         hostname=hostname(address),
         state=instance.state,
         authorized_key=pair.public_key.strip() if pair else "",
-        reboot_asked=getattr(instance, "lab_reboot_asked", False),
+        reboot_requested=getattr(instance, "lab_reboot_requested", False),
         image_id=instance.image_id,
     )
 
@@ -66,7 +66,7 @@ def finish_start(instance: Instance, host_keys: list[str]) -> None:
 
 def finish_reboot(instance: Instance) -> None:
     """The container was restarted."""
-    instance.lab_reboot_asked = False  # type: ignore[attr-defined]
+    instance.lab_reboot_requested = False  # type: ignore[attr-defined]
 
 
 def finish_stop(instance: Instance) -> None:
@@ -88,14 +88,14 @@ def finish_termination(instance: Instance) -> None:
 
 def _detach_kept_interfaces(instance: Instance) -> None:
     """Make interfaces that outlive the instance available again; the instance keeps its list of them."""
-    had = dict(instance.nics)
-    for interface in had.values():
+    original_nics = dict(instance.nics)
+    for interface in original_nics.values():
         if interface.id in instance.ec2_backend.enis:
             instance.detach_eni(interface)
-    instance.nics = had
+    instance.nics = original_nics
 
 
-def give_up(instance: Instance, message: str) -> None:
+def fail_launch(instance: Instance, message: str) -> None:
     """Terminate an instance that the lab cannot run, with the cause in its StateReason."""
     set_state(instance, "shutting-down")
     instance.state_reason = StateReason(f"{LAB_REASON} {message}", "Server.InternalError")
@@ -148,7 +148,7 @@ def _reboot(self: Instance) -> None:
         raise ec2_error(
             "IncorrectInstanceState", f"The instance '{self.id}' is not in a state from which it can be rebooted."
         )
-    self.lab_reboot_asked = True  # type: ignore[attr-defined]
+    self.lab_reboot_requested = True  # type: ignore[attr-defined]
 
 
 def _keep_addresses(self: Instance) -> None:
@@ -185,7 +185,7 @@ def apply() -> None:
     _FINISHERS["terminate"] = replace(Instance, "terminate", _terminate)
     replace(Instance, "reboot", _reboot)
     Instance.cpu_options = property(_cpu_options)  # type: ignore[attr-defined]
-    _mend_shown_addresses()
+    _patch_shown_addresses()
     _require_stop_for_type_change()
 
 
@@ -203,7 +203,7 @@ def _require_stop_for_type_change() -> None:
     original = replace(InstanceBackend, "modify_instance_attribute", modify)
 
 
-def _mend_shown_addresses() -> None:
+def _patch_shown_addresses() -> None:
     """A terminated instance shows no address; a public address is the private one, also with an Elastic IP."""
 
     def public_address(self: Instance) -> str | None:

@@ -11,7 +11,7 @@ from moto.iam.responses import IamResponse
 from lab.errors import LabError
 from lab.moto_fixes.patching import replace
 
-MADE_UP_THUMBPRINT = "0" * 40
+PLACEHOLDER_THUMBPRINT = "0" * 40
 """What stands for the thumbprint that IAM fetches itself where a request names none."""
 
 
@@ -43,7 +43,7 @@ def apply() -> None:
     original_delete = IAMBackend.delete_open_id_connect_provider
 
     def create(self: Any, url: str, thumbprint_list: list[str], client_id_list: list[str], tags: Any) -> Any:
-        return original_create(self, url, thumbprint_list or [MADE_UP_THUMBPRINT], client_id_list, tags)
+        return original_create(self, url, thumbprint_list or [PLACEHOLDER_THUMBPRINT], client_id_list, tags)
 
     def delete(self: Any, arn: str) -> None:
         self.get_open_id_connect_provider(arn)

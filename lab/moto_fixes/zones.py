@@ -13,5 +13,5 @@ WITHOUT_EKS = frozenset({"use1-az3", "usw1-az2", "cac1-az3"})
 def apply() -> None:
     """Map the first zone name of the lab's Region to such a zone, as AWS does for some accounts."""
     zones = sorted(RegionsAndZonesBackend.zones[REGION], key=lambda zone: str(zone.name))
-    barred = next(zone for zone in zones if zone.zone_id in WITHOUT_EKS)
-    zones[0].zone_id, barred.zone_id = barred.zone_id, zones[0].zone_id
+    unsupported = next(zone for zone in zones if zone.zone_id in WITHOUT_EKS)
+    zones[0].zone_id, unsupported.zone_id = unsupported.zone_id, zones[0].zone_id

@@ -3,10 +3,10 @@
   ansible.builtin.import_playbook: verify/configured.yml
 
 - name: Drivers reach the other VMs
-  ansible.builtin.import_playbook: verify/check_reachable.yml
+  ansible.builtin.import_playbook: verify/ssh_access.yml
 
 - name: Invalid requests are rejected
-  ansible.builtin.import_playbook: verify/refused.yml
+  ansible.builtin.import_playbook: verify/rejected.yml
 
 - name: A second archive replaces the first
   ansible.builtin.import_playbook: verify/upgraded.yml

@@ -1,6 +1,6 @@
 ---
 - name: The cluster serves requests
-  ansible.builtin.import_playbook: verify/serves.yml
+  ansible.builtin.import_playbook: verify/smoke_test.yml
 
 - name: A writer runs during the remaining tests
   ansible.builtin.import_playbook: verify/writer.yml

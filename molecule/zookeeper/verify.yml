@@ -1,6 +1,6 @@
 ---
 - name: The ensemble serves requests
-  ansible.builtin.import_playbook: verify/serves.yml
+  ansible.builtin.import_playbook: verify/smoke_test.yml
 
 - name: The ensemble survives the loss of its leader
   ansible.builtin.import_playbook: verify/leader_killed.yml
@@ -12,7 +12,7 @@
   ansible.builtin.import_playbook: verify/upgrade.yml
 
 - name: Invalid requests are rejected
-  ansible.builtin.import_playbook: verify/refused.yml
+  ansible.builtin.import_playbook: verify/rejected.yml
 
 - name: ZooKeeper also runs from Apache's archive
   ansible.builtin.import_playbook: verify/archive.yml

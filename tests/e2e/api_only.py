@@ -62,9 +62,9 @@ def account(endpoint: str) -> Account:
     urllib.request.urlopen(urllib.request.Request(f"{endpoint}/moto-api/reset", method="POST")).close()  # noqa: S310
     session = boto3.Session("testing-key-id", "testing-secret-key", region_name="us-east-1")
     clients = [session.client(service, endpoint_url=endpoint) for service in ("ec2", "autoscaling")]
-    made = Account(*clients)
-    made.add_cluster("other", "10.1.0.0/16")
-    return made
+    created = Account(*clients)
+    created.add_cluster("other", "10.1.0.0/16")
+    return created
 
 
 def playbook_command(*arguments: str, playbook: str = "playbooks/teardown.yml") -> list[str]:

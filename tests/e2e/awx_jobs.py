@@ -24,16 +24,16 @@ from lab.api import LIMITED_KEY
 from tests.e2e.checkouts import copy_checkout
 from tests.e2e.site import Site, program
 
-OF_A_LAPTOP = {
+CONTROL_NODE_SETTINGS = {
     "lambdafs_state_dir",
     "lambdafs_ssh_private_key_file",
     "lambdafs_ssh_public_key_file",
     "lambdafs_ssh_public_key",
 }
 """Settings of the lab's inventory that name files of a control node."""
-OF_A_HOST = {"ndb_common_archive", "ndb_common_archive_checksum"}
+HOST_SETTINGS = {"ndb_common_archive", "ndb_common_archive_checksum"}
 """Settings of the lab's inventory that depend on a VM's image. For the published images they equal the defaults."""
-HANDED_OVER = """
+EXPORT_PLAYBOOK = """
 - hosts: localhost
   gather_facts: false
   roles: [lambdafs.cluster.settings]
@@ -73,16 +73,16 @@ class Job:
     @property
     def changed(self) -> dict[str, int]:
         """Host to number of changed tasks."""
-        (counted,) = self._of("playbook_on_stats")
+        (counted,) = self._event_data("playbook_on_stats")
         return {host: counted["changed"].get(host, 0) for host in counted["processed"]}
 
     @property
     def unmatched(self) -> set[str]:
         """The host patterns of plays that matched no host."""
-        patterns = [found["play_pattern"] for found in self._of("playbook_on_no_hosts_matched")]
+        patterns = [found["play_pattern"] for found in self._event_data("playbook_on_no_hosts_matched")]
         return {group for pattern in patterns for group in pattern.replace(",", ":").split(":")}
 
-    def _of(self, event: str) -> list[dict[str, Any]]:
+    def _event_data(self, event: str) -> list[dict[str, Any]]:
         return [one["event_data"] for one in self.events if one["event"] == event]
 
     def succeeded(self) -> Job:
@@ -94,38 +94,38 @@ class Job:
 class Awx:
     """The inventory and the job templates that `playbooks/awx.yml` creates for a site."""
 
-    def __init__(self, site: Site, folder: Path) -> None:
+    def __init__(self, site: Site, directory: Path) -> None:
         self._site = site
-        self._folder = folder
-        self._project = copy_checkout(folder / "project")
+        self._directory = directory
+        self._project = copy_checkout(directory / "project")
         self._key = site.key.read_text(encoding="ascii")
-        made = self._handed_over()
-        self._templates = {template["name"]: template for template in made["templates"]}
-        self._source_vars: dict[str, str] = made["source_vars"]
-        self._variables: dict[str, Any] = made["settings"]
+        inputs = self._role_inputs()
+        self._templates = {template["name"]: template for template in inputs["templates"]}
+        self._source_vars: dict[str, str] = inputs["source_vars"]
+        self._variables: dict[str, Any] = inputs["settings"]
         self._hosts: dict[str, Any] = {}
 
-    def _handed_over(self) -> dict[str, Any]:
+    def _role_inputs(self) -> dict[str, Any]:
         """What the role passes to AWX's modules when `awx_settings` are the settings of the lab and the site."""
         lab = self._site.checkout / "inventory" / "lab" / "group_vars" / "all" / "lab.yml"
-        names = yaml.safe_load(lab.read_text(encoding="utf-8")).keys() - OF_A_LAPTOP - OF_A_HOST
+        names = yaml.safe_load(lab.read_text(encoding="utf-8")).keys() - CONTROL_NODE_SETTINGS - HOST_SETTINGS
         settings = {name: f"{{{{ {name} }}}}" for name in names if not name.startswith("__")}
         settings |= dict(setting.split("=", 1) for setting in self._site.settings)
-        answer, playbook = self._folder / "handed_over.json", self._folder / "handed_over.yml"
+        answer, playbook = self._directory / "handed_over.json", self._directory / "handed_over.yml"
         role = self._site.checkout / "roles" / "awx"
-        playbook.write_text(HANDED_OVER.format(role=role, answer=answer), encoding="utf-8")
+        playbook.write_text(EXPORT_PLAYBOOK.format(role=role, answer=answer), encoding="utf-8")
         self._site.play(str(playbook), "-e", json.dumps({"awx_settings": settings})).succeeded()
         found: dict[str, Any] = json.loads(answer.read_text(encoding="utf-8"))
         return found
 
     def synchronize(self) -> None:
         """Query the inventory source for hosts, groups and variables."""
-        with self._place() as place:
-            source = place / "job" / "project" / "inventory" / "lambdafs.aws_ec2.yml"
-            told = Path("artifacts", IDENT, "told.json")
+        with self._job_directory() as job_directory:
+            source = job_directory / "job" / "project" / "inventory" / "lambdafs.aws_ec2.yml"
+            exported = Path("artifacts", IDENT, "told.json")
             command = ["ansible-inventory", "--list", "--export", "-i", source, "--playbook-dir", source.parent]
-            command += ["--output", place / "job" / told]
-            (place / "data" / "args").write_text(shlex.join(map(str, command)), encoding="utf-8")
+            command += ["--output", job_directory / "job" / exported]
+            (job_directory / "data" / "args").write_text(shlex.join(map(str, command)), encoding="utf-8")
             # The arguments that AWX adds before and after
             paths = [
                 "/runner/requirements_collections",
@@ -136,8 +136,8 @@ class Awx:
                 PATHS: ":".join(filter(None, paths)),
                 "ANSIBLE_INVENTORY_UNPARSED_FAILED": "True",
             }
-            _run(place, self._environment() | given).succeeded()
-            self._hosts = json.loads((place / "data" / told).read_text(encoding="utf-8"))
+            _run(job_directory, self._environment() | given).succeeded()
+            self._hosts = json.loads((job_directory / "data" / exported).read_text(encoding="utf-8"))
         self._hosts["_meta"] = {"hostvars": self._hosts["_meta"]["hostvars"]}
         # The source's variables take precedence, and persist
         self._variables |= self._hosts.setdefault("all", {}).get("vars", {})
@@ -146,15 +146,18 @@ class Awx:
     def launch(self, template: str, **answers: str) -> Job:
         """Run the job of a template, with answers to its survey."""
         launched = self._templates[template]
-        with self._place() as place:
-            hosts, variables = place / "data" / "inventory" / "hosts", place / "data" / "env" / "extravars"
+        with self._job_directory() as job_directory:
+            hosts, variables = (
+                job_directory / "data" / "inventory" / "hosts",
+                job_directory / "data" / "env" / "extravars",
+            )
             for file in (hosts, variables):
                 file.parent.mkdir()
             hosts.write_text(f"#! /usr/bin/env python3\nprint({json.dumps(self._hosts)!r})\n", encoding="utf-8")
             hosts.chmod(0o700)
             variables.write_text(json.dumps(ALWAYS | answers), encoding="utf-8")
             return _run(
-                place,
+                job_directory,
                 self._environment(),
                 playbook=launched["playbook"],
                 inventory=str(hosts),
@@ -168,18 +171,18 @@ class Awx:
         return aws | {"AWS_ACCESS_KEY_ID": LIMITED_KEY, "ANSIBLE_HOST_KEY_CHECKING": "False"}
 
     @contextmanager
-    def _place(self) -> Iterator[Path]:
+    def _job_directory(self) -> Iterator[Path]:
         """A directory for one job, with its copy of the project."""
-        with TemporaryDirectory(dir=self._folder) as name:
+        with TemporaryDirectory(dir=self._directory) as name:
             shutil.copytree(self._project, Path(name, "data", "project"), symlinks=True)
             Path(name, "home").mkdir()
             yield Path(name)
 
 
-def _run(place: Path, environment: dict[str, str], **parameters: Any) -> Job:
+def _run(job_directory: Path, environment: dict[str, str], **parameters: Any) -> Job:
     """Run a job through ansible-runner's transmit, worker and process phases."""
-    common = {"private_data_dir": str(place / "data"), "ident": IDENT, "cancel_callback": lambda: False}
-    sent, returned = place / "sent", place / "returned"
+    common = {"private_data_dir": str(job_directory / "data"), "ident": IDENT, "cancel_callback": lambda: False}
+    sent, returned = job_directory / "sent", job_directory / "returned"
     with sent.open("wb") as stream:
         # The content of the files in env/, including the key, is passed only in the stream
         parameters |= {"envvars": environment, "suppress_env_files": True}
@@ -187,8 +190,8 @@ def _run(place: Path, environment: dict[str, str], **parameters: Any) -> Job:
     path = os.pathsep.join([str(Path(program("ansible")).parent), os.environ["PATH"]])
     with sent.open("rb") as given, returned.open("wb") as stream:
         subprocess.run(
-            [*CONTAINER, program("ansible-runner"), "worker", "--private-data-dir", str(place / "job")],
-            env={"HOME": str(place / "home"), "LANG": "C.UTF-8", "PATH": path},
+            [*CONTAINER, program("ansible-runner"), "worker", "--private-data-dir", str(job_directory / "job")],
+            env={"HOME": str(job_directory / "home"), "LANG": "C.UTF-8", "PATH": path},
             stdin=given,
             stdout=stream,
             check=False,  # its exit status is the job's

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 from pathlib import Path
 
+from tests.e2e.advice import printed_commands
 from tests.e2e.database import DATABASE, sql
 from tests.e2e.result import Result
 from tests.e2e.site import CLUSTER, Site
@@ -44,10 +44,10 @@ def stored(site: Site, pattern: str = "2*") -> list[Path]:
 
 
 def advised_command(result: Result, containing: str = "backup_name=before-restore-") -> str:
-    """The last command with this text that a run has printed; by default, the one that brings back the earlier data."""
-    found = re.findall(rf"^ +(\S.*ansible-playbook .*{re.escape(containing)}.*)", result.output, re.MULTILINE)
+    """The last command with this text that a run has printed; by default, the one that restores the earlier data."""
+    found = [command for command in printed_commands(result.output) if containing in command]
     assert found, result.output[-4000:]
-    return str(found[-1])
+    return found[-1]
 
 
 def follow_advice(site: Site, command: str, *arguments: str) -> Result:

@@ -27,9 +27,9 @@ if TYPE_CHECKING:
 TABLE = "hdfs_path_memcached"
 ROOT = "/writer/"
 CONNECT_TIMEOUT = 5
-ANSWER_TIMEOUT = 20
+RESPONSE_TIMEOUT = 20
 PAUSE_AFTER_FAILURE = 0.2
-PATIENCE = 60.0
+RETRY_SECONDS = 60.0
 """Seconds in which `check` and `clean` try again: the database may be coming back."""
 
 
@@ -50,14 +50,14 @@ def connect(arguments: argparse.Namespace) -> Any:
         ssl=context,
         autocommit=True,
         connect_timeout=CONNECT_TIMEOUT,
-        read_timeout=ANSWER_TIMEOUT,
-        write_timeout=ANSWER_TIMEOUT,
+        read_timeout=RESPONSE_TIMEOUT,
+        write_timeout=RESPONSE_TIMEOUT,
     )
 
 
 def query(arguments: argparse.Namespace, statement: str, *values: object) -> list[tuple[Any, ...]]:
     """Run one statement on a new connection, with retries; returns the rows."""
-    deadline = monotonic() + PATIENCE
+    deadline = monotonic() + RETRY_SECONDS
     while True:
         try:
             with connect(arguments) as connection, connection.cursor() as cursor:

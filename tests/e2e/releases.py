@@ -10,16 +10,16 @@ from lab import zookeeper_distribution
 from tests.e2e.site import CHECKOUT, Site
 
 
-def zookeeper(folder: Path) -> list[str]:
+def zookeeper(directory: Path) -> list[str]:
     """Debian 13's ZooKeeper in the layout of Apache's archive; VMs of Debian 12 have an older one."""
-    home = zookeeper_distribution.assemble("trixie", folder, lambda *_, **__: None)
+    home = zookeeper_distribution.assemble("trixie", directory, lambda *_, **__: None)
     return _packed(home, "zookeeper", "sha512")
 
 
-def ndb(folder: Path, present: Path) -> list[str]:
+def ndb(directory: Path, present: Path) -> list[str]:
     """The lab's NDB under another name, which makes it another build for the roles."""
-    subprocess.run(["tar", f"--directory={folder}", "-xzf", str(present)], check=True)
-    home = folder / present.name.removesuffix(".tar.gz")
+    subprocess.run(["tar", f"--directory={directory}", "-xzf", str(present)], check=True)
+    home = directory / present.name.removesuffix(".tar.gz")
     return _packed(home.rename(f"{home}-rebuilt"), "ndb_common", "sha256")
 
 

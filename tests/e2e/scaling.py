@@ -8,8 +8,8 @@ from contextlib import contextmanager
 from typing import Any
 
 from tests.e2e.drivers import BENCHMARK, DRIVER
+from tests.e2e.polling import polling
 from tests.e2e.site import CLUSTER, Site
-from tests.e2e.watching import repeatedly
 
 CLIENTS = "LambdaFSClientVM"
 HOPSFS_CLIENTS = "HopsFSClientVM"
@@ -65,5 +65,5 @@ def answers(address: str, port: int) -> bool:
 def answering(addresses: Sequence[str], port: int) -> Iterator[list[int]]:
     """Count the responding servers several times a second while the block runs."""
     seen: list[int] = []
-    with repeatedly(lambda: seen.append(sum(answers(address, port) for address in addresses)), 0.1):
+    with polling(lambda: seen.append(sum(answers(address, port) for address in addresses)), 0.1):
         yield seen

@@ -9,7 +9,7 @@ from typing import Any
 
 import jmespath
 
-from tests.e2e.holdings import GONE
+from tests.e2e.resource_counts import GONE
 from tests.e2e.site import Site
 
 Snapshot = dict[tuple[str, ...], Any]

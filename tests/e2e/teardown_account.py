@@ -96,7 +96,7 @@ class Account:
         for _ in range(2):
             self._run_instance(network, tags)
         self._attach_an_interface(network, tags)
-        self._add_group_of_instances(name, network, tags)
+        self._add_auto_scaling_group(name, network, tags)
         return network
 
     def add_leftovers(self, name: str, vpc: str) -> None:
@@ -144,14 +144,14 @@ class Account:
         """Attach an interface that outlives the instance, and that EC2 is slow to detach."""
         filters = [{"Name": "subnet-id", "Values": [network.subnet]}]
         (instance, *_) = self.ec2.describe_instances(Filters=filters)["Reservations"][0]["Instances"]
-        made = self.ec2.create_network_interface(SubnetId=network.subnet, **spec("network-interface", tags))
+        created = self.ec2.create_network_interface(SubnetId=network.subnet, **spec("network-interface", tags))
         self.ec2.attach_network_interface(
-            NetworkInterfaceId=made["NetworkInterface"]["NetworkInterfaceId"],
+            NetworkInterfaceId=created["NetworkInterface"]["NetworkInterfaceId"],
             InstanceId=instance["InstanceId"],
             DeviceIndex=1,
         )
 
-    def _add_group_of_instances(self, name: str, network: Network, tags: list[dict[str, str]]) -> None:
+    def _add_auto_scaling_group(self, name: str, network: Network, tags: list[dict[str, str]]) -> None:
         self.ec2.create_launch_template(
             LaunchTemplateName=f"{name}-template",
             LaunchTemplateData={"ImageId": self._image(), "InstanceType": "t3.micro"},

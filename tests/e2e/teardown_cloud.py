@@ -19,12 +19,12 @@ from werkzeug.serving import WSGIRequestHandler, make_server
 from lab import moto_fixes, policy
 from lab.moto_fixes import auto_scaling, eks_store, instances, nat_gateways, node_instances
 from lab.moto_fixes.eks_roles import listed
-from lab.rights import Rights
+from lab.permissions import PolicyEnforcer
 
 TICK_SECONDS = 0.2
 
 
-class Quiet(WSGIRequestHandler):
+class QuietHandler(WSGIRequestHandler):
     """A request handler that does not log."""
 
     def log_request(self, *_: Any) -> None:
@@ -44,7 +44,7 @@ def settle() -> None:
         if cluster.status == "CREATING":
             cluster.status = "ACTIVE"
         elif cluster.status == "DELETING":
-            end(cluster)
+            delete_cluster(cluster)
         for group in list(cluster.node_groups.values()):
             settle_group(cluster, group)
     auto_scaling.settle()
@@ -62,7 +62,7 @@ def settle_group(cluster: eks_store.Cluster, group: eks_store.NodeGroup) -> None
         del cluster.node_groups[group.name]
 
 
-def end(cluster: eks_store.Cluster) -> None:
+def delete_cluster(cluster: eks_store.Cluster) -> None:
     """Delete a cluster and the resources that EKS created for it."""
     ec2 = ec2_backends[cluster.account][cluster.region]
     for interface in cluster.interface_ids:
@@ -74,17 +74,17 @@ def main() -> None:
     """Serve."""
     moto_fixes.apply()
     denied = set(sys.argv[1:])
-    rights = policy.shipped()
-    for statement in rights["Statement"]:
+    operator_policy = policy.shipped()
+    for statement in operator_policy["Statement"]:
         statement["Action"] = [action for action in listed(statement["Action"]) if action not in denied]
-    application = Rights(DomainDispatcherApplication(create_backend_app), rights)
+    application = PolicyEnforcer(DomainDispatcherApplication(create_backend_app), operator_policy)
     lock = threading.Lock()  # moto is not thread-safe
 
-    def in_turn(environ: Any, start_response: Any) -> list[bytes]:
+    def serialized(environ: Any, start_response: Any) -> list[bytes]:
         with lock:
             return list(application(environ, start_response))
 
-    server = make_server("127.0.0.1", 0, in_turn, threaded=True, request_handler=Quiet)
+    server = make_server("127.0.0.1", 0, serialized, threaded=True, request_handler=QuietHandler)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     print(f"http://127.0.0.1:{server.server_port}", flush=True)
     # In the main thread, so that an error stops the server: playbooks would wait an hour for a stalled cloud

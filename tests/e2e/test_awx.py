@@ -58,12 +58,12 @@ def runs(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Runs]:
         yield Runs(address, controller, home)
 
 
-def test_without_a_repository_nothing_is_made(runs: Runs) -> None:
+def test_nothing_is_created_without_a_repository(runs: Runs) -> None:
     runs.shell("ansible-playbook playbooks/awx.yml").failed("awx_project_url")
     assert runs.controller.written == []
 
 
-def test_the_first_run_makes_all_and_the_second_nothing(runs: Runs) -> None:
+def test_the_first_run_creates_everything_and_the_second_changes_nothing(runs: Runs) -> None:
     def play() -> Result:
         settings = {"lambdafs_operator_cidrs": ["203.0.113.0/24"], "backup_location": "s3://backups"}
         return runs.shell(

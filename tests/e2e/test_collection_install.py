@@ -20,14 +20,16 @@ def installed(tarball: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     return path
 
 
-def test_the_tarball_holds_the_collection_and_nothing_of_the_repository(tarball: Path) -> None:
+def test_the_tarball_contains_the_collection_and_no_development_files(tarball: Path) -> None:
     with tarfile.open(tarball) as archive:
         top_level = {Path(name).parts[0] for name in archive.getnames()}
     assert {"roles", "playbooks", "plugins", "meta", "README.md", "COPYING"} <= top_level
     assert top_level & REPOSITORY_ONLY == set()
 
 
-def test_a_repository_gives_what_the_tarball_gives(git_url: str, installed: Path, tmp_path: Path) -> None:
+def test_installing_from_git_and_from_the_tarball_gives_the_same_files(
+    git_url: str, installed: Path, tmp_path: Path
+) -> None:
     run(tmp_path, "ansible-galaxy", "collection", "install", git_url, ANSIBLE_COLLECTIONS_PATH=str(tmp_path))
     assert content(tmp_path) == content(installed)
 

@@ -25,9 +25,9 @@ SIZING = (*ONLY_ZOOKEEPER, "lambdafs_size=trial", "lambdafs_zookeeper_count=1", 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """Only the first run is given the sizing."""
-    with running_site("drift", tmp_path_factory.mktemp("drift"), "lambdafs_nat_gateway=false") as made:
-        provision(made, *SIZING).succeeded()
-        yield made
+    with running_site("drift", tmp_path_factory.mktemp("drift"), "lambdafs_nat_gateway=false") as running:
+        provision(running, *SIZING).succeeded()
+        yield running
 
 
 def provision(site: Site, *settings: str, tags: str = "provision") -> Result:
@@ -60,7 +60,7 @@ def test_a_run_without_the_sizing_changes_nothing(site: Site) -> None:
     provision(site).unchanged()
 
 
-def test_a_deployment_that_remembers_no_sizing_is_adopted_as_it_is(site: Site) -> None:
+def test_a_deployment_without_recorded_sizing_is_adopted_unchanged(site: Site) -> None:
     before = group(site)
     tags = [tag for tag in before["Tags"] if tag["Key"].startswith("Sizing:")]
     site.client("ec2").delete_tags(Resources=[before["GroupId"]], Tags=tags)
@@ -71,7 +71,7 @@ def test_a_deployment_that_remembers_no_sizing_is_adopted_as_it_is(site: Site) -
     assert recorded["Sizing:zookeeper"].startswith("count=1 instance_type=t3.small ")
 
 
-def test_an_edited_tag_is_repaired_and_a_foreign_rule_is_named(site: Site) -> None:
+def test_an_edited_tag_is_repaired_and_a_foreign_rule_is_reported(site: Site) -> None:
     ec2, before = site.client("ec2"), identities(running(site))
     server = site.instance(SERVER)[0]
     ec2.create_tags(Resources=[server], Tags=[{"Key": "Cluster", "Value": "finance"}])

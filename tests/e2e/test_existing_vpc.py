@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from tests.e2e.checkouts import copy_checkout
-from tests.e2e.holdings import holdings
 from tests.e2e.policies import generated_policy
+from tests.e2e.resource_counts import resource_counts
 from tests.e2e.shell import extra_vars
 from tests.e2e.site import CLUSTER, Site, running_site
 
@@ -20,37 +20,37 @@ pytestmark = pytest.mark.e2e
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    with running_site("guest", tmp_path_factory.mktemp("guest")) as made:
-        yield made
+    with running_site("guest", tmp_path_factory.mktemp("guest")) as deployment:
+        yield deployment
 
 
-def test_it_is_used_and_neither_changed_nor_removed(site: Site) -> None:
+def test_an_existing_vpc_is_used_but_neither_changed_nor_removed(site: Site) -> None:
     ec2 = site.client("ec2")
     vpc = ec2.create_vpc(CidrBlock=site.subnet)["Vpc"]["VpcId"]
     gateway = ec2.create_internet_gateway()["InternetGateway"]["InternetGatewayId"]
     ec2.attach_internet_gateway(InternetGatewayId=gateway, VpcId=vpc)
-    before = holdings(ec2)
+    before = resource_counts(ec2)
     arguments = ("--tags", "network", "-e", f"lambdafs_vpc_id={vpc}")
 
     with generated_policy(site.client("iam"), vpc_id=vpc):
         site.play("site.yml", *arguments).succeeded()
         subnets = ec2.describe_subnets(Filters=[{"Name": "vpc-id", "Values": [vpc]}])["Subnets"]
         assert len(subnets) == 4
-        assert before <= holdings(ec2)
+        assert before <= resource_counts(ec2)
         site.play("site.yml", *arguments).unchanged()
 
         site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
-    assert holdings(ec2) == before
+    assert resource_counts(ec2) == before
 
 
-def test_a_range_that_it_does_not_span_is_refused(site: Site) -> None:
+def test_a_cidr_outside_the_vpc_is_rejected(site: Site) -> None:
     ec2 = site.client("ec2")
     vpc = ec2.create_vpc(CidrBlock="10.7.0.0/16")["Vpc"]["VpcId"]
-    before = holdings(ec2)
+    before = resource_counts(ec2)
     with generated_policy(site.client("iam"), vpc_id=vpc):
         result = site.play("site.yml", "--tags", "network", "-e", f"lambdafs_vpc_id={vpc}")
     result.failed(vpc, "10.7.0.0/16")
-    assert holdings(ec2) == before
+    assert resource_counts(ec2) == before
 
 
 # As a user writes them, on Windows
@@ -83,12 +83,12 @@ def prod(site: Site, neighbour: tuple[str, str], tmp_path_factory: pytest.TempPa
     checkout = copy_checkout(tmp_path_factory.mktemp("prod"))
     with (checkout / "group_vars" / "all.yml").open("a", encoding="utf-8", newline="\r\n") as file:
         file.write(SETTINGS)
-    made = site.of_checkout(checkout)
-    before = holdings(site.client("ec2"))
-    result = made.play("site.yml").succeeded()
+    deployment = site.of_checkout(checkout)
+    before = resource_counts(site.client("ec2"))
+    result = deployment.play("site.yml").succeeded()
     assert result.changed[SERVER] > 0
-    assert holdings(site.client("ec2")) == before
-    return made
+    assert resource_counts(site.client("ec2")) == before
+    return deployment
 
 
 def lab_settings(site: Site) -> list[str]:
@@ -105,7 +105,7 @@ def server_of(prod: Site) -> tuple[Any, str]:
     return ec2, found["InstanceId"]
 
 
-def test_the_settings_file_says_which_deployment_is_made_found_and_verified(
+def test_the_settings_file_selects_the_deployment_to_create_and_verify(
     site: Site, prod: Site, neighbour: tuple[str, str]
 ) -> None:
     report = prod.report()
@@ -115,9 +115,7 @@ def test_the_settings_file_says_which_deployment_is_made_found_and_verified(
 
 
 @pytest.mark.parametrize("arguments", [("--tags", "zookeeper"), ("--tags", "ndb,verify"), ("--tags", "health")])
-def test_no_run_is_green_without_having_looked_at_its_vms(
-    prod: Site, arguments: tuple[str, ...], tmp_path: Path
-) -> None:
+def test_no_run_succeeds_without_checking_its_vms(prod: Site, arguments: tuple[str, ...], tmp_path: Path) -> None:
     empty = tmp_path / "empty.yml"
     empty.write_text("all: {}\n", encoding="utf-8")
     names = ["-e", "lambdafs_cluster_name=prod lambdafs_region=eu-west-1 lambdafs_eks=false"]
@@ -125,7 +123,7 @@ def test_no_run_is_green_without_having_looked_at_its_vms(
     result.failed(f"{SERVER} ({server_of(prod)[1]})", "eu-west-1", f"-i {prod.checkout}/inventory/lambdafs.aws_ec2.yml")
 
 
-def test_a_vm_that_was_stopped_is_named_with_what_starts_it(prod: Site) -> None:
+def test_a_stopped_vm_is_reported_with_the_command_that_starts_it(prod: Site) -> None:
     ec2, server = server_of(prod)
     ec2.stop_instances(InstanceIds=[server])
     ec2.get_waiter("instance_stopped").wait(InstanceIds=[server], WaiterConfig={"Delay": 1})

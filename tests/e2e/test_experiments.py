@@ -84,7 +84,7 @@ def test_an_interrupted_experiment_restores_the_release_of_openwhisk(site, platf
     assert [row["axis_value"] for row in table(site, "cpu")] == ["500", "1500"]
 
 
-def test_an_interrupted_experiment_is_resumed_and_drawn(site):
+def test_an_interrupted_experiment_is_resumed_and_plotted(site):
     """Two systems, two operations, two numbers of clients; the kill is in λFS's second measured run."""
     wanted = save_experiment(site, "small", f"clients: [1, 2]\noperations: [write, stat]\n{ONE_SHORT_RUN}{FEW_FILES}")
     assert site.play_until_task(EXPERIMENT, 4, 0.5, *wanted, task=Task("Start the followers"))

@@ -26,7 +26,7 @@ from tests.e2e.site import CLUSTER, COMPLETE, COMPLETE_DEPLOYMENTS, SECOND, TOKE
 
 pytestmark = pytest.mark.e2e
 
-IMPATIENT = ("-e", "ndb_mgmd_verify_timeout=2", "-e", "ndb_sql_verify_timeout=2")
+SHORT_TIMEOUTS = ("-e", "ndb_mgmd_verify_timeout=2", "-e", "ndb_sql_verify_timeout=2")
 
 
 @pytest.fixture(scope="module")
@@ -89,13 +89,13 @@ def test_objects_of_the_release_that_were_deleted_or_edited_are_repaired(site, p
     ],
     ids=lambda damage: damage.split()[0],
 )
-def test_a_driver_that_differs_in_one_thing_gets_that_back(site, damage):
+def test_drift_on_a_driver_is_repaired(site, damage):
     site.ssh(site.instance(DRIVER), damage)
     assert site.play("site.yml", "--tags", "driver", "--skip-tags", "verify").succeeded().changed_hosts == {DRIVER: 1}
 
 
 @pytest.mark.parametrize(("tier", "host"), [("ndb", "ndb-datanode-type1-0"), ("openwhisk", "localhost")])
-def test_the_restart_of_one_tier_needs_nothing_of_the_others(site, tier, host):
+def test_restarting_one_tier_does_not_depend_on_the_others(site, tier, host):
     planned = site.play("playbooks/rolling_restart.yml", "--check", "--tags", tier).succeeded()
     assert (planned.changed[host] > 0, planned.changed[ZOOKEEPER]) == (True, 0)
 
@@ -106,13 +106,13 @@ def test_helm_4_takes_over_the_release_of_helm_3_unchanged(site, platform):
     assert platform.revisions() == before
 
 
-def test_a_principal_without_access_is_named_before_anything_changes(site):
+def test_a_principal_without_access_is_reported_before_any_change(site):
     iam = site.client("iam")
     iam.create_user(UserName="stranger")
     key = iam.create_access_key(UserName="stranger")["AccessKey"]
-    stranger = {"AWS_ACCESS_KEY_ID": key["AccessKeyId"], "AWS_SECRET_ACCESS_KEY": key["SecretAccessKey"]}
+    unauthorized = {"AWS_ACCESS_KEY_ID": key["AccessKeyId"], "AWS_SECRET_ACCESS_KEY": key["SecretAccessKey"]}
     try:
-        site.play("site.yml", environment=stranger).rejected("user/stranger", "401", "lambda-fs-eks-cluster")
+        site.play("site.yml", environment=unauthorized).rejected("user/stranger", "401", "lambda-fs-eks-cluster")
     finally:
         iam.delete_access_key(UserName="stranger", AccessKeyId=key["AccessKeyId"])
         iam.delete_user(UserName="stranger")
@@ -130,10 +130,10 @@ def test_a_principal_without_access_is_named_before_anything_changes(site):
         (hidden_ndbinfo, "driver", ["NameNodes → ndbinfo", "SELECT", "hops"]),
     ],
 )
-def test_verify_names_a_broken_link(site, broken, tier, names):
+def test_verify_reports_a_broken_link(site, broken, tier, names):
     """Only its own tier is verified: those before it are healthy."""
     with broken(site):
-        result = site.play("playbooks/verify.yml", "--tags", tier, *IMPATIENT)
+        result = site.play("playbooks/verify.yml", "--tags", tier, *SHORT_TIMEOUTS)
     assert "[SUCCESS] basic test" not in result.failed(*names).text
 
 
@@ -147,7 +147,7 @@ def test_a_foreign_mysqld_stops_the_run_which_then_reports_its_costs(site):
     assert "1 x EKS" in result.rejected("systemctl disable --now mysql-other.service").cost_report
 
 
-def test_the_other_ansible_with_the_accelerator_changes_nothing(site):
+def test_the_second_ansible_with_the_accelerator_changes_nothing(site):
     (site.checkout / ".cache").symlink_to(SECOND.parents[1])
     site.shell(".cache/second-venv/bin/ansible-playbook site.yml").unchanged(but=TOKEN_HELPER)
 

@@ -47,7 +47,7 @@ def connection(key: str) -> dict[str, str]:
 
 
 @pytest.fixture
-def examine(endpoint: str, account: Account) -> Callable[..., tuple[str, str]]:
+def check_account(endpoint: str, account: Account) -> Callable[..., tuple[str, str]]:
     """Runs the account checks with an access key, and returns their problems and their warnings."""
 
     def run(key: str, **changes: Any) -> tuple[str, str]:
@@ -66,16 +66,16 @@ def managed(*more: dict[str, Any], without: str = "") -> str:
 
 
 @pytest.mark.parametrize("settings", [{}, {"vpc_id": "vpc-0123456789abcdef0"}], ids=["new VPC", "existing VPC"])
-def test_administrators_and_operators_pass(client: Any, examine: Any, settings: dict[str, str]) -> None:
+def test_administrators_and_operators_pass(client: Any, check_account: Any, settings: dict[str, str]) -> None:
     policy = policies(DEFAULTS | settings)["permissions"]
     with generated_policy(client("iam"), **settings):
-        assert [examine(key, policy=policy) for key in (ADMINISTRATOR, LIMITED_KEY)] == [("", "")] * 2
+        assert [check_account(key, policy=policy) for key in (ADMINISTRATOR, LIMITED_KEY)] == [("", "")] * 2
 
 
 @pytest.mark.parametrize("release", RELEASES)
-def test_the_policy_of_an_earlier_release_only_causes_warnings(client: Any, examine: Any, release: str) -> None:
+def test_the_policy_of_an_earlier_release_only_causes_warnings(client: Any, check_account: Any, release: str) -> None:
     with generated_policy(client("iam")), attached(client("iam"), released_policy(release)):
-        problems, warnings = examine(LIMITED_KEY)
+        problems, warnings = check_account(LIMITED_KEY)
     assert problems == ""
     assert "ec2:GetEbsDefaultKmsKeyId" in warnings
     assert "iam:SimulatePrincipalPolicy" not in warnings
@@ -86,88 +86,88 @@ def test_the_policy_of_an_earlier_release_only_causes_warnings(client: Any, exam
     [("eks:*Addon", "eks:UpdateAddon", {}), ("ec2:CreateVpc", "ec2:CreateVpc", {"eks_cluster": ""})],
 )
 def test_a_missing_permission_is_rejected(
-    client: Any, examine: Any, without: str, named: str, changes: dict[str, str]
+    client: Any, check_account: Any, without: str, named: str, changes: dict[str, str]
 ) -> None:
     with generated_policy(client("iam")), attached(client("iam"), managed(without=without)):
-        problems, _warnings = examine(LIMITED_KEY, **changes)
+        problems, _warnings = check_account(LIMITED_KEY, **changes)
     assert (named in problems, SKIP in problems, "eks:UpdateNodegroupConfig" in problems) == (True, True, False)
 
 
-def test_the_policy_of_another_cluster_is_rejected(client: Any, examine: Any) -> None:
+def test_the_policy_of_another_cluster_is_rejected(client: Any, check_account: Any) -> None:
     with generated_policy(client("iam"), eks_cluster="another"):
-        assert "eks:TagResource" in examine(LIMITED_KEY)[0]
+        assert "eks:TagResource" in check_account(LIMITED_KEY)[0]
 
 
 OTHER_CONDITION = {"Effect": "Allow", "Action": "s3:*", "Resource": "*", "Condition": {"Null": {"s3:prefix": "false"}}}
 
 
 @pytest.mark.parametrize("more", [[], [OTHER_CONDITION]], ids=["alone", "beside other conditions"])
-def test_a_missing_boundary_is_rejected(client: Any, examine: Any, more: list[dict[str, Any]]) -> None:
+def test_a_missing_boundary_is_rejected(client: Any, check_account: Any, more: list[dict[str, Any]]) -> None:
     with attached(client("iam"), managed(*more)):
-        problems, warnings = examine(LIMITED_KEY)
+        problems, warnings = check_account(LIMITED_KEY)
     assert ("iam:CreateRole" in problems, BOUNDARY in problems, SKIP in problems) == (True, True, True)
     assert warnings == ""
-    assert examine(ADMINISTRATOR) == ("", "")
+    assert check_account(ADMINISTRATOR) == ("", "")
 
 
-def test_a_denial_that_may_depend_on_an_unknown_condition_is_a_warning(client: Any, examine: Any) -> None:
+def test_a_denial_that_may_depend_on_an_unknown_condition_is_a_warning(client: Any, check_account: Any) -> None:
     by_team = {**OTHER_CONDITION, "Action": "ec2:CreateVpc", "Condition": {"Null": {"aws:RequestTag/Team": "false"}}}
     with generated_policy(client("iam")), attached(client("iam"), managed(by_team, without="ec2:CreateVpc")):
-        problems, warnings = examine(LIMITED_KEY)
+        problems, warnings = check_account(LIMITED_KEY)
     assert (problems, "ec2:CreateVpc" in warnings) == ("", True)
 
 
-def test_actions_that_the_simulator_rejects_together_are_still_checked(client: Any, examine: Any) -> None:
+def test_actions_that_the_simulator_rejects_together_are_still_checked(client: Any, check_account: Any) -> None:
     mixed = {"Effect": "Allow", "Action": ["iam:TagRole", "iam:NewAction"], "Resource": f"{IAM}:role/LambdaFS/*"}
     policy = {"Statement": [*WANTED.policy["Statement"], mixed]}
     with generated_policy(client("iam")):
-        assert examine(ADMINISTRATOR, policy=policy) == ("", "")
-        problems, warnings = examine(LIMITED_KEY, policy=policy)
+        assert check_account(ADMINISTRATOR, policy=policy) == ("", "")
+        problems, warnings = check_account(LIMITED_KEY, policy=policy)
     assert ("iam:NewAction" in problems, "iam:TagRole" in problems, warnings) == (True, False, "")
 
 
 def default_key(client: Any, *principals: str) -> str:
-    """Create a new key the default for EBS. Its policy delegates to IAM, and allows the principals."""
+    """Set a new key as the default for EBS. Its policy delegates to IAM, and allows the principals."""
     allowed = {"Effect": "Allow", "Principal": {"AWS": [f"{IAM}:root", *principals]}, "Action": "kms:*"}
     arn: str = client("kms").create_key(Policy=json.dumps({"Statement": [allowed]}))["KeyMetadata"]["Arn"]
     client("ec2").modify_ebs_default_kms_key_id(KmsKeyId=arn)
     return arn
 
 
-def test_a_default_key_that_auto_scaling_cannot_use_is_rejected(client: Any, examine: Any) -> None:
+def test_a_default_key_that_auto_scaling_cannot_use_is_rejected(client: Any, check_account: Any) -> None:
     key = default_key(client)
-    problems, _warnings = examine(ADMINISTRATOR)
+    problems, _warnings = check_account(ADMINISTRATOR)
     assert [name for name in (key, AUTO_SCALING, "kms:CreateGrant", SKIP) if name not in problems] == []
-    assert examine(ADMINISTRATOR, policy={}) == ("", "")
-    assert examine(ADMINISTRATOR, tiers=WANTED.tiers[:1], eks_cluster="")[0] == ""
+    assert check_account(ADMINISTRATOR, policy={}) == ("", "")
+    assert check_account(ADMINISTRATOR, tiers=WANTED.tiers[:1], eks_cluster="")[0] == ""
 
     operations = ["CreateGrant", "Decrypt", "DescribeKey", "GenerateDataKeyWithoutPlaintext", "ReEncryptFrom"]
     client("kms").create_grant(KeyId=key, GranteePrincipal=AUTO_SCALING, Operations=operations)
-    problems, warnings = examine(ADMINISTRATOR)
+    problems, warnings = check_account(ADMINISTRATOR)
     assert (problems, key in warnings, "kms:CreateGrant" in warnings) == ("", True, True)
 
 
-def test_the_operator_needs_access_to_the_default_key(client: Any, examine: Any) -> None:
+def test_the_operator_needs_access_to_the_default_key(client: Any, check_account: Any) -> None:
     default_key(client, AUTO_SCALING)
-    assert OPERATOR in examine(LIMITED_KEY)[0]
+    assert OPERATOR in check_account(LIMITED_KEY)[0]
     key = default_key(client, AUTO_SCALING, OPERATOR)
-    assert examine(LIMITED_KEY)[0] == ""
+    assert check_account(LIMITED_KEY)[0] == ""
     client("kms").disable_key(KeyId=key.rpartition("/")[2])
-    assert "Disabled" in examine(LIMITED_KEY)[0]
+    assert "Disabled" in check_account(LIMITED_KEY)[0]
 
 
-def test_a_default_key_that_cannot_be_read_is_a_warning(client: Any, examine: Any) -> None:
+def test_a_default_key_that_cannot_be_read_is_a_warning(client: Any, check_account: Any) -> None:
     key = default_key(client)
     with generated_policy(client("iam")), attached(client("iam"), managed(without="kms:GetKeyPolicy")):
-        problems, warnings = examine(LIMITED_KEY)
+        problems, warnings = check_account(LIMITED_KEY)
     assert problems == ""
     assert [name for name in (key, AUTO_SCALING, "kms:CreateGrant", "kms:GetKeyPolicy") if name not in warnings] == []
 
 
-def test_the_aws_managed_key_passes_also_by_its_arn(client: Any, examine: Any) -> None:
+def test_the_aws_managed_key_passes_also_by_its_arn(client: Any, check_account: Any) -> None:
     client("ec2").create_volume(AvailabilityZone="us-east-1b", Size=1, Encrypted=True)
     assert client("ec2").get_ebs_default_kms_key_id()["KmsKeyId"].startswith("arn:")
-    assert examine(LIMITED_KEY) == ("", "")
+    assert check_account(LIMITED_KEY) == ("", "")
 
 
 @pytest.mark.parametrize("tasks_file", ["resize.yml", "instances.yml", "power.yml"])

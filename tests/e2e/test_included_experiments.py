@@ -76,13 +76,13 @@ def assert_complete(site, name, content):
 
 
 @pytest.mark.parametrize("name", [name for name in included("trial") if name != "clients-trial"])
-def test_it_runs(site, name):
+def test_experiment_runs(site, name):
     content = scale_down(site, name)
     site.play(EXPERIMENT, "-e", f"experiment_file={name}").succeeded()
     assert_complete(site, name, content)
 
 
-def test_clients_trial_is_checked_run_and_drawn_beside_others(site):
+def test_clients_trial_is_checked_run_and_plotted_with_others(site):
     site.shell("ansible-playbook playbooks/experiment.yml -e experiment_file=clients-trial --check").succeeded()
     assert (results(site, "clients-trial").exists(), group_sizes(site)) == (False, [0, 0, 0])
     content = scale_down(site, "clients-trial")

@@ -28,16 +28,16 @@ OTHER_WORK = {"HELM_DRIVER": "configmap", "HELM_KUBECONTEXT": "another", "GIT_DI
 
 @pytest.fixture
 def site(tmp_path: Path) -> Iterator[Site]:
-    with running_site("install", tmp_path) as made:
-        yield made
+    with running_site("install", tmp_path) as created:
+        yield created
 
 
 @pytest.fixture
 def operator(site: Site) -> Iterator[Operator]:
-    with unprivileged_operator(site, lambdafs_size="trial", lambdafs_zookeeper_count=1) as made:
-        run(made.home, program("uv"), "venv", "--seed", "--python", str(made.python), str(made.venv))
-        run(made.home, str(made.venv / "bin/pip"), "install", "ansible")
-        yield made
+    with unprivileged_operator(site, lambdafs_size="trial", lambdafs_zookeeper_count=1) as created:
+        run(created.home, program("uv"), "venv", "--seed", "--python", str(created.python), str(created.venv))
+        run(created.home, str(created.venv / "bin/pip"), "install", "ansible")
+        yield created
 
 
 def install(operator: Operator, source: str, name: str) -> Path:

@@ -91,11 +91,11 @@ def instance(ec2: Any, instance_id: str) -> dict[str, Any]:
 
 
 def in_state(ec2: Any, instance_id: str, state: str) -> dict[str, Any]:
-    def look() -> dict[str, Any] | None:
+    def check() -> dict[str, Any] | None:
         seen = instance(ec2, instance_id)
         return seen if seen["State"]["Name"] == state else None
 
-    found: dict[str, Any] = wait_for(look, f"{instance_id} {state}")
+    found: dict[str, Any] = wait_for(check, f"{instance_id} {state}")
     return found
 
 
@@ -130,7 +130,7 @@ def test_vm_is_reached_by_ssh_with_the_keys_of_its_console(lab: Lab, ec2: Any, v
     assert done.stdout.split() == ["ip-10-1-8-233", "0", "running", "systemd"], done.stderr
 
 
-def test_the_bridge_keeps_its_hardware_address_when_a_port_comes(lab: Lab, vm: str) -> None:
+def test_the_bridge_keeps_its_mac_address_when_a_port_is_added(lab: Lab, vm: str) -> None:
     bridge, port = str(network.bridge(lab.name)), f"port{os.getpid()}"
     address = Path("/sys/class/net", bridge, "address")
     before = address.read_bytes()
@@ -154,7 +154,7 @@ def test_stop_and_start_keep_the_vm_and_its_keys(lab: Lab, ec2: Any, vm: str, tm
     assert lab.ssh("10.1.8.233", "ls", known_hosts).stdout.split() == ["kept"]
 
 
-def test_addresses_are_refused_as_aws_does(ec2: Any, image_id: str, vpc: Vpc, vm: str) -> None:
+def test_invalid_addresses_are_rejected_as_in_aws(ec2: Any, image_id: str, vpc: Vpc, vm: str) -> None:
     def at(address: str) -> Callable[[], Any]:
         return lambda: launch(ec2, image_id, vpc, PrivateIpAddress=address)
 
@@ -164,13 +164,13 @@ def test_addresses_are_refused_as_aws_does(ec2: Any, image_id: str, vpc: Vpc, vm
     assert error_code(at("10.1.15.255")) == "InvalidParameterValue"
 
 
-def test_an_address_outside_the_lab_ends_the_instance_with_a_reason(ec2: Any, image_id: str) -> None:
+def test_an_address_outside_the_lab_terminates_the_instance_with_a_reason(ec2: Any, image_id: str) -> None:
     started = ec2.run_instances(ImageId=image_id, InstanceType="t3.micro", MinCount=1, MaxCount=1)
     seen = in_state(ec2, started["Instances"][0]["InstanceId"], "terminated")
     assert "outside the lab's subnet" in seen["StateReason"]["Message"]
 
 
-def test_client_token_makes_one_instance(ec2: Any, image_id: str, vpc: Vpc) -> None:
+def test_client_token_creates_one_instance(ec2: Any, image_id: str, vpc: Vpc) -> None:
     first = launch(ec2, image_id, vpc, ClientToken="once")
     assert launch(ec2, image_id, vpc, ClientToken="once") == first
     other = error_code(lambda: launch(ec2, image_id, vpc, ClientToken="once", EbsOptimized=True))
@@ -178,7 +178,7 @@ def test_client_token_makes_one_instance(ec2: Any, image_id: str, vpc: Vpc) -> N
     ec2.terminate_instances(InstanceIds=[first])
 
 
-def test_what_is_in_use_is_not_deleted(ec2: Any, vpc: Vpc, vm: str) -> None:
+def test_resources_in_use_are_not_deleted(ec2: Any, vpc: Vpc, vm: str) -> None:
     assert error_code(lambda: ec2.delete_subnet(SubnetId=vpc.subnets[0])) == "DependencyViolation"
     assert error_code(lambda: ec2.delete_security_group(GroupId=vpc.group)) == "DependencyViolation"
     assert error_code(lambda: ec2.delete_vpc(VpcId=vpc.vpc_id)) == "DependencyViolation"
@@ -193,7 +193,7 @@ def test_requests_without_credentials_fail(lab: Lab) -> None:
         assert error_code(getattr(client, call)) == code
 
 
-def test_nat_gateway_takes_its_time(ec2: Any, vpc: Vpc) -> None:
+def test_nat_gateway_passes_through_its_transitional_states(ec2: Any, vpc: Vpc) -> None:
     address = ec2.allocate_address(Domain="vpc")
     assert ipaddress.IPv4Address(address["PublicIp"]) in ipaddress.IPv4Network("198.51.100.0/24")
     tags = [{"Key": "Cluster", "Value": "one"}]
@@ -273,7 +273,7 @@ def volumes(ec2: Any) -> Counter[tuple[int, bool]]:
     return Counter((volume["Size"], volume["Encrypted"]) for volume in ec2.describe_volumes()["Volumes"])
 
 
-def test_no_address_lies_outside_the_lab(ec2: Any, vm: str) -> None:
+def test_no_address_is_outside_the_lab(ec2: Any, vm: str) -> None:
     seen = instance(ec2, vm)
     assert seen["PublicIpAddress"] == seen["PrivateIpAddress"] == "10.1.8.233"
 
@@ -300,7 +300,7 @@ def test_terminate_removes_the_container(lab: Lab, ec2: Any, vm: str) -> None:
     assert f"{lab.name}-{vm}" not in run(["podman", "ps", "-a", "--format", "{{.Names}}"]).stdout.split()
 
 
-def test_up_cures_a_killed_server(lab: Lab, ec2: Any, image_id: str, vpc: Vpc) -> None:
+def test_up_recovers_from_a_killed_server(lab: Lab, ec2: Any, image_id: str, vpc: Vpc) -> None:
     launched = launch(ec2, image_id, vpc)
     in_state(ec2, launched, "running")
     pid = lab.status()["server"]["pid"]

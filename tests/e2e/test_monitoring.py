@@ -37,40 +37,40 @@ def site(deployed) -> Site:
     return replace(site, settings=(*site.settings, *SETTINGS))
 
 
-def ask(site: Site, about: str, **given: str) -> Any:
+def query_api(site: Site, endpoint: str, **given: str) -> Any:
     """Query Prometheus's HTTP API."""
-    url = f"http://{site.instance(MANAGER)[1]}:9090/api/v1/{about}?{urlencode(given)}"
+    url = f"http://{site.instance(MANAGER)[1]}:9090/api/v1/{endpoint}?{urlencode(given)}"
     with urlopen(url, timeout=30) as answer:
         return json.load(answer)["data"]
 
 
 def alerts(site: Site) -> set[str]:
     """Firing and pending alerts, except those for file systems, which in the lab depend on the machine."""
-    return {alert["labels"]["alertname"] for alert in ask(site, "alerts")["alerts"]} - {"DiskFull"}
+    return {alert["labels"]["alertname"] for alert in query_api(site, "alerts")["alerts"]} - {"DiskFull"}
 
 
-def has(site: Site, query: str) -> bool:
+def has_data(site: Site, query: str) -> bool:
     """Whether a query returns data."""
-    return bool(ask(site, "query", query=query)["result"])
+    return bool(query_api(site, "query", query=query)["result"])
 
 
-def test_every_server_answers_and_every_panel_has_numbers(site: Site) -> None:
+def test_every_target_is_up_and_every_panel_has_data(site: Site) -> None:
     site.play(MONITORING, "--check").succeeded()
     site.shell("ansible-playbook playbooks/monitoring.yml").succeeded()
     site.play(MONITORING).unchanged()
     site.play("tests/e2e/prometheus.yml").succeeded()
     wait_for(
-        lambda: [target["health"] for target in ask(site, "targets")["activeTargets"]] == ["up"] * 6,
+        lambda: [target["health"] for target in query_api(site, "targets")["activeTargets"]] == ["up"] * 6,
         "an answer of four VMs, ZooKeeper and the database",
     )
     dashboard = site.state.joinpath("monitoring", "dashboard.json")
     for panel in json.loads(dashboard.read_text(encoding="utf-8"))["panels"]:
         for target in panel["targets"]:
-            wait_for(partial(has, site, target["expr"]), panel["title"])
+            wait_for(partial(has_data, site, target["expr"]), panel["title"])
     wait_for(lambda: alerts(site) == {"DataMemoryFull", "RedoLogFull", "BackupTooOld"}, "what is full and too old")
 
 
-def test_alerts_say_what_is_lost_until_it_is_back(site: Site) -> None:
+def test_alerts_report_a_failure_until_it_is_resolved(site: Site) -> None:
     before = alerts(site)
     first, second = (site.instance(name) for name in ("ndb-datanode-type1-0", "ndb-datanode-type2-1"))
     site.ssh(first, "sudo systemctl stop ndb-datanode prometheus-node-exporter")

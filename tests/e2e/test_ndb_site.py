@@ -15,11 +15,11 @@ from typing import Any
 import pytest
 
 from tests.e2e.database import DATABASE, MANAGER, password_file, sql
-from tests.e2e.holdings import holdings
+from tests.e2e.resource_counts import resource_counts
 from tests.e2e.result import Result
 from tests.e2e.shell import extra_vars
 from tests.e2e.site import CLUSTER, Site, running_site
-from tests.e2e.writing import Writer
+from tests.e2e.writers import Writer
 
 pytestmark = pytest.mark.e2e
 
@@ -34,15 +34,15 @@ SETTINGS = (
     f"lambdafs_namenode_deployments={DEPLOYMENTS}",
 )
 GROWN = ("-e", "lambdafs_ndb_datanode_count=4")
-IMPATIENT = ("-e", "ndb_mgmd_verify_timeout=2", "-e", "ndb_sql_verify_timeout=2")
+SHORT_TIMEOUTS = ("-e", "ndb_mgmd_verify_timeout=2", "-e", "ndb_sql_verify_timeout=2")
 
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """A separate lab, which all tests of this module share."""
-    folder = tmp_path_factory.mktemp("ndb")
-    with running_site("ndb", folder, *SETTINGS) as made:
-        yield made
+    directory = tmp_path_factory.mktemp("ndb")
+    with running_site("ndb", directory, *SETTINGS) as running:
+        yield running
 
 
 @pytest.fixture(scope="module")
@@ -56,13 +56,13 @@ def states(report: dict[str, Any]) -> dict[str, str]:
     return {str(node["id"]): node["state"] for node in report["ndb"]["nodes"]}
 
 
-def test_check_mode_passes_on_an_empty_account_and_makes_nothing(site: Site) -> None:
+def test_check_mode_passes_on_an_empty_account_and_creates_nothing(site: Site) -> None:
     site.play("site.yml", "--check", "--diff").succeeded()
-    assert not holdings(site.client("ec2"))
+    assert not resource_counts(site.client("ec2"))
     assert not password_file(site).exists()
 
 
-def test_the_database_is_whole(site: Site, first_run: Result) -> None:
+def test_the_database_is_healthy(site: Site, first_run: Result) -> None:
     assert first_run.changed[MANAGER] > 0
     found = site.report()["ndb"]
     assert {node["id"]: node["state"] for node in found["nodes"]} == {
@@ -82,7 +82,7 @@ def test_the_database_is_whole(site: Site, first_run: Result) -> None:
     assert int(tables) == 2 * DEPLOYMENTS
 
 
-def test_a_second_run_changes_nothing_and_the_password_is_shown_nowhere(site: Site, first_run: Result) -> None:
+def test_a_second_run_changes_nothing_and_the_password_is_never_shown(site: Site, first_run: Result) -> None:
     again = site.play("site.yml", "--diff", "-vvv").succeeded()
     assert len(again.changed) == 5
     assert set(again.changed.values()) == {0}
@@ -100,7 +100,7 @@ def test_a_second_run_changes_nothing_and_the_password_is_shown_nowhere(site: Si
         assert found.split() == []
 
 
-def test_remote_logins_need_tls_and_have_only_the_rights_of_the_file_systems(site: Site) -> None:
+def test_remote_logins_need_tls_and_have_only_the_privileges_of_the_file_systems(site: Site) -> None:
     ((required,),) = sql(site, "SELECT ssl_type FROM mysql.user WHERE user = 'hops'")
     assert required == "ANY"
     grants = " ".join(row[0] for row in sql(site, "SHOW GRANTS FOR 'hops'@'%'"))
@@ -108,12 +108,12 @@ def test_remote_logins_need_tls_and_have_only_the_rights_of_the_file_systems(sit
     assert "GRANT OPTION" not in grants
 
 
-def test_growing_under_load_killed_once_loses_no_acknowledged_row(site: Site, tmp_path: Path) -> None:
+def test_an_interrupted_scale_out_under_load_loses_no_acknowledged_row(site: Site, tmp_path: Path) -> None:
     seed = int(os.environ.get("LAMBDAFS_KILL_SEED", random.SystemRandom().randrange(10**6)))
     print(f"LAMBDAFS_KILL_SEED={seed}")
-    chance = random.Random(seed)  # noqa: S311 - picks moments, guards nothing
+    rng = random.Random(seed)  # noqa: S311 - picks moments, guards nothing
     with Writer(site, tmp_path) as writer:
-        site.play_until_task("site.yml", chance.randrange(30, 110), chance.uniform(0, 3), *GROWN)
+        site.play_until_task("site.yml", rng.randrange(30, 110), rng.uniform(0, 3), *GROWN)
         site.shell("ansible-playbook site.yml -e lambdafs_ndb_datanode_count=8", *GROWN).succeeded()
     assert writer.count() > 100
     assert writer.lost() == 0
@@ -127,7 +127,7 @@ def test_growing_under_load_killed_once_loses_no_acknowledged_row(site: Site, tm
     assert elsewhere == []
 
 
-def test_the_tier_alone_finds_nothing_to_do(site: Site) -> None:
+def test_a_run_of_only_this_tier_changes_nothing(site: Site) -> None:
     site.shell("ansible-playbook site.yml --tags ndb --check --diff", *GROWN).unchanged()
     site.play("site.yml", "--tags", "ndb", *GROWN).unchanged()
 
@@ -148,19 +148,19 @@ def test_the_tier_alone_finds_nothing_to_do(site: Site) -> None:
     ],
     ids=["an odd number", "other replicas", "fewer data nodes", "more memory than the VM has"],
 )
-def test_what_the_database_cannot_take_is_refused(site: Site, settings: list[str], names: list[str]) -> None:
-    before = holdings(site.client("ec2"))
+def test_unsupported_changes_to_the_database_are_rejected(site: Site, settings: list[str], names: list[str]) -> None:
+    before = resource_counts(site.client("ec2"))
     site.play("site.yml", *extra_vars(*settings)).rejected(*names)
-    assert holdings(site.client("ec2")) == before
+    assert resource_counts(site.client("ec2")) == before
 
 
-def test_verify_names_what_is_missing_and_the_tier_repairs_it(site: Site) -> None:
+def test_verify_reports_what_is_missing_and_the_tier_repairs_it(site: Site) -> None:
     sql(site, f"DROP TABLE {DATABASE}.write_acks_deployment1")
-    site.play("site.yml", "--tags", "verify", *GROWN, *IMPATIENT).failed("write_acks_deployment1")
+    site.play("site.yml", "--tags", "verify", *GROWN, *SHORT_TIMEOUTS).failed("write_acks_deployment1")
     manager = site.instance(MANAGER)
     site.ssh(manager, "sudo systemctl stop ndb-sql")
     site.ssh(site.instance("ndb-datanode-type1-2"), "sudo systemctl stop ndb-datanode")
-    site.play("site.yml", "--tags", "verify", *GROWN, *IMPATIENT).failed("data node 5", "node 145")
+    site.play("site.yml", "--tags", "verify", *GROWN, *SHORT_TIMEOUTS).failed("data node 5", "node 145")
     report = states(site.report())
     assert (report["5"], report["145"]) == ("no_contact", "no_contact")
     site.play("site.yml", "--tags", "ndb", *GROWN).succeeded()
@@ -169,5 +169,5 @@ def test_verify_names_what_is_missing_and_the_tier_repairs_it(site: Site) -> Non
 
 def test_teardown_leaves_nothing(site: Site) -> None:
     site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
-    assert not holdings(site.client("ec2"))
+    assert not resource_counts(site.client("ec2"))
     assert not password_file(site).exists()

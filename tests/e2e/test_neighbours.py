@@ -112,32 +112,32 @@ def namesake(lab):
 
 
 @pytest.fixture(scope="module")
-def take(lab, second):
+def take_snapshot(lab, second):
     """Takes a snapshot of the account, and of the neighbours' files."""
     return partial(snapshot, lab, REGIONS, (second.state, lab.state_root / "namesake", lab.state_root / "backups"))
 
 
-def test_the_neighbours_change_nothing_of_the_owner_of_the_vpc(second, namesake, take):
-    before = take()
+def test_the_neighbours_leave_the_vpc_owners_resources_unchanged(second, namesake, take_snapshot):
+    before = take_snapshot()
     play(namesake, "site.yml").succeeded()
     play(namesake, BACKUP).succeeded()
     play(second, "site.yml").succeeded()
-    assert differences(before, take()) == {}
+    assert differences(before, take_snapshot()) == {}
 
 
 @pytest.fixture(scope="module")
-def others(take):
-    return take()
+def others(take_snapshot):
+    return take_snapshot()
 
 
 @pytest.mark.parametrize("arguments", STEPS.values(), ids=STEPS)
-def test_a_playbook_changes_nothing_of_others(site, others, take, arguments):
+def test_a_playbook_leaves_foreign_resources_unchanged(site, others, take_snapshot, arguments):
     play(site, *arguments).succeeded()
-    assert differences(others, take()) == {}
+    assert differences(others, take_snapshot()) == {}
 
 
-def test_only_backups_and_their_passphrase_remain_of_the_deployment(others, take):
-    left = {key[-1] for key in take().keys() - others.keys() if "/backups/" not in key[-1]}
+def test_only_backups_and_their_passphrase_remain_of_the_deployment(others, take_snapshot):
+    left = {key[-1] for key in take_snapshot().keys() - others.keys() if "/backups/" not in key[-1]}
     assert left == {f"/LambdaFS/{CLUSTER}/state/backup_passphrase"}
 
 

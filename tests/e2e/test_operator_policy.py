@@ -19,7 +19,7 @@ from tests.e2e.result import Result
 from tests.e2e.teardown_account import Account, cluster_tags, spec
 
 
-def test_the_policy_for_operators_refuses_in_the_words_of_aws(endpoint: str, account: Account) -> None:
+def test_the_operator_policy_denies_with_aws_error_codes(endpoint: str, account: Account) -> None:
     session: Any = boto3.Session(LIMITED_KEY, "any", region_name="us-east-1")
     ec2, iam, eks = (session.client(service, endpoint_url=endpoint) for service in ("ec2", "iam", "eks"))
     mine = ec2.create_vpc(CidrBlock="10.5.0.0/16", **spec("vpc", cluster_tags("mine")))["Vpc"]["VpcId"]
@@ -65,7 +65,7 @@ def policy(request: pytest.FixtureRequest, iam: Any) -> Iterator[str]:
         yield request.param
 
 
-def test_a_deployment_lives_under_the_policy_for_operators(
+def test_the_operator_policy_covers_the_lifecycle_of_a_deployment(
     environment: dict[str, str], account: Account, iam: Any, policy: str, tmp_path: Path
 ) -> None:
     key = tmp_path / "key"
@@ -84,7 +84,7 @@ def test_a_deployment_lives_under_the_policy_for_operators(
 
     def live(*more: str) -> subprocess.CompletedProcess[str]:
         arguments = ("--tags", "provision", *given, *more)
-        result = play(limited, *arguments, playbook="tests/e2e/account_life.yml")
+        result = play(limited, *arguments, playbook="tests/e2e/account_lifecycle.yml")
         assert result.returncode == 0, result.stdout + result.stderr
         return result
 
@@ -126,7 +126,7 @@ def test_a_deployment_lives_under_the_policy_for_operators(
 
 
 @pytest.mark.parametrize(("eks_cluster", "lacking"), [(EKS_CLUSTER, "iam:CreateRole"), ("another", "eks:TagResource")])
-def test_preflight_names_a_missing_boundary_and_the_policy_of_another_cluster(
+def test_preflight_reports_a_missing_boundary_and_the_policy_of_another_cluster(
     environment: dict[str, str], iam: Any, eks_cluster: str, lacking: str, tmp_path: Path
 ) -> None:
     limited = environment | {"AWS_ACCESS_KEY_ID": LIMITED_KEY}
@@ -138,6 +138,6 @@ def test_preflight_names_a_missing_boundary_and_the_policy_of_another_cluster(
     assert "arn:aws:s3:::shared/backups/*" in document
     with attached(iam, document):
         arguments = ("--tags", "preflight", "-e", f"lambdafs_ssh_private_key_file={key}")
-        result = play(limited, *arguments, playbook="tests/e2e/account_life.yml")
+        result = play(limited, *arguments, playbook="tests/e2e/account_lifecycle.yml")
     assert result.returncode != 0
     assert re.search(f"{lacking}.*playbooks/iam_policy.yml", " ".join(result.stdout.split()))

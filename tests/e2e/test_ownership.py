@@ -12,7 +12,7 @@ from dataclasses import replace
 
 import pytest
 
-from tests.e2e.holdings import holdings
+from tests.e2e.resource_counts import resource_counts
 from tests.e2e.site import CLUSTER, ONLY_ZOOKEEPER, running_site
 
 pytestmark = pytest.mark.e2e
@@ -39,7 +39,7 @@ def guest(tmp_path_factory):
         subnet = ec2.create_subnet(VpcId=vpc, CidrBlock=site.address("0.0/20"))["Subnet"]["SubnetId"]
         ec2.create_security_group(VpcId=vpc, GroupName=GROUP, Description="theirs")
         site.settings += (f"lambdafs_vpc_id={vpc}",)
-        yield site, vpc, subnet, holdings(ec2)
+        yield site, vpc, subnet, resource_counts(ec2)
 
 
 @pytest.fixture(scope="module")
@@ -47,7 +47,7 @@ def site(guest):
     """The network of a deployment in the ranges that its rejection proposed."""
     site, _vpc, subnet, before = guest
     rejection = play(site, *NETWORK).rejected(subnet, "lambdafs_public_subnet_cidrs")
-    assert holdings(site.client("ec2")) == before
+    assert resource_counts(site.client("ec2")) == before
     assert not (site.state / "deployment.json").exists(), "a rejected first run leaves the choice of region open"
     ranges = json.loads(re.search(r'\{"lambdafs_public_subnet_cidrs.*?\}', rejection.errors)[0])
     addresses = {"lambdafs_zookeeper_private_ips": [], "lambdafs_ndb_mgmd_private_ips": []}
@@ -62,13 +62,13 @@ def own(site, operation, key):
     return getattr(site.client("ec2"), operation)(Filters=filters)[key]
 
 
-def test_a_subnet_and_a_security_group_of_others_are_not_taken_over(site, guest):
-    assert guest[3] <= holdings(site.client("ec2"))
+def test_a_foreign_subnet_and_security_group_are_not_taken_over(site, guest):
+    assert guest[3] <= resource_counts(site.client("ec2"))
     (group,) = own(site, "describe_security_groups", "SecurityGroups")
     assert group["GroupName"] == f"{GROUP}-{CLUSTER}"
 
 
-def test_a_route_of_others_survives_the_repair_of_ours(site, guest):
+def test_a_foreign_route_survives_the_repair_of_ours(site, guest):
     ec2 = site.client("ec2")
 
     def public_table():
@@ -108,25 +108,25 @@ def test_the_region_of_the_profile_does_not_abandon_a_deployment(site, tmp_path)
     result.rejected("lambdafs_region=us-east-1", "lambdafs_region=eu-west-1")
 
 
-def test_a_profile_beside_access_keys_gives_one_message(site, tmp_path):
+def test_a_profile_with_access_keys_gives_one_message(site, tmp_path):
     config = tmp_path / "config"
     config.write_text("[profile work]\nregion = us-east-1\n", encoding="ascii")
     result = play(site, "playbooks/status.yml", AWS_PROFILE="work", AWS_CONFIG_FILE=str(config))
     assert result.rejected("AWS_PROFILE", "AWS_ACCESS_KEY_ID").warnings == ""
 
 
-def test_teardown_leaves_what_others_own_and_frees_the_directory(site, guest):
+def test_teardown_keeps_foreign_resources_and_frees_the_directory(site, guest):
     iam = site.client("iam")
     path = "/LambdaFS/theirs/us-east-1/"
     iam.upload_server_certificate(ServerCertificateName="theirs", Path=path, CertificateBody="a", PrivateKey="b")
     assert iam.list_server_certificates(PathPrefix="/LambdaFS/other/")["ServerCertificateMetadataList"] == []
     play(site, *TEARDOWN).succeeded()
-    assert holdings(site.client("ec2")) == guest[3]
+    assert resource_counts(site.client("ec2")) == guest[3]
     assert len(iam.list_server_certificates(PathPrefix=path)["ServerCertificateMetadataList"]) == 1
     play(site, *TEARDOWN, **ELSEWHERE).unchanged()
 
 
-def test_an_iam_role_of_others_is_not_taken_over(site):
+def test_a_foreign_iam_role_is_not_taken_over(site):
     iam, name = site.client("iam"), f"{CLUSTER}-us-east-1-eks"
     role = iam.create_role(RoleName=name, AssumeRolePolicyDocument="{}")["Role"]
     eks = ("-e", "lambdafs_eks=true lambdafs_nat_gateway=true lambdafs_driver_lambdafs_count=1")

@@ -13,7 +13,7 @@ from tests.e2e.result import Result, Task
 from tests.e2e.scaling import identities, running
 from tests.e2e.shell import extra_vars
 from tests.e2e.site import CLUSTER
-from tests.e2e.writing import ENSEMBLE, Writers
+from tests.e2e.writers import ENSEMBLE, Writers
 
 pytestmark = pytest.mark.e2e
 

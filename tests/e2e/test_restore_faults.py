@@ -32,7 +32,7 @@ pytestmark = pytest.mark.e2e
 NODE = DATA_NODES[1]
 LIVE_ROWS = 901
 PARTS = "/data/ndb/BACKUP"
-IMPATIENT = ("-e", "lambdafs_ssh_timeout=1")
+SHORT_TIMEOUT = ("-e", "lambdafs_ssh_timeout=1")
 KILLED = ""
 
 
@@ -49,7 +49,7 @@ def site(deployed) -> Site:
 def broken(site: Site, task: Task, vm: str) -> Result:
     """A restore that is killed at the task, or loses the VM there."""
     fault: Fault = (lambda _pid: unreachable(site, vm)) if vm else killed
-    return play_with_fault(site, task, fault, RESTORE, *CONFIRMED, *IMPATIENT).failed()
+    return play_with_fault(site, task, fault, RESTORE, *CONFIRMED, *SHORT_TIMEOUT).failed()
 
 
 def assert_untouched(site: Site) -> None:
@@ -108,7 +108,7 @@ def test_a_fault_before_the_drop_leaves_the_data_in_place(site: Site, task: Task
     assert_untouched(site)
 
 
-def test_after_the_drop_every_fault_gives_the_same_command_which_brings_the_data_back(site: Site) -> None:
+def test_after_the_drop_every_fault_prints_the_same_recovery_command(site: Site) -> None:
     """Each run starts from the state that the previous one left."""
     faults = [
         (Task("Load the rows"), KILLED),
@@ -149,7 +149,7 @@ def test_after_a_killed_restore_other_playbooks_stop_with_its_command_also_after
     site.play("playbooks/verify.yml").succeeded()
 
 
-def test_check_mode_beside_a_running_restore_leaves_its_files_alone(site: Site) -> None:
+def test_check_mode_during_a_restore_does_not_touch_its_files(site: Site) -> None:
     def staged() -> str:
         return site.ssh(site.instance(ZOOKEEPER), "sudo find /run -maxdepth 1 -name '*znodes*' -printf '%p %i %C@'")
 
@@ -163,7 +163,7 @@ def test_check_mode_beside_a_running_restore_leaves_its_files_alone(site: Site) 
     assert_untouched(site)
 
 
-def test_a_fault_after_the_mark_is_removed_gives_the_command_too(site: Site) -> None:
+def test_a_fault_after_the_marker_is_removed_also_prints_the_command(site: Site) -> None:
     result = broken(site, Task("Bring the schema up to date"), MANAGER)
     assert rows(site) == 500
     follow_advice(site, advised_command(result), "-e", "backup_before_restore=false").succeeded()

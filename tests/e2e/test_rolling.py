@@ -15,7 +15,7 @@ from tests.e2e.database import MANAGER, password_file
 from tests.e2e.result import Task
 from tests.e2e.shell import extra_vars
 from tests.e2e.site import CLUSTER, Site, running_site
-from tests.e2e.writing import ENSEMBLE, Writers
+from tests.e2e.writers import ENSEMBLE, Writers
 
 pytestmark = pytest.mark.e2e
 
@@ -43,11 +43,13 @@ UNITS = {
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """A deployment that all tests of this module share."""
-    folder = tmp_path_factory.mktemp("rolling")
-    with running_site("rolling", folder, *SETTINGS, f"backup_location={folder}/backups", PUBLISHED_AMIS="no") as made:
-        made.settings += (f"lambdafs_ndb_datanode_private_ips={made.address('4.10')},{made.address('4.11')}",)
-        made.play("site.yml").succeeded()
-        yield made
+    directory = tmp_path_factory.mktemp("rolling")
+    with running_site(
+        "rolling", directory, *SETTINGS, f"backup_location={directory}/backups", PUBLISHED_AMIS="no"
+    ) as running:
+        running.settings += (f"lambdafs_ndb_datanode_private_ips={running.address('4.10')},{running.address('4.11')}",)
+        running.play("site.yml").succeeded()
+        yield running
 
 
 def processes(site: Site) -> dict[str, list[str]]:
@@ -58,7 +60,7 @@ def processes(site: Site) -> dict[str, list[str]]:
     }
 
 
-def same(before: dict[str, list[str]], after: dict[str, list[str]]) -> set[str]:
+def not_restarted(before: dict[str, list[str]], after: dict[str, list[str]]) -> set[str]:
     """VMs on which the process was not restarted."""
     return {vm for vm, pids in before.items() if set(pids) & set(after[vm])}
 
@@ -76,22 +78,22 @@ def test_a_restart_that_is_interrupted_continues_with_the_others(site: Site) -> 
     # The second round: one of the two data nodes was restarted
     assert site.play_until_task(RESTART, 2, 0, task=Task("Restart the data node", "ndb_datanode"))
     halfway = processes(site)
-    assert same(before, halfway) <= {"ndb-datanode-type1-0", "ndb-datanode-type2-1", "ndb-manager-node-0"}
+    assert not_restarted(before, halfway) <= {"ndb-datanode-type1-0", "ndb-datanode-type2-1", "ndb-manager-node-0"}
     site.play(RESTART).succeeded()
     after = processes(site)
-    assert same(before, after) == set()
-    assert {"lambdafs-zookeeper-0", "lambdafs-zookeeper-1", "lambdafs-zookeeper-2"} < same(halfway, after)
-    assert same(halfway, after) & {"ndb-datanode-type1-0", "ndb-datanode-type2-1"}
+    assert not_restarted(before, after) == set()
+    assert {"lambdafs-zookeeper-0", "lambdafs-zookeeper-1", "lambdafs-zookeeper-2"} < not_restarted(halfway, after)
+    assert not_restarted(halfway, after) & {"ndb-datanode-type1-0", "ndb-datanode-type2-1"}
 
 
 @pytest.mark.usefixtures("writers")
 def test_a_restart_of_ndb_does_not_restart_zookeeper(site: Site) -> None:
     before = processes(site)
     site.shell("ansible-playbook playbooks/rolling_restart.yml --tags ndb").succeeded()
-    assert same(before, processes(site)) == set(ENSEMBLE)
+    assert not_restarted(before, processes(site)) == set(ENSEMBLE)
 
 
-def logs_in(site: Site, password: str) -> bool:
+def accepts_password(site: Site, password: str) -> bool:
     """Whether the SQL node accepts this password of the file systems' account."""
     context = ssl.create_default_context()
     context.check_hostname = False
@@ -105,15 +107,15 @@ def logs_in(site: Site, password: str) -> bool:
 
 
 @pytest.mark.usefixtures("writers")
-def test_both_passwords_are_taken_until_every_client_has_the_new_one(site: Site) -> None:
+def test_both_passwords_are_accepted_until_every_client_has_the_new_one(site: Site) -> None:
     old = password_file(site).read_text(encoding="ascii")
     # The second check comes before the old password is discarded: a module that had started that would finish
     assert site.play_until_task(RENEW, 2, 0, "-e", "renew_now=ndb_password", task=Task("Gather NDB host state"))
     new = password_file(site).read_text(encoding="ascii")
-    assert (old != new, logs_in(site, old), logs_in(site, new)) == (True, True, True)
+    assert (old != new, accepts_password(site, old), accepts_password(site, new)) == (True, True, True)
     site.shell("ansible-playbook playbooks/renew.yml").succeeded()
     assert password_file(site).read_text(encoding="ascii") == new
-    assert (logs_in(site, old), logs_in(site, new)) == (False, True)
+    assert (accepts_password(site, old), accepts_password(site, new)) == (False, True)
     site.play(RENEW).unchanged()
     assert password_file(site).read_text(encoding="ascii") == new
     site.play("playbooks/verify.yml").succeeded()

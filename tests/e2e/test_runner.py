@@ -16,8 +16,8 @@ import pytest
 
 from tests.e2e.awx_jobs import Awx, Job
 from tests.e2e.database import MANAGER
-from tests.e2e.holdings import holdings
 from tests.e2e.lab_under_test import wait_for
+from tests.e2e.resource_counts import resource_counts
 from tests.e2e.scaling import running
 from tests.e2e.site import CLUSTER, Site, kill_tree, running_site
 
@@ -42,9 +42,9 @@ SHARED = ("-e", "lambdafs_state_store=parameter_store")
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """A separate lab, which all tests of this module share, with a laptop's playbooks."""
-    folder = tmp_path_factory.mktemp("runner")
-    with running_site("runner", folder, *SETTINGS) as made:
-        yield made
+    directory = tmp_path_factory.mktemp("runner")
+    with running_site("runner", directory, *SETTINGS) as running:
+        yield running
 
 
 @pytest.fixture(scope="module")
@@ -71,28 +71,28 @@ def vms(changed: dict[str, int]) -> dict[str, int]:
     return {host: number for host, number in changed.items() if host != "localhost"}
 
 
-def worked_on(job: Job, *groups: str) -> dict[str, int]:
+def changes_by_vm(job: Job, *groups: str) -> dict[str, int]:
     """Assert that the plays found the hosts of these groups; returns the number of changed tasks by VM."""
     assert job.unmatched.isdisjoint({*GROUPS, *groups})
     return vms(job.changed)
 
 
-def test_the_workflow_deploys_from_nothing(site: Site, awx: Awx) -> None:
+def test_the_workflow_deploys_into_an_empty_account(site: Site, awx: Awx) -> None:
     awx.synchronize()
     awx.launch("provision").succeeded()
     awx.synchronize()
     job = awx.launch("site").succeeded()
-    assert worked_on(job).keys() == {SERVER, MANAGER, DATA_NODE}
+    assert changes_by_vm(job).keys() == {SERVER, MANAGER, DATA_NODE}
     password = state(site)["state/ndb_password"]
     assert len(password) >= 20
     assert password not in job.output
 
 
 @pytest.mark.parametrize(("template", "hosts"), [("ndb", {SERVER, MANAGER, DATA_NODE}), ("verify", {SERVER, MANAGER})])
-def test_a_later_job_finds_all_as_it_was(site: Site, awx: Awx, template: str, hosts: set[str]) -> None:
+def test_a_later_job_finds_the_deployment_unchanged(site: Site, awx: Awx, template: str, hosts: set[str]) -> None:
     before = state(site)
     job = awx.launch(template).succeeded()
-    assert worked_on(job) == dict.fromkeys(hosts, 0)
+    assert changes_by_vm(job) == dict.fromkeys(hosts, 0)
     assert state(site) == before
 
 
@@ -103,21 +103,21 @@ def test_the_workflow_scales(site: Site, awx: Awx) -> None:
     awx.synchronize()
     job = awx.launch("clients", **answers).succeeded()
     (client,) = running(site, Component="HopsFSClientVM")
-    assert worked_on(job, "client_hopsfs")[client["InstanceId"]] > 0
+    assert changes_by_vm(job, "client_hopsfs")[client["InstanceId"]] > 0
     assert state(site) == before | {"state/vm_ssh_key": ANY, "state/vm_ssh_key.pub": ANY}
 
 
-def test_a_laptop_takes_its_turn_and_changes_nothing(site: Site) -> None:
+def test_a_run_from_a_laptop_changes_nothing(site: Site) -> None:
     before = state(site)
     result = site.play("site.yml", *SHARED).succeeded()
     assert len(result.changed) == 5
     assert set(vms(result.changed).values()) == {0}
     assert state(site) == before
-    folder = site.state
-    assert (folder / "ndb_password").read_text(encoding="ascii") == before["state/ndb_password"]
+    directory = site.state
+    assert (directory / "ndb_password").read_text(encoding="ascii") == before["state/ndb_password"]
 
 
-def test_a_job_says_who_works_on_the_deployment(site: Site, awx: Awx) -> None:
+def test_a_job_reports_who_holds_the_lock(site: Site, awx: Awx) -> None:
     with subprocess.Popen(
         site.command("site.yml", "--tags", "network", *SHARED),
         cwd=site.checkout,
@@ -136,5 +136,5 @@ def test_a_job_says_who_works_on_the_deployment(site: Site, awx: Awx) -> None:
 
 def test_teardown_leaves_nothing(site: Site, awx: Awx) -> None:
     awx.launch("teardown", confirm_teardown=CLUSTER).succeeded()
-    assert not holdings(site.client("ec2"))
+    assert not resource_counts(site.client("ec2"))
     assert state(site) == {}

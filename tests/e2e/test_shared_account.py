@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.holdings import holdings
 from tests.e2e.openwhisk import Platform
+from tests.e2e.resource_counts import resource_counts
 from tests.e2e.result import Task
 from tests.e2e.site import CLUSTER, Site, running_site
 
@@ -33,8 +33,8 @@ INTERNAL = "service.beta.kubernetes.io/aws-load-balancer-internal"
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    with running_site("shared", tmp_path_factory.mktemp("shared"), *SETTINGS) as made:
-        yield made
+    with running_site("shared", tmp_path_factory.mktemp("shared"), *SETTINGS) as deployment:
+        yield deployment
 
 
 def balancer(site: Site) -> dict[str, Any]:
@@ -57,7 +57,7 @@ def test_the_first_run_warns_of_the_open_api_and_the_second_changes_nothing(site
     assert balancer(site)["Scheme"] == "internal"
 
 
-def test_status_warns_too_and_takes_no_node_for_a_vm(site: Site) -> None:
+def test_status_also_warns_and_does_not_count_eks_nodes_as_vms(site: Site) -> None:
     report = site.report()
     assert any(OPEN.search(warning) for warning in report["eks"]["clusters"][0]["warnings"])
     assert [tier["name"] for tier in report["tiers"]] == ["ZooKeeper", "λFS driver", "λFS clients"]
@@ -110,7 +110,7 @@ def test_kubernetes_is_upgraded_only_with_the_confirmation(site: Site) -> None:
     site.settings += (newer,)
 
 
-def test_it_stops_and_starts_and_gets_a_lost_service_back(site: Site) -> None:
+def test_stop_and_start_work_and_a_lost_service_is_recreated(site: Site) -> None:
     Platform(site).run("kubectl", "--namespace", "openwhisk", "delete", "service", "owdev-nginx")
     site.shell("ansible-playbook playbooks/stop.yml -e lambdafs_size=trial").succeeded()
     running = [{"Name": "instance-state-name", "Values": ["running"]}]
@@ -123,5 +123,5 @@ def test_teardown_leaves_nothing(site: Site) -> None:
     site.shell(
         "ansible-playbook playbooks/teardown.yml -e lambdafs_size=trial -e confirm_teardown=lambdafs"
     ).succeeded()
-    assert not holdings(site.client("ec2"))
+    assert not resource_counts(site.client("ec2"))
     assert site.client("ec2").describe_launch_templates()["LaunchTemplates"] == []

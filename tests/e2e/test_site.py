@@ -20,11 +20,11 @@ from typing import Any
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.host_keys import TAG
 
-from tests.e2e.holdings import holdings
 from tests.e2e.lab_under_test import wait_for
+from tests.e2e.resource_counts import resource_counts
 from tests.e2e.shell import extra_vars
 from tests.e2e.site import CHECKOUT, CLUSTER, ONLY_ZOOKEEPER, Site, program, running_site
-from tests.e2e.writing import ZooKeeperWriter
+from tests.e2e.writers import ZooKeeperWriter
 
 pytestmark = pytest.mark.e2e
 
@@ -35,15 +35,15 @@ ADDRESS = re.compile(r"(?<![\d.])\d{1,3}(?:\.\d{1,3}){3}(?![\d./])")
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """A separate lab, which all tests of this module share."""
-    with running_site("site", tmp_path_factory.mktemp("site"), *ONLY_ZOOKEEPER) as made:
-        yield made
+    with running_site("site", tmp_path_factory.mktemp("site"), *ONLY_ZOOKEEPER) as deployment:
+        yield deployment
 
 
 @pytest.fixture(scope="module")
 def uninterrupted(site: Site) -> tuple[Counter[tuple[Any, ...]], dict[str, Any], int]:
     """The result of an uninterrupted run: the account's resources, the report, and the number of tasks."""
     result = site.play("site.yml").succeeded()
-    left = holdings(site.client("ec2")), ensemble(site), result.output.count("\nTASK [")
+    left = resource_counts(site.client("ec2")), ensemble(site), result.output.count("\nTASK [")
     site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
     return left
 
@@ -64,27 +64,27 @@ def servers(site: Site) -> list[str]:
     return [f"{server['address']}:2181" for server in site.report()["zookeeper"]["servers"]]
 
 
-def test_check_mode_passes_on_an_empty_account_and_makes_nothing(site: Site) -> None:
-    before = holdings(site.client("ec2"))
+def test_check_mode_passes_on_an_empty_account_and_creates_nothing(site: Site) -> None:
+    before = resource_counts(site.client("ec2"))
     site.play("site.yml", "--check", "--diff").succeeded()
-    assert holdings(site.client("ec2")) == before
+    assert resource_counts(site.client("ec2")) == before
 
 
-def test_killed_at_random_points_it_ends_in_the_same_state(
+def test_runs_killed_at_random_points_converge_to_the_same_state(
     site: Site, uninterrupted: tuple[Counter[tuple[Any, ...]], dict[str, Any], int]
 ) -> None:
-    expected_holdings, expected_ensemble, tasks = uninterrupted
+    expected_resources, expected_ensemble, tasks = uninterrupted
     seed = int(os.environ.get("LAMBDAFS_KILL_SEED", random.SystemRandom().randrange(10**6)))
     print(f"LAMBDAFS_KILL_SEED={seed}")
-    chance = random.Random(seed)  # noqa: S311 - picks moments, guards nothing
-    for number in sorted(chance.sample(range(1, tasks), KILLS)):
-        site.play_until_task("site.yml", number, chance.uniform(0, 2))
+    rng = random.Random(seed)  # noqa: S311 - picks moments, guards nothing
+    for number in sorted(rng.sample(range(1, tasks), KILLS)):
+        site.play_until_task("site.yml", number, rng.uniform(0, 2))
     site.play("site.yml").succeeded()
-    assert holdings(site.client("ec2")) == expected_holdings
+    assert resource_counts(site.client("ec2")) == expected_resources
     assert ensemble(site) == expected_ensemble
 
 
-def test_the_ensemble_is_whole(site: Site) -> None:
+def test_the_ensemble_is_healthy(site: Site) -> None:
     found = ensemble(site)
     assert found["modes"] == ["follower", "follower", "leader"]
     assert found["znodes"] == {"found": 100, "roots": 20, "missing": []}
@@ -110,7 +110,7 @@ def test_a_partial_or_dry_run_finds_nothing_to_do(site: Site, command: str) -> N
     site.shell(command).unchanged()
 
 
-def test_the_inventory_holds_no_address_outside_the_lab(site: Site) -> None:
+def test_the_inventory_has_no_address_outside_the_lab(site: Site) -> None:
     shown = subprocess.run(
         [program("ansible-inventory"), "--list"],
         cwd=site.checkout,
@@ -132,7 +132,7 @@ def test_host_keys_are_pinned_by_instance(site: Site) -> None:
     assert stat.S_IMODE(pinned.stat().st_mode) == 0o600
 
 
-def test_a_forged_host_key_is_refused(site: Site) -> None:
+def test_a_forged_host_key_is_rejected(site: Site) -> None:
     """The VM presents a key other than the one from its console output, which is stored in a tag."""
     ec2 = site.client("ec2")
     found = ec2.describe_instances(Filters=[{"Name": "instance-state-name", "Values": ["running"]}])["Reservations"]
@@ -155,7 +155,7 @@ def test_a_forged_host_key_is_refused(site: Site) -> None:
     assert re.search(rf"{CLUSTER}\b.*us-east-1.*\$\d", result.cost_report)
 
 
-def test_the_super_password_is_read_by_root_alone_and_shown_nowhere(site: Site) -> None:
+def test_the_superuser_password_is_readable_only_by_root_and_never_shown(site: Site) -> None:
     shown = site.play("site.yml", "--tags", "zookeeper", "--diff", "-vvv").succeeded().output
     vm = site.instance("lambdafs-zookeeper-0")
     file = "/etc/zookeeper/super-password"
@@ -182,13 +182,13 @@ def test_growing_to_five_and_back_loses_no_acknowledged_write(site: Site, tmp_pa
     assert writer.lost() == 0
 
 
-def test_a_shrink_below_the_quorum_is_refused_before_anything_changes(site: Site) -> None:
-    before = holdings(site.client("ec2"))
+def test_a_shrink_below_the_quorum_is_rejected_before_any_change(site: Site) -> None:
+    before = resource_counts(site.client("ec2"))
     site.play("site.yml", "-e", "lambdafs_zookeeper_count=1").failed("confirm_shrink=")
-    assert holdings(site.client("ec2")) == before
+    assert resource_counts(site.client("ec2")) == before
 
 
-def test_verify_names_the_znode_that_is_missing(site: Site) -> None:
+def test_verify_reports_a_missing_znode(site: Site) -> None:
     from kazoo.client import KazooClient
 
     client = KazooClient(hosts=",".join(servers(site)))
@@ -200,7 +200,7 @@ def test_verify_names_the_znode_that_is_missing(site: Site) -> None:
     site.shell("ansible-playbook site.yml --tags zookeeper").succeeded()
 
 
-def test_it_runs_by_its_name_from_a_tarball(site: Site, tmp_path: Path) -> None:
+def test_the_playbook_runs_by_name_from_a_tarball(site: Site, tmp_path: Path) -> None:
     galaxy = program("ansible-galaxy")
     no_settings = tmp_path / "ansible.cfg"
     no_settings.touch()
@@ -231,6 +231,6 @@ def test_it_runs_by_its_name_from_a_tarball(site: Site, tmp_path: Path) -> None:
 def test_teardown_leaves_nothing(site: Site) -> None:
     ec2 = site.client("ec2")
     site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
-    assert not any(("Cluster", CLUSTER) in kind[-1] for kind in holdings(ec2))
-    assert not holdings(ec2)
+    assert not any(("Cluster", CLUSTER) in kind[-1] for kind in resource_counts(ec2))
+    assert not resource_counts(ec2)
     site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").unchanged()

@@ -10,8 +10,8 @@ from dataclasses import replace
 import pytest
 
 from tests.e2e.drivers import DRIVER, HOPSFS_DRIVER
-from tests.e2e.holdings import holdings
 from tests.e2e.lab_under_test import known_hosts_of
+from tests.e2e.resource_counts import resource_counts
 from tests.e2e.site import TOKEN_HELPER, running_site
 from tests.web import serving
 
@@ -37,9 +37,9 @@ SMALLEST = (
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("stock")
-    with running_site("stock", folder) as made:
-        yield made
+    directory = tmp_path_factory.mktemp("stock")
+    with running_site("stock", directory) as running:
+        yield running
 
 
 @pytest.fixture(scope="module")
@@ -68,7 +68,7 @@ def test_the_software_of_upstreams_amis_is_exported(site, bundle):
         assert checked.count(": OK") == len(list(directory.iterdir())) - 1 == 7
     assert source.ssh(site.instance(HOPSFS_DRIVER), "find /var/tmp -maxdepth 1 -name 'lambdafs-*'") == ""
     site.shell("ansible-playbook playbooks/teardown.yml -e @export.yml -e confirm_teardown=export").succeeded()
-    assert not holdings(site.client("ec2"))
+    assert not resource_counts(site.client("ec2"))
 
 
 def start_bastion(site, directory):
@@ -97,15 +97,15 @@ def start_bastion(site, directory):
 
 
 @pytest.fixture(scope="module")
-def abroad(site, bundle, tmp_path_factory):
+def other_region(site, bundle, tmp_path_factory):
     """The deployment in the other region."""
     ssh = f"-F {start_bastion(site, tmp_path_factory.mktemp('bastion'))} -o ControlMaster=auto -o ControlPersist=60s"
     settings = (*SMALLEST, f"lambdafs_bastion=ubuntu@{site.address(BASTION)}")
     return replace(site, settings=settings, environment=site.environment | {"ANSIBLE_SSH_ARGS": ssh})
 
 
-def test_the_other_ansible_deploys_the_bundle_on_stock_vms_through_a_bastion(site, abroad):
-    result = abroad.with_second_ansible().shell(
+def test_the_second_ansible_deploys_the_bundle_on_stock_vms_through_a_bastion(site, other_region):
+    result = other_region.with_second_ansible().shell(
         "ansible-playbook site.yml -e lambdafs_region=eu-central-1 -e lambdafs_software=~/lambdafs-software",
         environment={"LAMBDAFS_ACCELERATOR": "off"},
     )
@@ -127,15 +127,15 @@ def test_the_other_ansible_deploys_the_bundle_on_stock_vms_through_a_bastion(sit
     )
 
 
-def test_the_first_ansible_with_the_bundle_at_a_url_changes_nothing(abroad, bundle):
-    with serving(bundle, abroad.address(GATEWAY)) as url:
-        result = abroad.play("site.yml", "-e", f"lambdafs_software={url}").unchanged(but=TOKEN_HELPER)
+def test_the_first_ansible_with_the_bundle_at_a_url_changes_nothing(other_region, bundle):
+    with serving(bundle, other_region.address(GATEWAY)) as url:
+        result = other_region.play("site.yml", "-e", f"lambdafs_software={url}").unchanged(but=TOKEN_HELPER)
     assert len(result.changed) == 7
     assert "[SUCCESS]" in result.output
 
 
-def test_the_other_ansible_with_the_bundle_in_another_directory_changes_nothing(abroad, bundle):
+def test_the_second_ansible_with_the_bundle_in_another_directory_changes_nothing(other_region, bundle):
     moved = f"lambdafs_software='{bundle.with_name(WITH_SPACE)}'"
-    abroad.with_second_ansible().play("site.yml", "-e", moved, environment={"LAMBDAFS_ACCELERATOR": "off"}).unchanged(
-        but=TOKEN_HELPER
-    )
+    other_region.with_second_ansible().play(
+        "site.yml", "-e", moved, environment={"LAMBDAFS_ACCELERATOR": "off"}
+    ).unchanged(but=TOKEN_HELPER)

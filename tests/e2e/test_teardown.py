@@ -43,7 +43,9 @@ def test_nothing_changes_without_the_confirmation(
     assert account.everything() == before
 
 
-def test_check_mode_shows_what_would_go_and_touches_nothing(environment: dict[str, str], account: Account) -> None:
+def test_check_mode_lists_what_would_be_deleted_and_changes_nothing(
+    environment: dict[str, str], account: Account
+) -> None:
     account.add_cluster(CLUSTER, "10.0.0.0/16")
     await_settled(account)
     before = account.everything()
@@ -56,7 +58,7 @@ def test_check_mode_shows_what_would_go_and_touches_nothing(environment: dict[st
     assert account.everything() == before
 
 
-def test_interrupted_teardown_is_finished_by_the_next_and_leaves_the_rest_alone(
+def test_interrupted_teardown_is_finished_by_the_next_and_keeps_other_resources(
     environment: dict[str, str], account: Account, tmp_path: Path
 ) -> None:
     foreign = account.add_foreign()
@@ -80,7 +82,7 @@ def test_interrupted_teardown_is_finished_by_the_next_and_leaves_the_rest_alone(
     assert changed(third) == 0
 
 
-def test_a_foreign_interface_in_a_subnet_is_named(environment: dict[str, str], account: Account) -> None:
+def test_a_foreign_interface_in_a_subnet_is_reported(environment: dict[str, str], account: Account) -> None:
     network = account.add_cluster(CLUSTER, "10.0.0.0/16")
     guest = account.ec2.create_network_interface(SubnetId=network.subnet, Description="somebody's")
     guest_id = guest["NetworkInterface"]["NetworkInterfaceId"]

@@ -13,9 +13,9 @@ import pytest
 from tests.e2e.database import MANAGER
 from tests.e2e.drivers import driver_properties
 from tests.e2e.experiments import EXPERIMENT, included, results
-from tests.e2e.holdings import whole_account
 from tests.e2e.links import ZNODES_EACH
 from tests.e2e.openwhisk import Platform, action_names
+from tests.e2e.resource_counts import account_summary
 from tests.e2e.result import Task
 from tests.e2e.scaling import CLIENTS, group_sizes, running
 from tests.e2e.shell import run
@@ -28,13 +28,13 @@ DEPLOYMENTS = "serverless.deployments.max"
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory):
-    with running_site("tutorial", tmp_path_factory.mktemp("tutorial")) as made:
-        yield made
+    with running_site("tutorial", tmp_path_factory.mktemp("tutorial")) as running:
+        yield running
 
 
 @pytest.fixture(scope="module", autouse=True)
 def empty(site):
-    return whole_account(site)
+    return account_summary(site)
 
 
 @pytest.fixture(scope="module")
@@ -53,7 +53,7 @@ def test_policy_preflight_and_dry_run_create_nothing(site, empty):
     assert json.loads((site.state / "iam" / "operator-policy.json").read_text(encoding="utf-8"))["Statement"]
     site.shell("ansible-playbook site.yml --tags preflight").succeeded()
     assert site.shell("ansible-playbook site.yml --check --diff").succeeded().changed["localhost"] > 0
-    assert whole_account(site) == empty
+    assert account_summary(site) == empty
 
 
 def test_the_defaults_deploy(site, platform):
@@ -81,14 +81,14 @@ def test_an_experiment_of_the_paper_size_passes_its_check(site, name):
     assert (results(site, name).exists(), group_sizes(site)) == (False, [0, 0, 0])
 
 
-def test_a_stopped_sql_node_is_named_and_started(site):
+def test_a_stopped_sql_node_is_reported_and_started(site):
     stop = ["--module-name", "ansible.builtin.systemd_service", "--args", "name=ndb-sql state=stopped"]
     run(["ansible", MANAGER, "--become", *stop], site.checkout, site.environment).succeeded()
     site.play("playbooks/verify.yml", "-e", "ndb_mgmd_verify_timeout=2").failed("145", "no_contact")
     assert site.shell("ansible-playbook site.yml --tags ndb").succeeded().changed_hosts.keys() == {MANAGER}
 
 
-def test_more_memory_and_more_deployments_send_the_jar_for_the_new_ones_alone(site, platform):
+def test_more_memory_and_more_deployments_upload_the_jar_only_for_the_new_ones(site, platform):
     before, revisions = platform.versions(), platform.revisions()
     result = site.shell(
         "ansible-playbook site.yml --tags namenodes -e lambdafs_namenode_deployments=40",
@@ -141,11 +141,11 @@ def test_the_configuration_files_of_upstream_apply(site):
 
 
 def test_teardown_needs_its_confirmation_and_leaves_nothing(site, empty):
-    before, server = whole_account(site), site.instance(MANAGER)[0]
+    before, server = account_summary(site), site.instance(MANAGER)[0]
     assert server in site.shell("ansible-playbook playbooks/teardown.yml").rejected("confirm_teardown=lambdafs").output
     assert (
         f"-instance {server}" in site.shell("ansible-playbook playbooks/teardown.yml --check --diff").succeeded().output
     )
-    assert whole_account(site) == before
+    assert account_summary(site) == before
     site.play("playbooks/teardown.yml", "-e", "confirm_teardown=lambdafs").succeeded()
-    assert whole_account(site) == empty
+    assert account_summary(site) == empty

@@ -57,7 +57,7 @@ def unprivileged_operator(site: Site, **settings: object) -> Iterator[Operator]:
         root = Path(directory)
         root.chmod(0o755)
         home = root / "Ada Lovelace"
-        lab = _furnish(home, site, settings)
+        lab = _create_home(home, site, settings)
         helm = shutil.copytree(packages.ensure(print, packages.HELM_4), root / "helm")
         shell_variables = {
             "HOME": str(home),
@@ -75,7 +75,7 @@ def unprivileged_operator(site: Site, **settings: object) -> Iterator[Operator]:
         yield Operator(home, _python(root), lab | shell_variables)
 
 
-def _furnish(home: Path, site: Site, settings: dict[str, object]) -> dict[str, str]:
+def _create_home(home: Path, site: Site, settings: dict[str, object]) -> dict[str, str]:
     """Create the home directory; returns the lab's variables with the paths of the copies in it."""
     lab = {name: value for name, value in site.environment.items() if name.startswith(("AWS_", "LAMBDAFS_"))}
     state, archive = Path(lab["LAMBDAFS_LAB_STATE"]), Path(lab["LAMBDAFS_LAB_NDB_ARCHIVE"])

@@ -50,12 +50,12 @@ def write(client: KazooClient, acknowledged: Path, stop: Event, interval: float)
     Returns:
         How many writes were acknowledged, and how many are unknown.
     """
-    folder = f"{ROOT}/{secrets.token_hex(4)}"
-    client.retry(client.ensure_path, folder)
+    parent = f"{ROOT}/{secrets.token_hex(4)}"
+    client.retry(client.ensure_path, parent)
     known = unknown = 0
     with acknowledged.open("a", encoding="ascii") as log:
         while not stop.wait(interval):
-            path = f"{folder}/{known + unknown:010d}"
+            path = f"{parent}/{known + unknown:010d}"
             try:
                 client.create_async(path).get(timeout=WRITE_TIMEOUT)
             except (KazooException, KazooTimeoutError) as error:
@@ -74,9 +74,9 @@ def missing(client: KazooClient, paths: Sequence[str]) -> list[str]:
     """The given znodes that are missing from the ensemble."""
     client.sync(ROOT)
     present: set[str] = set()
-    for folder in {path.rpartition("/")[0] for path in paths}:
+    for parent in {path.rpartition("/")[0] for path in paths}:
         with suppress(NoNodeError):
-            present.update(f"{folder}/{name}" for name in client.get_children(folder))
+            present.update(f"{parent}/{name}" for name in client.get_children(parent))
     return [path for path in paths if path not in present]
 
 

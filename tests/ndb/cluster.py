@@ -1,12 +1,12 @@
 """A real NDB cluster of plain processes on the loopback address, small enough for a test.
 
-    with NdbCluster(programs, folder, data_nodes=2) as cluster:
+    with NdbCluster(programs, directory, data_nodes=2) as cluster:
         cluster.start()                      # first start of all, waits until SQL is available
         cluster.connect(database="test")     # PyMySQL as root
         cluster.kill(3); cluster.launch(3); cluster.wait_started()
 
 Node ids are those of the collection: management server 1, data nodes from 3, SQL node 145. All files are below
-`folder`, all ports are free ones. The `ndb` fixture of conftest.py gives one cluster for a whole test session.
+`directory`, all ports are free ones. The `ndb` fixture of conftest.py gives one cluster for a whole test session.
 """
 
 from __future__ import annotations
@@ -77,17 +77,17 @@ class NdbCluster:
     """
 
     def __init__(
-        self, programs: Path, folder: Path, data_nodes: int = 2, parameters: dict[str, str] | None = None
+        self, programs: Path, directory: Path, data_nodes: int = 2, parameters: dict[str, str] | None = None
     ) -> None:
         self.programs = programs
-        self.folder = folder
+        self.directory = directory
         self.parameters = {**SMALL, **(parameters or {})}
         self.data_node_ids = [FIRST_DATA_NODE + number for number in range(data_nodes)]
-        self.newcomers: list[int] = []
+        self.new_nodes: list[int] = []
         self.port = free_port()
         self.sql_port = free_port()
-        self.socket = folder / "mysqld.sock"
-        self.config = folder / "config.ini"
+        self.socket = directory / "mysqld.sock"
+        self.config = directory / "config.ini"
         self._running: dict[int, subprocess.Popen[bytes]] = {}
 
     def __enter__(self) -> NdbCluster:
@@ -113,24 +113,24 @@ class NdbCluster:
         """Path of a binary in the archive."""
         return str(self.programs / "bin" / name)
 
-    def node_folder(self, node_id: int) -> Path:
+    def node_directory(self, node_id: int) -> Path:
         """Where a node has its data."""
-        return self.folder / str(node_id)
+        return self.directory / str(node_id)
 
     @property
-    def data_folder(self) -> Path:
+    def data_directory(self) -> Path:
         """Where all data nodes have their data, each below its own name."""
-        return self.folder / "data"
+        return self.directory / "data"
 
     def config_text(self) -> str:
         """config.ini; the nodes in `new_nodes` start without a node group."""
-        lines = ["[ndbd default]", "NoOfReplicas=2", f"DataDir={self.data_folder}"]
+        lines = ["[ndbd default]", "NoOfReplicas=2", f"DataDir={self.data_directory}"]
         lines += [f"{name}={value}" for name, value in self.parameters.items()]
         lines += ["[ndb_mgmd]", f"NodeId={MANAGER}", f"HostName={HOST}", f"PortNumber={self.port}"]
-        lines += [f"DataDir={self.node_folder(MANAGER)}"]
+        lines += [f"DataDir={self.node_directory(MANAGER)}"]
         for node_id in self.data_node_ids:
             lines += ["[ndbd]", f"NodeId={node_id}", f"HostName={host_of(node_id)}"]
-            lines += ["NodeGroup=65536"] if node_id in self.newcomers else []
+            lines += ["NodeGroup=65536"] if node_id in self.new_nodes else []
         lines += ["[mysqld]", f"NodeId={SQL_NODE}", f"HostName={host_of(SQL_NODE)}"]
         for node_id in range(SQL_NODE + 1, LAST_API_SLOT + 1):
             lines += ["[api]", f"NodeId={node_id}"]
@@ -152,21 +152,21 @@ class NdbCluster:
             "parameters": self.parameters,
             "port": self.port,
             "host": HOST,
-            "data_dir": str(self.node_folder(MANAGER)),
-            "config_dir": str(self.node_folder(MANAGER)),
-            "datanode_data_dir": str(self.data_folder),
+            "data_dir": str(self.node_directory(MANAGER)),
+            "config_dir": str(self.node_directory(MANAGER)),
+            "datanode_data_dir": str(self.data_directory),
             "program": self.program("ndb_mgmd"),
         }
 
     def command(self, node_id: int) -> list[str]:
         """The command line of a node's process."""
         if node_id == MANAGER:
-            files = [f"--config-file={self.config}", f"--configdir={self.node_folder(MANAGER)}"]
+            files = [f"--config-file={self.config}", f"--configdir={self.node_directory(MANAGER)}"]
             return [self.program("ndb_mgmd"), "--nodaemon", *files, f"--ndb-nodeid={MANAGER}", "--bind-address", HOST]
         if node_id == SQL_NODE:
             server = [self.own_connectstring(node_id), "--ndbcluster", f"--ndb-nodeid={SQL_NODE}"]
             listens = [f"--socket={self.socket}", f"--port={self.sql_port}", f"--bind-address={HOST}"]
-            files = [f"--pid-file={self.folder}/mysqld.pid", f"--log-error={self.folder}/145.log"]
+            files = [f"--pid-file={self.directory}/mysqld.pid", f"--log-error={self.directory}/145.log"]
             return [*self.mysqld(), *server, *listens, *files, "--loose-mysqlx=OFF", "--ndb-wait-setup=120"]
         return [self.program("ndbmtd"), "--foreground", self.own_connectstring(node_id), f"--ndb-nodeid={node_id}"]
 
@@ -176,20 +176,20 @@ class NdbCluster:
 
     def mysqld(self) -> list[str]:
         """The mysqld command with the options that every call needs."""
-        folders = [f"--basedir={self.programs}", f"--datadir={self.node_folder(SQL_NODE)}"]
-        return [self.program("mysqld"), "--no-defaults", *folders, "--user=root", "--secure-file-priv=NULL"]
+        directories = [f"--basedir={self.programs}", f"--datadir={self.node_directory(SQL_NODE)}"]
+        return [self.program("mysqld"), "--no-defaults", *directories, "--user=root", "--secure-file-priv=NULL"]
 
     def launch(self, node_id: int) -> None:
         """Start a node's process."""
-        self.node_folder(node_id).mkdir(parents=True, exist_ok=True)
-        self.data_folder.mkdir(exist_ok=True)
-        with (self.folder / f"{node_id}.out").open("ab") as output:
+        self.node_directory(node_id).mkdir(parents=True, exist_ok=True)
+        self.data_directory.mkdir(exist_ok=True)
+        with (self.directory / f"{node_id}.out").open("ab") as output:
             self._running[node_id] = subprocess.Popen(
                 self.command(node_id),
                 stdout=output,
                 stderr=subprocess.STDOUT,
                 stdin=subprocess.DEVNULL,
-                cwd=self.node_folder(node_id),
+                cwd=self.node_directory(node_id),
                 start_new_session=True,
             )
 
@@ -210,19 +210,19 @@ class NdbCluster:
 
     def start(self) -> None:
         """Start all nodes for the first time, and wait until SQL is available."""
-        self.folder.mkdir(parents=True, exist_ok=True)
+        self.directory.mkdir(parents=True, exist_ok=True)
         self.config.write_text(self.config_text(), encoding="utf-8")
         self.launch(MANAGER)
         for node_id in self.data_node_ids:
             self.launch(node_id)
-        if not self.node_folder(SQL_NODE).exists():
-            self.node_folder(SQL_NODE).mkdir(parents=True)
+        if not self.node_directory(SQL_NODE).exists():
+            self.node_directory(SQL_NODE).mkdir(parents=True)
             subprocess.run([*self.mysqld(), "--initialize-insecure"], check=True, capture_output=True)
         self.wait_started()
         self.launch(SQL_NODE)
         self.wait_sql()
 
-    def look(self) -> Cluster:
+    def status(self) -> Cluster:
         """The cluster as its management server sees it."""
         return ask_cluster(self.addresses, 5)
 
@@ -232,8 +232,8 @@ class NdbCluster:
 
     def wait(self, condition: str, node_ids: Sequence[int] = (), timeout: float = 180) -> None:
         """Wait for a condition of ndb_cluster_info."""
-        _cluster, left = wait_for(self.look, condition, list(node_ids), timeout)
-        assert not left, f"{'; '.join(left)}: see {self.folder}"
+        _cluster, left = wait_for(self.status, condition, list(node_ids), timeout)
+        assert not left, f"{'; '.join(left)}: see {self.directory}"
 
     def connect(self, **options: Any) -> pymysql.Connection[Any]:
         """A PyMySQL connection as root over the socket."""
@@ -251,14 +251,14 @@ class NdbCluster:
             return ""
 
         missing = poll(ready, lambda error: not error, timeout)
-        assert not missing, f"no SQL node: {missing}: see {self.folder}"
+        assert not missing, f"no SQL node: {missing}: see {self.directory}"
 
 
-def unpack(archive: Path, folder: Path) -> Path:
+def unpack(archive: Path, directory: Path) -> Path:
     """Unpack the archive of NDB's binaries; returns the directory with bin/ and lib/."""
-    folder.mkdir(parents=True)
-    subprocess.run(["tar", "-xf", str(archive), "-C", str(folder), "--strip-components=1"], check=True)
-    return folder
+    directory.mkdir(parents=True)
+    subprocess.run(["tar", "-xf", str(archive), "-C", str(directory), "--strip-components=1"], check=True)
+    return directory
 
 
 def archive_path() -> Path:

@@ -43,18 +43,18 @@ def query(connection: Connection, sql: str) -> list[tuple[Any, ...]]:
         return list(cursor.fetchall())
 
 
-def make_account(connection: Connection, user: str, password: str, database: str) -> None:
+def create_account(connection: Connection, user: str, password: str, database: str) -> None:
     """Create the file systems' account for a database, with the privileges that they need."""
     query(connection, f"CREATE USER '{user}'@'%' IDENTIFIED WITH caching_sha2_password BY '{password}' REQUIRE SSL")
     query(connection, f"GRANT SELECT, INSERT, UPDATE, DELETE, DROP ON {database}.* TO '{user}'@'%'")
 
 
-def make_database(connection: Connection, database: str) -> None:
+def create_database(connection: Connection, database: str) -> None:
     """Create an empty database and select it on the connection."""
     query(connection, f"CREATE DATABASE {database}")
     connection.select_db(database)
-    made = query(connection, "SELECT COUNT(*) FROM information_schema.FILES WHERE TABLESPACE_NAME = 'ts_1'")
-    for sql in DISK_OBJECTS if not made[0][0] else ():
+    existing = query(connection, "SELECT COUNT(*) FROM information_schema.FILES WHERE TABLESPACE_NAME = 'ts_1'")
+    for sql in DISK_OBJECTS if not existing[0][0] else ():
         query(connection, sql)
 
 
@@ -81,7 +81,7 @@ def _create_table(name: str, table: dict[str, Any]) -> str:
 
 def final_by_hand(connection: Connection, database: str, deployments: int) -> None:
     """Create the final schema from `data/schema.yml`."""
-    make_database(connection, database)
+    create_database(connection, database)
     tables = yaml.safe_load(DATA.read_text(encoding="utf-8"))
     query(connection, "SET foreign_key_checks = 0")
     for name, table in tables.items():

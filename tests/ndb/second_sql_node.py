@@ -18,23 +18,23 @@ NODE = SQL_NODE + 1
 @contextmanager
 def second_sql_node(cluster: NdbCluster) -> Iterator[str]:
     """Run it with no data of an earlier one; yields the path of its socket."""
-    folder = cluster.node_folder(NODE)
-    socket = cluster.folder / "second.sock"
-    program = [cluster.program("mysqld"), "--no-defaults", f"--basedir={cluster.programs}", f"--datadir={folder}"]
+    directory = cluster.node_directory(NODE)
+    socket = cluster.directory / "second.sock"
+    program = [cluster.program("mysqld"), "--no-defaults", f"--basedir={cluster.programs}", f"--datadir={directory}"]
     program += ["--user=root", "--secure-file-priv=NULL"]
-    folder.mkdir()
+    directory.mkdir()
     subprocess.run([*program, "--initialize-insecure"], check=True, capture_output=True)
     server = [f"--ndb-connectstring={cluster.connectstring}", "--ndbcluster", f"--ndb-nodeid={NODE}"]
     server += [f"--socket={socket}", f"--port={free_port()}", f"--bind-address={HOST}", "--loose-mysqlx=OFF"]
-    files = [f"--pid-file={cluster.folder}/second.pid", f"--log-error={cluster.folder}/{NODE}.log"]
+    files = [f"--pid-file={cluster.directory}/second.pid", f"--log-error={cluster.directory}/{NODE}.log"]
     process = subprocess.Popen([*program, *server, *files, "--ndb-wait-setup=120"], start_new_session=True)
     try:
-        assert poll(lambda: _ready(str(socket)), bool, 120), f"no second SQL node: see {cluster.folder}/{NODE}.log"
+        assert poll(lambda: _ready(str(socket)), bool, 120), f"no second SQL node: see {cluster.directory}/{NODE}.log"
         yield str(socket)
     finally:
         process.kill()
         process.wait()
-        shutil.rmtree(folder)
+        shutil.rmtree(directory)
 
 
 def _ready(socket: str) -> bool:

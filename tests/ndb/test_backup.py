@@ -49,12 +49,12 @@ class Writer(threading.Thread):
     def __init__(self, ndb: NdbCluster) -> None:
         super().__init__(daemon=True)
         self._connection = ndb.connect(database=DATABASE)
-        self._over = threading.Event()
+        self._stopped = threading.Event()
         self.acknowledged: list[int] = []
 
     def run(self) -> None:
         number = 1000
-        while not self._over.is_set():
+        while not self._stopped.is_set():
             number += 1
             with self._connection.cursor() as cursor:
                 cursor.execute("UPDATE hdfs_users SET name = %s WHERE id = %s", (f"was last {number}", number - 1))
@@ -62,7 +62,7 @@ class Writer(threading.Thread):
             self.acknowledged.append(number)
 
     def stop(self) -> None:
-        self._over.set()
+        self._stopped.set()
         self.join()
         self._connection.close()
 
@@ -72,22 +72,22 @@ class Backup:
 
     def __init__(self, ndb: NdbCluster, number: int) -> None:
         self.number = number
-        self.folder = ndb.data_folder / "BACKUP" / f"BACKUP-{number}"
-        self.told = run_module(ndb_backup, connectstring=ndb.connectstring, id=number, login_socket=str(ndb.socket))
-        assert "failed" not in self.told, self.told
+        self.directory = ndb.data_directory / "BACKUP" / f"BACKUP-{number}"
+        self.result = run_module(ndb_backup, connectstring=ndb.connectstring, id=number, login_socket=str(ndb.socket))
+        assert "failed" not in self.result, self.result
 
     def run_ndb_restore(self, ndb: NdbCluster, **arguments: Any) -> dict[str, Any]:
         """Stage all parts, and run the module on them."""
-        staged = self.folder.parents[1] / "BACKUP" / "restore" / self.folder.name / "ndb"
-        for node_id in self.told["node_ids"]:
+        staged = self.directory.parents[1] / "BACKUP" / "restore" / self.directory.name / "ndb"
+        for node_id in self.result["node_ids"]:
             (staged / str(node_id)).mkdir(parents=True, exist_ok=True)
-            if not (link := staged / str(node_id) / self.folder.name).exists():
-                link.symlink_to(self.folder)
+            if not (link := staged / str(node_id) / self.directory.name).exists():
+                link.symlink_to(self.directory)
         return run_module(
             ndb_restore_part,
             id=self.number,
-            data_dir=str(self.folder.parents[1]),
-            files=[{"name": f"ndb/{node_id}/x", "size": 0, "sha256": ""} for node_id in self.told["node_ids"]],
+            data_dir=str(self.directory.parents[1]),
+            files=[{"name": f"ndb/{node_id}/x", "size": 0, "sha256": ""} for node_id in self.result["node_ids"]],
             program=ndb.program("ndb_restore"),
             connectstring=ndb.connectstring,
             **arguments,
@@ -95,9 +95,13 @@ class Backup:
 
     def restore(self, ndb: NdbCluster, prefix: str = "") -> None:
         """Do what the role backup does."""
-        given = {"databases": self.told["databases"], "tables": self.told["tables"], "login_socket": str(ndb.socket)}
-        made = run_module(ndb_tables, state="bare", prefix=prefix, **given)
-        assert "failed" not in made, made
+        given = {
+            "databases": self.result["databases"],
+            "tables": self.result["tables"],
+            "login_socket": str(ndb.socket),
+        }
+        created = run_module(ndb_tables, state="bare", prefix=prefix, **given)
+        assert "failed" not in created, created
         loaded = self.run_ndb_restore(ndb, state="loaded", databases=[DATABASE], prefix=prefix)
         assert "failed" not in loaded, loaded
         verified = run_module(ndb_tables, state="verified", prefix=prefix, **given)
@@ -110,7 +114,7 @@ class Backup:
     def check(self, ndb: NdbCluster, drill: bool = False) -> dict[str, Any]:
         """What is checked before a restore."""
         given = {"connectstring": ndb.connectstring, "login_socket": str(ndb.socket), "databases": [DATABASE]}
-        return run_module(ndb_restore_info, backup=self.told, deployments=2, drill=drill, **given)
+        return run_module(ndb_restore_info, backup=self.result, deployments=2, drill=drill, **given)
 
     def differences(self, ndb: NdbCluster, prefix: str = "") -> list[str]:
         """Tables that differ although they were not written to during the backup."""
@@ -120,7 +124,7 @@ class Backup:
         assert "failed" not in found, found
         return [
             table["name"]
-            for table in self.told["tables"]
+            for table in self.result["tables"]
             if not table["changed"]
             and found["tables"][f"{prefix}{DATABASE}.{table['name']}"]
             != {key: table[key] for key in ("rows", "checksum")}
@@ -145,9 +149,9 @@ def add_files(connection: Any) -> None:
 
 
 @contextmanager
-def running(programs: Path, folder: Path, data_nodes: int) -> Iterator[NdbCluster]:
+def running(programs: Path, directory: Path, data_nodes: int) -> Iterator[NdbCluster]:
     """A cluster with the whole schema."""
-    with NdbCluster(programs, folder, data_nodes) as cluster:
+    with NdbCluster(programs, directory, data_nodes) as cluster:
         cluster.start()
         process = start(str(cluster.socket), database=DATABASE, deployments=2)
         _out, error = process.communicate()
@@ -176,7 +180,7 @@ def written(source: NdbCluster) -> tuple[Backup, set[int]]:
     backup = Backup(source, 1797711166)
     writer.stop()
     assert len(writer.acknowledged) > len(before)
-    assert [table["name"] for table in backup.told["tables"] if table["changed"]] == ["hdfs_users"]
+    assert [table["name"] for table in backup.result["tables"] if table["changed"]] == ["hdfs_users"]
     return backup, before
 
 
@@ -185,12 +189,12 @@ def users(ndb: NdbCluster) -> set[int]:
         return {number for (number,) in query(connection, "SELECT id FROM hdfs_users")}
 
 
-def test_a_drill_restores_beside_the_rows_in_use(source: NdbCluster, written: tuple[Backup, set[int]]) -> None:
+def test_a_drill_restores_alongside_the_live_rows(source: NdbCluster, written: tuple[Backup, set[int]]) -> None:
     backup, _before = written
     now = users(source)
     backup.restore(source, DRILL)
     assert backup.differences(source, DRILL) == []
-    given = {"databases": backup.told["databases"], "login_socket": str(source.socket), "prefix": DRILL}
+    given = {"databases": backup.result["databases"], "login_socket": str(source.socket), "prefix": DRILL}
     assert run_module(ndb_tables, state="absent", **given)["changed"] is True
     assert run_module(ndb_tables, state="absent", **given)["changed"] is False
     assert users(source) == now
@@ -205,7 +209,7 @@ def test_the_trial_run_writes_no_row_and_fails_for_a_part_that_it_cannot_read(
     rehearsed = backup.run_ndb_restore(source, state="rehearsed")
     assert "failed" not in rehearsed, rehearsed
     assert min(before) not in users(source)
-    control = next(backup.folder.rglob("*.4.ctl"))
+    control = next(backup.directory.rglob("*.4.ctl"))
     hidden = control.rename(control.with_suffix(".hidden"))
     rehearsed = backup.run_ndb_restore(source, state="rehearsed")
     hidden.rename(control)
@@ -216,11 +220,11 @@ def test_a_table_that_was_written_to_fails_the_comparison_when_it_is_empty(
     source: NdbCluster, written: tuple[Backup, set[int]]
 ) -> None:
     backup, before = written
-    (table,) = [table for table in backup.told["tables"] if table["changed"]]
+    (table,) = [table for table in backup.result["tables"] if table["changed"]]
     assert len(before) - 10 < table["min_rows"] <= table["rows"] < table["max_rows"]
     assert table["rows"] <= len(users(source))
     assert table["max_rows"] - table["rows"] <= len(users(source) - before) + 10
-    given = {"databases": backup.told["databases"], "tables": [table], "login_socket": str(source.socket)}
+    given = {"databases": backup.result["databases"], "tables": [table], "login_socket": str(source.socket)}
     run_module(ndb_tables, state="bare", prefix=DRILL, **given)
     assert "hdfs_users has 0 rows instead of" in run_module(ndb_tables, state="verified", prefix=DRILL, **given)["msg"]
     run_module(ndb_tables, state="absent", prefix=DRILL, **given)
@@ -271,31 +275,33 @@ def test_a_data_node_needs_disk_space_for_its_share_of_the_rows(source: NdbClust
     assert "growth of its checkpoints" in without_checkpoints["msg"]
     assert "failed" not in with_checkpoints, with_checkpoints
     for node_id in source.data_node_ids:
-        size = sum(path.stat().st_size for path in backup.folder.rglob(f"*.{node_id}.Data"))
+        size = sum(path.stat().st_size for path in backup.directory.rglob(f"*.{node_id}.Data"))
         assert size < estimates[node_id] < 0.55 * memory[node_id].used
 
 
-def test_what_a_restore_would_drop_unsaved_is_named(source: NdbCluster, written: tuple[Backup, set[int]]) -> None:
+def test_data_that_a_restore_would_drop_without_a_backup_is_reported(
+    source: NdbCluster, written: tuple[Backup, set[int]]
+) -> None:
     backup, _before = written
     kinds = {"VIEW v": "AS SELECT 1", "TABLE t": "(id INT) ENGINE=InnoDB", "PROCEDURE p": "() SELECT 1"}
     with source.connect(database=DATABASE) as connection:
         for name, rest in kinds.items():
             query(connection, f"CREATE {name} {rest}")
-        found, in_a_drill = backup.check(source), backup.check(source, drill=True)
+        found, drill_result = backup.check(source), backup.check(source, drill=True)
         for name in kinds:
             query(connection, f"DROP {name}")
     assert f"InnoDB table {DATABASE}.t, procedure {DATABASE}.p, view {DATABASE}.v" in found["msg"]
-    assert f"{DATABASE}.hdfs_users" in in_a_drill["filled"]
+    assert f"{DATABASE}.hdfs_users" in drill_result["filled"]
 
 
-def test_the_count_of_schema_objects_is_close_below_what_ndb_needs(written: tuple[Backup, set[int]]) -> None:
+def test_the_count_of_schema_objects_is_just_below_what_ndb_needs(written: tuple[Backup, set[int]]) -> None:
     """`schema_limits` has the numbers that were counted in NDB."""
-    objects, attributes = schema_objects(table["create"] for table in written[0].told["tables"])
+    objects, attributes = schema_objects(table["create"] for table in written[0].result["tables"])
     assert 0.9 < objects / (77 + 102 + 4 + 5 * 2) <= 1
     assert 0.9 < attributes / (692 + 21 * 2) <= 1
 
 
-def test_it_is_restored_into_the_same_cluster(source: NdbCluster, written: tuple[Backup, set[int]]) -> None:
+def test_a_backup_is_restored_into_the_same_cluster(source: NdbCluster, written: tuple[Backup, set[int]]) -> None:
     backup, before = written
     backup.restore(source)
     assert backup.differences(source) == []
@@ -312,13 +318,13 @@ def compare_as_earlier_release(backup: Backup, source: NdbCluster, target: NdbCl
     tables = [
         {key: value for key, value in table.items() if key != "checksum_version"}
         | {"checksum": read_checksum(server, DATABASE, table["name"], LEGACY_VERSION)}
-        for table in backup.told["tables"]
+        for table in backup.result["tables"]
     ]
-    given = {"databases": backup.told["databases"], "tables": tables, "login_socket": str(target.socket)}
+    given = {"databases": backup.result["databases"], "tables": tables, "login_socket": str(target.socket)}
     return run_module(ndb_tables, state="verified", **given)
 
 
-def test_it_is_restored_into_twice_the_data_nodes_and_back(
+def test_a_backup_is_restored_into_twice_the_data_nodes_and_back(
     source: NdbCluster, written: tuple[Backup, set[int]], ndb_programs: Path, tmp_path: Path
 ) -> None:
     backup, before = written
@@ -335,13 +341,13 @@ def test_it_is_restored_into_twice_the_data_nodes_and_back(
             )
         second = Backup(cluster, 7)
     assert list(fragments) == [(4,)]
-    assert second.told["node_ids"] == [3, 4, 5, 6]
+    assert second.result["node_ids"] == [3, 4, 5, 6]
     second.restore(source)
     assert second.differences(source) == []
     assert before <= users(source)
 
 
-def test_what_cannot_be_backed_up_is_refused(source: NdbCluster) -> None:
+def test_unsupported_backups_are_rejected(source: NdbCluster) -> None:
     given = {"connectstring": source.connectstring, "login_socket": str(source.socket)}
     taken = run_module(ndb_backup, id=1797711166, **given)
     assert "file already exists" in taken["msg"]
@@ -360,7 +366,7 @@ def test_what_cannot_be_backed_up_is_refused(source: NdbCluster) -> None:
     source.wait_started()
 
 
-def test_a_backup_that_nobody_waits_for_is_ended_by_the_next(source: NdbCluster) -> None:
+def test_an_abandoned_backup_is_aborted_by_the_next(source: NdbCluster) -> None:
     with Management(source.addresses[0], 30) as manager:
         manager.do("start backup", {"completed": 1, "backupid": 20, "backuppoint": 0})
     ended = run_module(ndb_backup, state="aborted", id=20, connectstring=source.connectstring)

@@ -20,29 +20,29 @@ from ansible_collections.lambdafs.cluster.plugins.modules import hopsfs_format, 
 from tests.ndb import format_run
 from tests.ndb.cluster import HOST, NdbCluster
 from tests.ndb.modules import run_module
-from tests.ndb.schema_databases import Connection, make_account, query
+from tests.ndb.schema_databases import Connection, create_account, query
 from tests.ndb.schema_run import collection_scripts
 
 DATABASE = "formatted"
 USER, PASSWORD = "formatter", "correct-horse-battery"
 MARK = f"SELECT owner FROM {DATABASE}.lambdafs_schema_lock WHERE id = 2"  # noqa: S608
-# Empties tables, waits as long as there is a file `hold`, and stores an id, as Hadoop does; `said` is what it prints
+# Empties tables, waits as long as there is a file `hold`, and stores an id, as Hadoop does; `output` is what it prints
 HDFS = """#!{python}
 import os, sys, threading, uuid
 from pathlib import Path
 import pymysql
 
-folder = Path({folder!r})
-with (folder / "runs").open("a") as runs:
+directory = Path({directory!r})
+with (directory / "runs").open("a") as runs:
     runs.write(" ".join(sys.argv[1:]) + "\\n")
 with pymysql.connect(unix_socket={socket!r}, user="root", database={database!r}, autocommit=True) as connection:
     cursor = connection.cursor()
     cursor.execute("TRUNCATE TABLE hdfs_inodes")
     cursor.execute("DELETE FROM hdfs_variables")
-    (folder / "begun").touch()
-    while (folder / "hold").exists():
+    (directory / "begun").touch()
+    while (directory / "hold").exists():
         threading.Event().wait(0.05)
-    print((folder / "said").read_text() if (folder / "said").exists() else "INFO formatted for {password}")
+    print((directory / "output").read_text() if (directory / "output").exists() else "INFO formatted for {password}")
     cursor.execute("INSERT INTO hdfs_variables VALUES (4, %s)", [b"\\x16\\x28CID-" + str(uuid.uuid4()).encode()])
 """
 
@@ -51,21 +51,25 @@ with pymysql.connect(unix_socket={socket!r}, user="root", database={database!r},
 def sql(ndb: NdbCluster) -> Iterator[Connection]:
     with ndb.connect() as connection:
         migrate(Login(socket=str(ndb.socket)), collection_scripts(), Wanted(DATABASE, deployments=1), dry=False)
-        make_account(connection, USER, PASSWORD, DATABASE)
+        create_account(connection, USER, PASSWORD, DATABASE)
         yield connection
 
 
 class Driver:
     """A driver's files; the database has a newly created schema."""
 
-    def __init__(self, ndb: NdbCluster, folder: Path, name: str) -> None:
-        self.folder = folder
-        self.home = folder / name
+    def __init__(self, ndb: NdbCluster, directory: Path, name: str) -> None:
+        self.directory = directory
+        self.home = directory / name
         self.conf = self.home / "etc/hadoop"
         self.conf.mkdir(parents=True)
         (self.home / "bin").mkdir()
         text = HDFS.format(
-            python=sys.executable, folder=str(folder), socket=str(ndb.socket), database=DATABASE, password=PASSWORD
+            python=sys.executable,
+            directory=str(directory),
+            socket=str(ndb.socket),
+            database=DATABASE,
+            password=PASSWORD,
         )
         (self.home / "bin/hdfs").write_text(text, encoding="utf-8")
         (self.home / "bin/hdfs").chmod(0o755)
@@ -88,7 +92,7 @@ class Driver:
             "hadoop_home": str(self.home),
             "conf_dir": str(self.conf),
             "database": DATABASE,
-            "log_dir": str(self.folder),
+            "log_dir": str(self.directory),
             "lock_file": str(self.home / "lock"),
             "timeout": 120,
             **more,
@@ -101,12 +105,12 @@ class Driver:
     @property
     def runs(self) -> list[str]:
         """The arguments of each run of the program."""
-        path = self.folder / "runs"
+        path = self.directory / "runs"
         return path.read_text(encoding="utf-8").splitlines() if path.exists() else []
 
-    def wait_begun(self) -> None:
+    def wait_started(self) -> None:
         """Wait until the program has emptied the tables."""
-        assert poll((self.folder / "begun").exists, bool, 60)
+        assert poll((self.directory / "begun").exists, bool, 60)
 
 
 @pytest.fixture
@@ -158,10 +162,10 @@ def test_another_driver_does_not_format_again(ndb: NdbCluster, sql: Connection, 
     assert driver.runs == []
 
 
-def test_of_two_runs_on_two_drivers_one_formats(ndb: NdbCluster, driver: Driver, tmp_path: Path) -> None:
+def test_only_one_of_two_concurrent_drivers_formats(ndb: NdbCluster, driver: Driver, tmp_path: Path) -> None:
     (tmp_path / "hold").touch()
     first = format_run.start(**driver.arguments())
-    driver.wait_begun()
+    driver.wait_started()
     second = format_run.start(**Driver(ndb, tmp_path, "two").arguments(shared_with="λFS"))
     assert poll(lambda: len(list(tmp_path.glob("*/lock"))), lambda locks: locks == 2, 60) == 2
     (tmp_path / "hold").unlink()
@@ -169,13 +173,13 @@ def test_of_two_runs_on_two_drivers_one_formats(ndb: NdbCluster, driver: Driver,
     assert len(driver.runs) == 1
 
 
-def test_a_run_that_was_killed_is_done_again_after_its_program_has_ended(
+def test_a_killed_run_is_repeated_after_its_program_has_exited(
     ndb: NdbCluster, sql: Connection, driver: Driver, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(work, "LOCK_EXPIRY", 2.0)
     (tmp_path / "hold").touch()
     killed = format_run.start(**driver.arguments())
-    driver.wait_begun()
+    driver.wait_started()
     killed.kill()
     killed.communicate()
     found = info(ndb)
@@ -192,24 +196,24 @@ def test_a_run_that_was_killed_is_done_again_after_its_program_has_ended(
 def test_errors_in_the_output_fail_although_the_exit_code_is_0(
     ndb: NdbCluster, sql: Connection, driver: Driver, tmp_path: Path
 ) -> None:
-    said = "2022-01-01 ERROR ndb.ClusterjConnector: Table is full"
-    (tmp_path / "said").write_text(said, encoding="utf-8")
+    error_line = "2022-01-01 ERROR ndb.ClusterjConnector: Table is full"
+    (tmp_path / "output").write_text(error_line, encoding="utf-8")
     failed = driver.format()
     assert failed["failed"]
     assert (
-        f"its output contains 1 error lines ({said}); expected a formatted database and no error: read "
+        f"its output contains 1 error lines ({error_line}); expected a formatted database and no error: read "
         in failed["msg"]
     )
     assert info(ndb)["unfinished"]
 
-    (tmp_path / "said").unlink()
+    (tmp_path / "output").unlink()
     add_inodes(sql, "a", "b")
     assert "contains 3 inodes and an unfinished format" in driver.format()["msg"]
     query(sql, f"TRUNCATE TABLE {DATABASE}.hdfs_inodes")
     assert driver.format()["changed"] is True
 
 
-def test_what_is_formatted_is_formatted_again_when_confirmed_but_never_for_two_systems(
+def test_reformatting_needs_confirmation_and_is_never_done_for_two_systems(
     ndb: NdbCluster, sql: Connection, driver: Driver
 ) -> None:
     driver.format()
@@ -225,7 +229,7 @@ def test_what_is_formatted_is_formatted_again_when_confirmed_but_never_for_two_s
     assert len(driver.runs) == 2
 
 
-def test_a_file_of_another_database_or_with_a_wrong_password_stops_it(ndb: NdbCluster, driver: Driver) -> None:
+def test_a_config_with_another_database_or_a_wrong_password_is_rejected(ndb: NdbCluster, driver: Driver) -> None:
     driver.write_login(ndb, database="other")
     assert "names database other, expected formatted" in driver.format()["msg"]
     driver.write_login(ndb, password=PASSWORD[1:])
@@ -233,7 +237,7 @@ def test_a_file_of_another_database_or_with_a_wrong_password_stops_it(ndb: NdbCl
     assert driver.runs == []
 
 
-def test_a_database_without_schema_is_told(ndb: NdbCluster, sql: Connection, driver: Driver) -> None:
+def test_a_database_without_schema_is_reported(ndb: NdbCluster, sql: Connection, driver: Driver) -> None:
     query(sql, "CREATE DATABASE bare")
     query(sql, f"GRANT SELECT ON bare.* TO '{USER}'@'%'")
     driver.write_login(ndb, database="bare")

@@ -28,14 +28,14 @@ def configure(ndb: NdbCluster, **changes: Any) -> dict[str, Any]:
 
 
 @pytest.fixture
-def taken_over(ndb: NdbCluster) -> Iterator[None]:
+def configured(ndb: NdbCluster) -> Iterator[None]:
     """The cluster runs with the module's configuration, before and after the test."""
     configure(ndb, reload=True)
     yield
     assert "failed" not in configure(ndb, reload=True)
 
 
-def test_nodes_and_their_states_are_told(ndb: NdbCluster) -> None:
+def test_nodes_and_their_states_are_reported(ndb: NdbCluster) -> None:
     found = run_module(ndb_cluster_info, connectstring=ndb.connectstring, wait_for="started", generations=True)
     states = {node["id"]: node["state"] for node in found["nodes"] if node["connected"]}
     assert states == {1: "connected", 3: "started", 4: "started", 145: "connected"}
@@ -44,31 +44,31 @@ def test_nodes_and_their_states_are_told(ndb: NdbCluster) -> None:
     assert {node["config_generation"] for node in found["nodes"] if node["kind"] == "datanode"} != {None}
 
 
-def test_a_condition_that_is_not_met_in_time_is_told(ndb: NdbCluster) -> None:
+def test_a_condition_that_times_out_is_reported(ndb: NdbCluster) -> None:
     found = run_module(
         ndb_cluster_info, connectstring=ndb.connectstring, wait_for="connected", node_ids=[146], timeout=0.2
     )
     assert found["msg"] == "after 0.2 s: node 146 is no_contact, expected connected"
 
 
-def test_refusals_come_in_the_words_of_the_server(ndb: NdbCluster, management: Management) -> None:
+def test_errors_quote_the_server(ndb: NdbCluster, management: Management) -> None:
     with pytest.raises(ManagementError, match="node already in nodegroup"):
         management.create_node_group(ndb.data_node_ids)
     with pytest.raises(ManagementError, match="Could not load configuration from"):
-        management.reload_config(str(ndb.folder / "no-such-file"))
+        management.reload_config(str(ndb.directory / "no-such-file"))
     with pytest.raises(ManagementError, match="Nodeid 9 does not exist"):
         management.configuration(9)
 
 
-@pytest.mark.usefixtures("taken_over")
-def test_what_runs_already_is_no_change(ndb: NdbCluster) -> None:
+@pytest.mark.usefixtures("configured")
+def test_the_running_configuration_is_no_change(ndb: NdbCluster) -> None:
     found = configure(ndb, reload=True)
     assert (found["changed"], found["changes"], found["restart"]) == (False, [], "none")
     assert found["newcomers"] == []
 
 
-@pytest.mark.usefixtures("taken_over")
-def test_a_changed_parameter_is_taken_over_and_names_the_nodes_to_restart(
+@pytest.mark.usefixtures("configured")
+def test_a_changed_parameter_is_applied_and_the_nodes_to_restart_are_reported(
     ndb: NdbCluster, management: Management
 ) -> None:
     generation = management.generation()
@@ -81,15 +81,15 @@ def test_a_changed_parameter_is_taken_over_and_names_the_nodes_to_restart(
     assert (found["restart"], found["reloaded"]) == ("node", True)
     assert [(change["name"], change["node_ids"]) for change in found["changes"]] == [("LongMessageBuffer", [3, 4])]
     assert management.generation() == generation + 1
-    view = ndb.look().view
+    view = ndb.status().view
     assert view is not None
     assert ask_configurations(view, 30).outdated == [3, 4]
     assert configure(ndb, **arguments)["changed"] is False
 
 
-@pytest.mark.usefixtures("taken_over")
+@pytest.mark.usefixtures("configured")
 @pytest.mark.parametrize(
-    ("changes", "said"),
+    ("changes", "message"),
     [
         ({"replicas": 1}, "1 replicas requested but the cluster was created with 2, expected 2"),
         ({"replicas": 3}, "2 data nodes found, expected a multiple of 3 replicas"),
@@ -108,18 +108,18 @@ def test_a_changed_parameter_is_taken_over_and_names_the_nodes_to_restart(
         ({"resize_to_mib": 512}, "available on the new instance type of 512 MiB"),
     ],
 )
-def test_what_the_cluster_cannot_take_is_refused_before_any_change(
-    ndb: NdbCluster, changes: dict[str, Any], said: str
+def test_unsupported_changes_are_rejected_before_any_change(
+    ndb: NdbCluster, changes: dict[str, Any], message: str
 ) -> None:
     before = ndb.config.read_text(encoding="utf-8")
     extra = {"parameters": {**ndb.parameters, **changes["parameters"]}} if "parameters" in changes else changes
     found = configure(ndb, **extra, reload=True)
     assert found["failed"]
-    assert re.search(said, found["msg"]), found["msg"]
+    assert re.search(message, found["msg"]), found["msg"]
     assert ndb.config.read_text(encoding="utf-8") == before
 
 
-@pytest.mark.usefixtures("taken_over")
+@pytest.mark.usefixtures("configured")
 def test_a_rollback_restores_what_the_data_nodes_run_with_and_keeps_added_nodes(ndb: NdbCluster) -> None:
     sql_node = {"name": "added", "id": 146, "kind": "sql", "host": "127.0.9.98"}
     nodes = [*ndb.nodes(), sql_node]
@@ -134,8 +134,8 @@ def test_a_rollback_restores_what_the_data_nodes_run_with_and_keeps_added_nodes(
     assert configure(ndb, nodes=nodes, reload=True)["changes"] == []
 
 
-@pytest.mark.usefixtures("taken_over")
-def test_nodes_that_leave_or_move_are_refused(ndb: NdbCluster) -> None:
+@pytest.mark.usefixtures("configured")
+def test_removed_or_moved_nodes_are_rejected(ndb: NdbCluster) -> None:
     nodes = ndb.nodes()
     moved = [{**node, "host": "127.0.9.99"} if node["id"] == 4 else node for node in nodes]
     refused = configure(ndb, nodes=moved)
@@ -147,7 +147,7 @@ def test_nodes_that_leave_or_move_are_refused(ndb: NdbCluster) -> None:
     assert "expected data node 3, 4 as well" in configure(ndb, nodes=fewer)["msg"]
 
 
-def test_a_first_configuration_is_checked_with_and_without_the_program(ndb: NdbCluster, tmp_path: Path) -> None:
+def test_a_first_configuration_is_checked_with_and_without_the_binary(ndb: NdbCluster, tmp_path: Path) -> None:
     fresh = {"path": str(tmp_path / "config.ini"), "config_dir": str(tmp_path), "port": 1}
     planned = configure(ndb, **fresh, program="", _ansible_check_mode=True)
     assert (planned["changed"], planned["restart"]) == (True, "none")
@@ -156,11 +156,11 @@ def test_a_first_configuration_is_checked_with_and_without_the_program(ndb: NdbC
     assert configure(ndb, **fresh)["changed"] is False
 
 
-@pytest.mark.usefixtures("taken_over")
+@pytest.mark.usefixtures("configured")
 def test_a_manager_that_lost_its_disk_gets_the_clusters_configuration_back(ndb: NdbCluster) -> None:
     kept = configure(ndb, reload=True)["content"]
     ndb.kill(MANAGER)
-    shutil.rmtree(ndb.node_folder(MANAGER))
+    shutil.rmtree(ndb.node_directory(MANAGER))
     ndb.config.unlink()
     with_data = {"data_node_ids": ndb.data_node_ids}
     refused = configure(ndb, **with_data)

@@ -39,13 +39,13 @@ class Writer(threading.Thread):
     def __init__(self, ndb: NdbCluster) -> None:
         super().__init__(daemon=True)
         self._ndb = ndb
-        self._over = threading.Event()
+        self._stopped = threading.Event()
         self.acknowledged: list[int] = []
         self._connection: Any = None
 
     def run(self) -> None:
         number = 0
-        while not self._over.is_set():
+        while not self._stopped.is_set():
             number += 1
             try:
                 if self._connection is None:
@@ -56,10 +56,10 @@ class Writer(threading.Thread):
             except pymysql.Error as error:
                 if error.args[0] in LOST:
                     self._connection = None
-                self._over.wait(0.2)
+                self._stopped.wait(0.2)
 
     def stop(self) -> None:
-        self._over.set()
+        self._stopped.set()
         self.join()
 
 
@@ -80,7 +80,7 @@ def configure(ndb: NdbCluster) -> dict[str, Any]:
 
 
 def outdated(ndb: NdbCluster) -> list[int]:
-    view = ndb.look().view
+    view = ndb.status().view
     assert view is not None
     return list(ask_configurations(view, 30).outdated)
 

@@ -21,7 +21,7 @@ def change(socket: str, **options: Any) -> dict[str, Any]:
     return run_module(ndb_sql_password, login_socket=socket, name=NAME, **options)
 
 
-def takes(socket: str, password: str) -> bool:
+def accepts(socket: str, password: str) -> bool:
     """Whether the SQL node accepts this password for the account."""
     try:
         pymysql.connect(unix_socket=socket, user=NAME, password=password).close()
@@ -41,23 +41,25 @@ def account(ndb: NdbCluster) -> Iterator[str]:
         cursor.execute(f"DROP USER {NAME}@'%'")
 
 
-def test_both_passwords_are_valid_on_every_sql_node_until_the_old_one_ends(ndb: NdbCluster, account: str) -> None:
+def test_both_passwords_are_valid_on_every_sql_node_until_the_old_one_is_discarded(
+    ndb: NdbCluster, account: str
+) -> None:
     with second_sql_node(ndb) as second:
-        assert takes(second, "old")
+        assert accepts(second, "old")
         planned = change(account, password="new", salt=SALT, _ansible_check_mode=True)  # noqa: S106 - of a test
-        assert (planned["changed"], planned["is_current"], takes(account, "new")) == (True, False, False)
-        made = change(account, password="new", salt=SALT)  # noqa: S106
-        assert (made["changed"], made["old_valid"]) == (True, False)
-        assert [takes(socket, word) for socket in (account, second) for word in ("old", "new")] == [True] * 4
+        assert (planned["changed"], planned["is_current"], accepts(account, "new")) == (True, False, False)
+        changed = change(account, password="new", salt=SALT)  # noqa: S106
+        assert (changed["changed"], changed["old_valid"]) == (True, False)
+        assert [accepts(socket, word) for socket in (account, second) for word in ("old", "new")] == [True] * 4
         # The other node has nothing to do, and a second run must not forget the old password
         assert not change(second, password="new", salt=SALT)["changed"]  # noqa: S106
         again = change(account, password="new", salt=SALT)  # noqa: S106
         assert (again["changed"], again["is_current"], again["old_valid"]) == (False, True, True)
         assert change(account, discard_old=True)["changed"]
-        assert [takes(socket, "old") for socket in (account, second)] == [False, False]
-        assert [takes(socket, "new") for socket in (account, second)] == [True, True]
+        assert [accepts(socket, "old") for socket in (account, second)] == [False, False]
+        assert [accepts(socket, "new") for socket in (account, second)] == [True, True]
         assert not change(account, discard_old=True)["changed"]
 
 
-def test_an_account_that_does_not_exist_is_left_alone(ndb: NdbCluster) -> None:
+def test_a_missing_account_is_not_created(ndb: NdbCluster) -> None:
     assert change(str(ndb.socket), password="new", salt=SALT)["exists"] is False  # noqa: S106

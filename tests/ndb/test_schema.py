@@ -32,20 +32,13 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import po
 
 from tests.ndb import schema_rows, schema_run
 from tests.ndb.cluster import HOST, SQL_NODE, NdbCluster
-from tests.ndb.schema_databases import (
-    Connection,
-    final_by_hand,
-    make_database,
-    query,
-    structure,
-    upgrade_by_hand,
-)
+from tests.ndb.schema_databases import Connection, create_database, final_by_hand, query, structure, upgrade_by_hand
 from tests.ndb.second_sql_node import second_sql_node
 
 SCRIPTS = schema_run.collection_scripts()
 VERSIONS = [str(step.version) for step in SCRIPTS.steps]
 FINAL = VERSIONS[-1]
-MADE = "made"
+SHARED = "shared"
 EXPIRY = 1.5
 LOST = frozenset({name for step in SCRIPTS.steps for one in step.statements if one.loses_rows for name in one.names})
 
@@ -62,9 +55,9 @@ def sql(ndb: NdbCluster) -> Iterator[Connection]:
 
 
 @pytest.fixture(scope="module")
-def made(login: Login) -> Outcome:
+def baseline(login: Login) -> Outcome:
     """The database of the tests that need no other one, with the tables of 20 deployments."""
-    return migrate(login, SCRIPTS, Wanted(MADE, 20), dry=False)
+    return migrate(login, SCRIPTS, Wanted(SHARED, 20), dry=False)
 
 
 @pytest.fixture
@@ -95,23 +88,23 @@ def assert_final(login: Login, sql: Connection, database: str, deployments: int 
     assert query(sql, f"SELECT owner FROM `{database}`.lambdafs_schema_lock") == [("",)]  # noqa: S608
 
 
-def test_the_baseline_is_what_the_data_says(made: Outcome, sql: Connection, database: str) -> None:
-    assert sum(one.startswith("CREATE TABLE ") for one in made.statements) == 105 + 2
+def test_the_baseline_matches_the_reference_schema(baseline: Outcome, sql: Connection, database: str) -> None:
+    assert sum(one.startswith("CREATE TABLE ") for one in baseline.statements) == 105 + 2
     final_by_hand(sql, database, 20)
-    ours, by_hand = structure(sql, MADE), structure(sql, database)
+    ours, by_hand = structure(sql, SHARED), structure(sql, database)
     assert len(by_hand["TABLES"]) == 105
     for view, rows in by_hand.items():
         assert ours[view] ^ rows == set(), view
-    assert query(sql, f"SELECT COUNT(*) FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = '{MADE}'") == [(0,)]  # noqa: S608
+    assert query(sql, f"SELECT COUNT(*) FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = '{SHARED}'") == [(0,)]  # noqa: S608
 
 
-def test_a_rerun_sends_one_query(made: Outcome, login: Login, sql: Connection) -> None:
-    assert made.statements
+def test_a_rerun_sends_one_query(baseline: Outcome, login: Login, sql: Connection) -> None:
+    assert baseline.statements
     query(sql, "SET GLOBAL log_output = 'TABLE'")
     query(sql, "TRUNCATE TABLE mysql.general_log")
     query(sql, "SET GLOBAL general_log = ON")
     try:
-        outcome = migrate(login, SCRIPTS, Wanted(MADE, 20), dry=False)
+        outcome = migrate(login, SCRIPTS, Wanted(SHARED, 20), dry=False)
     finally:
         query(sql, "SET GLOBAL general_log = OFF")
     own = query(sql, "SELECT CONNECTION_ID()")[0][0]
@@ -131,51 +124,51 @@ def test_a_dry_run_changes_nothing(login: Login, sql: Connection, database: str)
     assert query(sql, f"SHOW DATABASES LIKE '{database}'") == []
 
 
-def test_deployments_come_and_go(made: Outcome, login: Login, sql: Connection) -> None:
-    assert made.plan.version is None
-    grown = migrate(login, SCRIPTS, Wanted(MADE, 22), dry=False)
+def test_deployments_are_added_and_removed(baseline: Outcome, login: Login, sql: Connection) -> None:
+    assert baseline.plan.version is None
+    grown = migrate(login, SCRIPTS, Wanted(SHARED, 22), dry=False)
     assert len(grown.statements) == 4
-    assert_final(login, sql, MADE, 22)
-    kept = migrate(login, SCRIPTS, Wanted(MADE, 20), dry=False)
+    assert_final(login, sql, SHARED, 22)
+    kept = migrate(login, SCRIPTS, Wanted(SHARED, 20), dry=False)
     assert kept.statements == []
     assert len(kept.plan.surplus) == 4
-    query(sql, f"INSERT INTO {MADE}.invalidations_deployment21 VALUES (1, 1, 1, 1, 1)")  # noqa: S608
+    query(sql, f"INSERT INTO {SHARED}.invalidations_deployment21 VALUES (1, 1, 1, 1, 1)")  # noqa: S608
     with pytest.raises(Refused, match=r"^invalidations_deployment21 would lose rows"):
-        migrate(login, SCRIPTS, Wanted(MADE, 20, prune=True), dry=False)
-    assert plan(login, MADE, 20).surplus == kept.plan.surplus
+        migrate(login, SCRIPTS, Wanted(SHARED, 20, prune=True), dry=False)
+    assert plan(login, SHARED, 20).surplus == kept.plan.surplus
     confirmed = frozenset({"invalidations_deployment21"})
-    pruned = migrate(login, SCRIPTS, Wanted(MADE, 20, prune=True, confirm_loss=confirmed), dry=False)
+    pruned = migrate(login, SCRIPTS, Wanted(SHARED, 20, prune=True, confirm_loss=confirmed), dry=False)
     assert len(pruned.statements) == 4
-    assert plan(login, MADE, 20).surplus == ()
+    assert plan(login, SHARED, 20).surplus == ()
 
 
-def test_drift_is_named_table_by_table(made: Outcome, login: Login, sql: Connection) -> None:
-    assert made.plan.drift == {}
-    query(sql, f"ALTER TABLE {MADE}.hdfs_inodes DROP INDEX pidex")
-    query(sql, f"ALTER TABLE {MADE}.hdfs_leases MODIFY COLUMN count BIGINT NOT NULL DEFAULT 0")
-    query(sql, f"ALTER TABLE {MADE}.write_acks_deployment3 ADD COLUMN more INT")
+def test_drift_is_reported_per_table(baseline: Outcome, login: Login, sql: Connection) -> None:
+    assert baseline.plan.drift == {}
+    query(sql, f"ALTER TABLE {SHARED}.hdfs_inodes DROP INDEX pidex")
+    query(sql, f"ALTER TABLE {SHARED}.hdfs_leases MODIFY COLUMN count BIGINT NOT NULL DEFAULT 0")
+    query(sql, f"ALTER TABLE {SHARED}.write_acks_deployment3 ADD COLUMN more INT")
     expected = {
         "hdfs_inodes": ["index pidex is missing, expected (parent_id)"],
         "hdfs_leases": ["column count is bigint not null default '0', expected count int not null default '0'"],
         "write_acks_deployment3": ["column more is not part of the schema"],
     }
     with pytest.raises(Refused, match=r"index pidex is missing.*column count is bigint.*column more is not part"):
-        migrate(login, SCRIPTS, Wanted(MADE, 20), dry=False)
-    assert migrate(login, SCRIPTS, Wanted(MADE, 20, accept_drift=True), dry=False).plan.drift == expected
-    report = read_report(login, SCRIPTS, MADE, 20, count_rows=True)
+        migrate(login, SCRIPTS, Wanted(SHARED, 20), dry=False)
+    assert migrate(login, SCRIPTS, Wanted(SHARED, 20, accept_drift=True), dry=False).plan.drift == expected
+    report = read_report(login, SCRIPTS, SHARED, 20, count_rows=True)
     assert report.drift == expected
     assert not report.current
-    query(sql, f"ALTER TABLE {MADE}.hdfs_inodes ADD INDEX pidex (parent_id)")
-    query(sql, f"ALTER TABLE {MADE}.hdfs_leases MODIFY COLUMN count INT NOT NULL DEFAULT 0")
-    query(sql, f"ALTER TABLE {MADE}.write_acks_deployment3 DROP COLUMN more")
-    assert_final(login, sql, MADE, 20)
+    query(sql, f"ALTER TABLE {SHARED}.hdfs_inodes ADD INDEX pidex (parent_id)")
+    query(sql, f"ALTER TABLE {SHARED}.hdfs_leases MODIFY COLUMN count INT NOT NULL DEFAULT 0")
+    query(sql, f"ALTER TABLE {SHARED}.write_acks_deployment3 DROP COLUMN more")
+    assert_final(login, sql, SHARED, 20)
 
 
-def test_info_tells_engine_fragments_and_rows(made: Outcome, login: Login, sql: Connection) -> None:
-    assert made.statements is not None
-    query(sql, f"INSERT INTO {MADE}.hdfs_variables VALUES (1, 'a'), (2, 'b')")  # noqa: S608
-    report = read_report(login, SCRIPTS, MADE, 20, count_rows=True)
-    query(sql, f"TRUNCATE TABLE {MADE}.hdfs_variables")
+def test_info_reports_engine_fragments_and_rows(baseline: Outcome, login: Login, sql: Connection) -> None:
+    assert baseline.statements is not None
+    query(sql, f"INSERT INTO {SHARED}.hdfs_variables VALUES (1, 'a'), (2, 'b')")  # noqa: S608
+    report = read_report(login, SCRIPTS, SHARED, 20, count_rows=True)
+    query(sql, f"TRUNCATE TABLE {SHARED}.hdfs_variables")
     assert (report.version, report.current, report.missing, report.lock) == (FINAL, True, [], "")
     assert len(report.tables) == 105
     assert {table["engine"] for table in report.tables} == {"ndbcluster"}
@@ -183,24 +176,24 @@ def test_info_tells_engine_fragments_and_rows(made: Outcome, login: Login, sql: 
     assert {table["name"]: table["rows"] for table in report.tables if table["rows"]} == {"hdfs_variables": 2}
 
 
-def test_a_row_goes_through_the_sql_node_over_tls(made: Outcome, ndb: NdbCluster, sql: Connection) -> None:
-    assert made.statements is not None
+def test_a_row_goes_through_the_sql_node_over_tls(baseline: Outcome, ndb: NdbCluster, sql: Connection) -> None:
+    assert baseline.statements is not None
     query(sql, "CREATE USER prober@'%' IDENTIFIED BY 'pr0be' REQUIRE SSL")
-    query(sql, f"GRANT SELECT, INSERT, UPDATE, DELETE ON {MADE}.* TO prober@'%'")
+    query(sql, f"GRANT SELECT, INSERT, UPDATE, DELETE ON {SHARED}.* TO prober@'%'")
     prober = Login(host=HOST, port=ndb.sql_port, user="prober", password="pr0be")  # noqa: S106
     with pytest.raises(ProbeFailed, match=r"SELECT command denied .* 'memoryusage'; expected SELECT on ndbinfo"):
-        probe(prober, MADE, 10)
+        probe(prober, SHARED, 10)
     query(sql, "GRANT SELECT ON ndbinfo.* TO prober@'%'")
-    assert probe(prober, MADE, 10).cipher
-    assert query(sql, f"SELECT COUNT(*) FROM {MADE}.hdfs_path_memcached") == [(0,)]  # noqa: S608
+    assert probe(prober, SHARED, 10).cipher
+    assert query(sql, f"SELECT COUNT(*) FROM {SHARED}.hdfs_path_memcached") == [(0,)]  # noqa: S608
     with pytest.raises(SqlError, match=r"error 1045: Access denied for user 'prober'"):
-        probe(Login(host=HOST, port=ndb.sql_port, user="prober", password="wrong"), MADE, 10)  # noqa: S106
+        probe(Login(host=HOST, port=ndb.sql_port, user="prober", password="wrong"), SHARED, 10)  # noqa: S106
     query(sql, "DROP USER prober@'%'")
 
 
 def test_every_version_is_recognised_and_upgraded_with_its_rows(login: Login, sql: Connection, database: str) -> None:
     """A database that went through all versions by hand; it is adopted on the way, with a row in every table."""
-    make_database(sql, database)
+    create_database(sql, database)
     for version in VERSIONS[: VERSIONS.index("2.8.2.5") + 1]:
         upgrade_by_hand(sql, version)
         found = plan(login, database, 1)
@@ -220,13 +213,13 @@ def test_every_version_is_recognised_and_upgraded_with_its_rows(login: Login, sq
     assert history[1:] == [(version, "SQL") for version in VERSIONS[5:]]
 
 
-def test_the_oldest_version_is_upgraded_through_kills(login: Login, sql: Connection, database: str) -> None:
+def test_the_oldest_version_is_upgraded_despite_kills(login: Login, sql: Connection, database: str) -> None:
     """From 2.8.2.1, with a row in every table, killed at random moments: all remaining tables keep their rows."""
-    make_database(sql, database)
+    create_database(sql, database)
     upgrade_by_hand(sql, VERSIONS[0])
     rows = schema_rows.fill(sql, database)
     query(sql, f"INSERT INTO `{database}`.yarn_price_multiplicator VALUES ('VARIABLE', 2)")  # noqa: S608
-    finish_through_kills(login, database, seed=1, confirm_loss=sorted(LOST))
+    finish_despite_kills(login, database, seed=1, confirm_loss=sorted(LOST))
     assert_final(login, sql, database, deployments=2)
     after = schema_rows.read(sql, database)
     assert schema_rows.kept(rows, after, {*LOST, "hdfs_variables", "yarn_price_multiplicator"}) == []
@@ -234,12 +227,12 @@ def test_the_oldest_version_is_upgraded_through_kills(login: Login, sql: Connect
     assert prices == [("GENERAL",), ("seven",)]
 
 
-def test_the_baseline_is_made_through_kills(login: Login, sql: Connection, database: str) -> None:
-    finish_through_kills(login, database, seed=2, confirm_loss=[])
+def test_the_baseline_is_created_despite_kills(login: Login, sql: Connection, database: str) -> None:
+    finish_despite_kills(login, database, seed=2, confirm_loss=[])
     assert_final(login, sql, database, deployments=2)
 
 
-def finish_through_kills(login: Login, database: str, seed: int, confirm_loss: list[str]) -> None:
+def finish_despite_kills(login: Login, database: str, seed: int, confirm_loss: list[str]) -> None:
     """Rerun, killing each run a little later than the last, until one finishes; then grow by one.
 
     A run that is killed between its last change and releasing the lock leaves it to the next that changes something.

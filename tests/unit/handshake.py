@@ -5,7 +5,7 @@ from __future__ import annotations
 import ssl
 
 
-def shake_hands(server: ssl.SSLContext, client: ssl.SSLContext, name: str) -> None:
+def run_handshake(server: ssl.SSLContext, client: ssl.SSLContext, name: str) -> None:
     """Run a TLS handshake between a client and a server in memory."""
     to_server, to_client = ssl.MemoryBIO(), ssl.MemoryBIO()
     sides = [

@@ -21,7 +21,7 @@ def load(path):
 
 
 def files(directory, name):
-    """The task files that a name stands for: all of a role where it is a template."""
+    """The task files that a name refers to; all of the role's if it is a template."""
     found = sorted(directory.glob("*.yml")) if "{{" in name else [directory / name]
     return [path for path in found if path.exists()]
 

@@ -16,8 +16,8 @@ LINK = re.compile(r"\]\((?!https?://)([^)#]*)(?:#([^)]*))?\)")
 HEADING = re.compile(r"^#+ (.+)$", re.MULTILINE)
 CODE = re.compile(r"```.*?```|`[^`\n]+`", re.DOTALL)
 # Directories that contain a role's own files have other names; `*`, `<` and `…` stand for parts of a name
-FOLDERS = {path.parts[0] for path in project_files() if path.parent.name} - {"meta"}
-PATH = re.compile(rf"(?<![\w./<>$~:-])(?:{'|'.join(map(re.escape, sorted(FOLDERS)))})/(?:[\w.-]+/?)*+(?![*<…{{])")
+DIRECTORIES = {path.parts[0] for path in project_files() if path.parent.name} - {"meta"}
+PATH = re.compile(rf"(?<![\w./<>$~:-])(?:{'|'.join(map(re.escape, sorted(DIRECTORIES)))})/(?:[\w.-]+/?)*+(?![*<…{{])")
 TAGS = re.compile(r"--(?:skip-)?tags[ =]([\w,]+)")
 VARIABLE = re.compile(r"(?<![\w./<-])(?:[a-z]+_)+[a-z\d]+\b(?![\w/(<*…-]|\.\w)")
 TARGET = re.compile(r"\bmake ([a-z][a-z\d-]*)")
@@ -64,7 +64,7 @@ def test_the_page_of_tags_lists_them_all() -> None:
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
-def test_links_lead_somewhere(page: Path) -> None:
+def test_link_targets_exist(page: Path) -> None:
     missing = []
     for target, anchor in LINK.findall(text_of(page)):
         path = (page.parent / target).resolve() if target else page
@@ -74,7 +74,7 @@ def test_links_lead_somewhere(page: Path) -> None:
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
-def test_what_code_names_exists(page: Path, words: set[str]) -> None:
+def test_names_in_code_spans_exist(page: Path, words: set[str]) -> None:
     code = "\n".join(CODE.findall(text_of(page)))
     missing = {name for name in PATH.findall(code) if not (ROOT / name).exists()}
     missing |= {tag for given in TAGS.findall(code) for tag in given.split(",")} - tags_of_playbooks()
@@ -90,11 +90,11 @@ def test_entry_points_exist(page: Path) -> None:
     assert [name for name in named if not (page.parent / "tasks" / f"{name}.yml").exists()] == []
 
 
-def test_messages_that_are_explained_are_said() -> None:
+def test_documented_messages_exist_in_the_sources() -> None:
     page = text_of(ROOT / "docs" / "troubleshooting.md")
     explained = re.findall(r"^\| `([^`]+)` \|", page.partition("From SSH itself")[0], re.MULTILINE)
     assert len(explained) > 5
     files = [path for path in project_files() if path.parts[0] in ("plugins", "roles", "playbooks")]
-    said = " ".join((ROOT / path).read_text(encoding="utf-8") for path in files)
+    sources = " ".join((ROOT / path).read_text(encoding="utf-8") for path in files)
     parts = [part.strip("; ") for message in explained for part in message.split("…")]
-    assert [part for part in parts if part not in said] == []
+    assert [part for part in parts if part not in sources] == []

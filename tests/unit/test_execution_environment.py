@@ -42,7 +42,7 @@ def test_introspection_finds_what_the_collection_needs() -> None:
     assert {"openssh-clients", "git-core", "helm", "unzip", "zstd"} <= {line.split()[0] for line in found["system"]}
 
 
-def test_a_build_context_is_made(tmp_path: Path) -> None:
+def test_a_build_context_is_created(tmp_path: Path) -> None:
     ansible_builder("create", "--context", str(tmp_path))
     steps = (tmp_path / "Containerfile").read_text(encoding="utf-8")
     assert f'EE_BASE_IMAGE="{DEFINITION["images"]["base_image"]["name"]}"' in steps
@@ -62,7 +62,7 @@ def test_ansible_core_is_the_one_locked_for_the_python_of_the_image() -> None:
     assert DEFINITION["dependencies"]["ansible_core"]["package_pip"] == f"ansible-core{locked.specifier}"
 
 
-def test_pip_is_held_to_the_locked_versions(tmp_path: Path) -> None:
+def test_pip_is_constrained_to_the_locked_versions(tmp_path: Path) -> None:
     command = next(step for step in DEFINITION["additional_build_steps"]["prepend_builder"] if "sed" in step)
     (tmp_path / "requirements.txt").write_text(LOCK, encoding="utf-8")
     subprocess.run(["sh", "-c", command.removeprefix("RUN ").replace("/tmp/", f"{tmp_path}/")], check=True)

@@ -133,13 +133,13 @@ def test_a_resize_fails_when_it_cannot_check_a_data_node(tmp_path, changed, unre
         ("fragments/old_password", "Discard the old database password, if any", "discard the old password"),
     ],
 )
-def test_a_step_refuses_without_its_check(tmp_path: Path, playbook: str, name: str, refusal: str) -> None:
+def test_a_step_fails_without_its_check(tmp_path: Path, playbook: str, name: str, refusal: str) -> None:
     inventory = write_inventory(tmp_path, _GROUPS, unreachable=["manager", "data0", "data1", "driver"])
     code, output = play(plays_of(tmp_path, playbook, name), inventory, "-e", "lambdafs_index=0 confirm_format=lambdafs")
     assert (code != 0, f"Refusing to {refusal}:" in output, "UNREACHABLE" in output) == (True, True, False), output
 
 
-def test_teardown_cannot_start_behind_its_confirmation(tmp_path: Path) -> None:
+def test_teardown_cannot_start_after_its_confirmation_task(tmp_path: Path) -> None:
     inventory = write_inventory(tmp_path, {})
     code, output = play("playbooks/teardown.yml", inventory, "--start-at-task", "Remove the deployment")
     assert (code != 0, "Refusing to remove the deployment" in output) == (True, True), output

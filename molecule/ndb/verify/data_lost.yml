@@ -59,4 +59,4 @@
   gather_facts: false
   tasks:
     - name: Check that nothing was lost
-      ansible.builtin.include_tasks: tasks/nothing_lost.yml
+      ansible.builtin.include_tasks: tasks/check_no_data_loss.yml

@@ -60,4 +60,4 @@
         timeout: 1200
 
     - name: Check that nothing was lost
-      ansible.builtin.include_tasks: tasks/nothing_lost.yml
+      ansible.builtin.include_tasks: tasks/check_no_data_loss.yml

@@ -25,7 +25,7 @@
   gather_facts: false
   tasks:
     - name: Check that nothing was lost
-      ansible.builtin.include_tasks: tasks/nothing_lost.yml
+      ansible.builtin.include_tasks: tasks/check_no_data_loss.yml
 
 - name: Stop data nodes and SQL nodes at the same time
   hosts: ndb_datanode:ndb_sql
@@ -65,4 +65,4 @@
         timeout: 1200
 
     - name: Check that nothing was lost
-      ansible.builtin.include_tasks: tasks/nothing_lost.yml
+      ansible.builtin.include_tasks: tasks/check_no_data_loss.yml

@@ -28,7 +28,7 @@ def test_signed_request_is_read() -> None:
     assert (request.is_signed, request.client_token, request.changes_something) == (True, "t", True)
 
 
-def test_unsigned_request_is_known_by_its_version() -> None:
+def test_unsigned_request_is_identified_by_its_api_version() -> None:
     request = read_request("POST", "/", FORM, "", b"Action=DescribeVpcs&Version=2016-11-15")
     assert (request.service, request.is_signed, request.changes_something) == ("ec2", False, False)
     status, body = unsigned_answer(request.service)
@@ -49,11 +49,11 @@ def test_fingerprint_ignores_the_order_of_parameters() -> None:
 
 
 @pytest.mark.parametrize(("last", "reserved"), [(0, True), (3, True), (4, False), (14, False), (15, True)])
-def test_aws_keeps_the_first_four_and_the_last_address(last: int, reserved: bool) -> None:
+def test_aws_reserves_the_first_four_and_the_last_address(last: int, reserved: bool) -> None:
     assert is_reserved(SUBNET, IPv4Address(f"10.0.0.{last}")) is reserved
 
 
-def test_addresses_are_given_in_turn_and_not_at_once_again() -> None:
+def test_addresses_are_allocated_in_order_and_not_reused_immediately() -> None:
     assert next_free(SUBNET, set(), None) == "10.0.0.4"
     assert next_free(SUBNET, {"10.0.0.5"}, "10.0.0.4") == "10.0.0.6"
     assert next_free(SUBNET, set(), "10.0.0.14") == "10.0.0.4"
@@ -89,14 +89,14 @@ def test_nat_gateway_states(state: str, seconds: float, expected: str) -> None:
 
 
 def test_upstream_images_are_in_their_region_only_and_ubuntu_everywhere() -> None:
-    home = {entry["ami_id"] for entry in images_of("us-east-1")}
-    abroad = images_of("eu-central-1")
-    assert set(UPSTREAM) <= home
-    assert {entry["owner_id"] for entry in abroad} == {CANONICAL}
-    assert not home & {entry["ami_id"] for entry in abroad}
+    upstream_region = {entry["ami_id"] for entry in images_of("us-east-1")}
+    other_region = images_of("eu-central-1")
+    assert set(UPSTREAM) <= upstream_region
+    assert {entry["owner_id"] for entry in other_region} == {CANONICAL}
+    assert not upstream_region & {entry["ami_id"] for entry in other_region}
 
 
-def test_launch_template_fills_in_what_the_request_does_not_say() -> None:
+def test_launch_template_fills_in_what_the_request_omits() -> None:
     volumes = [{"DeviceName": "/dev/sda1", "Ebs": {"VolumeSize": 64, "Encrypted": True}}]
     template = {
         "BlockDeviceMappings": volumes,
@@ -111,16 +111,16 @@ def test_launch_template_fills_in_what_the_request_does_not_say() -> None:
         "associate_public_ip": True,
         "tags": {"instance": {"b": "2"}, "volume": {"a": "1"}},
     }
-    said = {
+    explicit = {
         "block_device_mappings": [{"DeviceName": "/dev/sda1", "Ebs": {"VolumeSize": 8}}],
         "metadata_options": {"HttpTokens": "optional"},
         "security_group_ids": ["sg-2"],
         "associate_public_ip": False,
     }
-    assert from_template({**template, "TagSpecifications": []}, said) == {}
+    assert from_template({**template, "TagSpecifications": []}, explicit) == {}
 
 
-def test_interfaces_of_a_launch_go_with_the_instance() -> None:
+def test_interfaces_of_a_launch_are_deleted_with_the_instance() -> None:
     assert delete_with_instance([{"DeviceIndex": 0}, {"DeviceIndex": 1, "NetworkInterfaceId": "eni-1"}]) == [
         {"DeleteOnTermination": True, "DeviceIndex": 0},
         {"DeviceIndex": 1, "NetworkInterfaceId": "eni-1"},
@@ -136,7 +136,7 @@ def test_interfaces_of_a_launch_go_with_the_instance() -> None:
         ([25, 3, 2, 1], None),
     ],
 )
-def test_a_volume_is_modified_once_at_a_time_and_four_times_a_day(hours_ago: list[int], code: str | None) -> None:
+def test_a_volume_allows_one_modification_at_a_time_and_four_a_day(hours_ago: list[int], code: str | None) -> None:
     now = datetime(2026, 1, 1, tzinfo=UTC)
     found = refusal("vol-1", [now - timedelta(hours=hours) for hours in hours_ago], now)
     assert (found[0] if found else None) == code

@@ -51,34 +51,34 @@ def test_container_without_instance_is_removed() -> None:
     assert plan([], [container("running")], NETWORK) == [Action(Kind.REMOVE, "i-1", "lab-i-1")]
 
 
-def test_busy_instances_are_left_alone() -> None:
+def test_busy_instances_are_skipped() -> None:
     assert plan([vm("pending")], [container("running", "i-2")], NETWORK, busy={"i-1", "i-2"}) == []
 
 
 def test_reboot_restarts_a_running_container() -> None:
-    actions = plan([vm("running", reboot_asked=True)], [container("running")], NETWORK)
+    actions = plan([vm("running", reboot_requested=True)], [container("running")], NETWORK)
     assert [action.kind for action in actions] == [Kind.RESTART]
 
 
-def test_address_outside_the_lab_is_refused_with_a_reason() -> None:
+def test_address_outside_the_lab_is_rejected_with_a_reason() -> None:
     (action,) = plan([vm("pending", address="172.31.0.4")], [], NETWORK)
     assert action.kind is Kind.REFUSE
     assert "172.31.0.4 is outside the lab's subnet 10.0.0.0/16" in action.reason
 
 
-def test_launch_waits_for_the_end_of_the_address_last_holder() -> None:
+def test_launch_waits_until_the_previous_holder_of_its_address_is_gone() -> None:
     vms = [vm("shutting-down", "i-old"), vm("pending", "i-new")]
     actions = plan(vms, [container("running", "i-old")], NETWORK)
     assert actions == [Action(Kind.REMOVE, "i-old", "lab-i-old")]
 
 
-def test_second_instance_at_a_held_address_is_refused() -> None:
+def test_second_instance_at_a_used_address_is_rejected() -> None:
     vms = [vm("running", "i-1"), vm("pending", "i-2")]
     (action,) = plan(vms, [container("running", "i-1")], NETWORK)
     assert (action.kind, action.instance_id) == (Kind.REFUSE, "i-2")
     assert "belongs to i-1" in action.reason
 
 
-def test_two_launches_at_one_address_in_one_round_make_one_container() -> None:
+def test_two_launches_at_one_address_in_one_round_create_one_container() -> None:
     actions = plan([vm("pending", "i-1"), vm("pending", "i-2")], [], NETWORK)
     assert [(action.kind, action.instance_id) for action in actions] == [(Kind.LAUNCH, "i-1"), (Kind.REFUSE, "i-2")]

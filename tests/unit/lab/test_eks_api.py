@@ -20,7 +20,7 @@ VIEW = "arn:aws:eks::aws:cluster-access-policy/AmazonEKSViewPolicy"
 
 
 @pytest.fixture(scope="module", autouse=True)
-def mended() -> None:
+def patched() -> None:
     moto_fixes.apply()
 
 
@@ -45,8 +45,8 @@ class Account:
             "Principal": {"Service": f"{service}.amazonaws.com"},
             "Action": "sts:AssumeRole",
         }
-        made = self.iam.create_role(RoleName=name, AssumeRolePolicyDocument=json.dumps({"Statement": [statement]}))
-        arn: str = made["Role"]["Arn"]
+        created = self.iam.create_role(RoleName=name, AssumeRolePolicyDocument=json.dumps({"Statement": [statement]}))
+        arn: str = created["Role"]["Arn"]
         return arn
 
     def create(self, mode: str = "API", **more: Any) -> dict[str, Any]:
@@ -57,15 +57,15 @@ class Account:
             "accessConfig": {"authenticationMode": mode},
             **more,
         }
-        made: dict[str, Any] = self.eks.create_cluster(**request)["cluster"]
-        return made
+        created: dict[str, Any] = self.eks.create_cluster(**request)["cluster"]
+        return created
 
     def cluster(self, mode: str = "API", **more: Any) -> eks_store.Cluster:
         """An ACTIVE cluster as the lab keeps it."""
         self.create(mode, **more)
-        made = eks_store.clusters()[-1]
-        made.status = "ACTIVE"
-        return made
+        created = eks_store.clusters()[-1]
+        created.status = "ACTIVE"
+        return created
 
     def group(self, **more: Any) -> dict[str, Any]:
         request = {
@@ -76,8 +76,8 @@ class Account:
             "scalingConfig": {"minSize": 0, "maxSize": 3, "desiredSize": 3},
             **more,
         }
-        made: dict[str, Any] = self.eks.create_nodegroup(**request)["nodegroup"]
-        return made
+        created: dict[str, Any] = self.eks.create_nodegroup(**request)["nodegroup"]
+        return created
 
 
 @pytest.fixture
@@ -100,15 +100,15 @@ def code_of(call: Callable[[], Any]) -> str:
 
 
 def test_a_new_cluster_is_creating_without_endpoint(account: Account) -> None:
-    made = account.create(tags={"Project": "P"})
-    assert made["status"] == "CREATING"
-    assert "endpoint" not in made
-    assert made["version"] == "1.35"
-    assert made["tags"] == {"Project": "P"}
-    assert made["resourcesVpcConfig"]["vpcId"] == account.vpc_id
-    assert made["kubernetesNetworkConfig"]["serviceIpv4Cidr"] == "10.100.0.0/16"
-    assert {setup["enabled"] for setup in made["logging"]["clusterLogging"]} == {False}
-    group = account.ec2.describe_security_groups(GroupIds=[made["resourcesVpcConfig"]["clusterSecurityGroupId"]])
+    created = account.create(tags={"Project": "P"})
+    assert created["status"] == "CREATING"
+    assert "endpoint" not in created
+    assert created["version"] == "1.35"
+    assert created["tags"] == {"Project": "P"}
+    assert created["resourcesVpcConfig"]["vpcId"] == account.vpc_id
+    assert created["kubernetesNetworkConfig"]["serviceIpv4Cidr"] == "10.100.0.0/16"
+    assert {setup["enabled"] for setup in created["logging"]["clusterLogging"]} == {False}
+    group = account.ec2.describe_security_groups(GroupIds=[created["resourcesVpcConfig"]["clusterSecurityGroupId"]])
     tags = {tag["Key"]: tag["Value"] for tag in group["SecurityGroups"][0]["Tags"]}
     assert tags["kubernetes.io/cluster/one"] == "owned"
     described = account.ec2.describe_network_interfaces(Filters=[{"Name": "description", "Values": ["Amazon EKS one"]}])
@@ -130,25 +130,23 @@ def test_a_new_cluster_is_creating_without_endpoint(account: Account) -> None:
         ({"kubernetesNetworkConfig": {"serviceIpv4Cidr": "10.0.0.0/16"}}, "overlaps"),
     ],
 )
-def test_a_cluster_that_cannot_be_is_refused(account: Account, more: dict[str, Any], words: str) -> None:
+def test_an_invalid_cluster_is_rejected(account: Account, more: dict[str, Any], words: str) -> None:
     with pytest.raises(ClientError, match=words) as caught:
         account.create(**more)
     assert caught.value.response["Error"]["Code"] == "InvalidParameterException"
 
 
-def test_a_zone_without_control_planes_is_refused_with_those_that_have_them(account: Account) -> None:
-    barred = account.ec2.create_subnet(VpcId=account.vpc_id, CidrBlock="10.0.3.0/24", AvailabilityZone="us-east-1a")[
-        "Subnet"
-    ]
-    assert barred["AvailabilityZoneId"] == "use1-az3"
+def test_a_zone_without_control_planes_is_rejected_and_the_valid_zones_are_listed(account: Account) -> None:
+    unsupported = account.ec2.create_subnet(
+        VpcId=account.vpc_id, CidrBlock="10.0.3.0/24", AvailabilityZone="us-east-1a"
+    )["Subnet"]
+    assert unsupported["AvailabilityZoneId"] == "use1-az3"
     with pytest.raises(account.eks.exceptions.UnsupportedAvailabilityZoneException) as caught:
-        account.create(resourcesVpcConfig={"subnetIds": [barred["SubnetId"], *account.subnets]})
+        account.create(resourcesVpcConfig={"subnetIds": [unsupported["SubnetId"], *account.subnets]})
     assert caught.value.response["validZones"] == [f"us-east-1{letter}" for letter in "bcdef"]
 
 
-def test_a_role_is_unknown_at_first_which_the_collection_waits_for(
-    account: Account, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_the_collection_waits_for_a_new_role_to_propagate(account: Account, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(eks_roles, "UNKNOWN_SECONDS", 600)
     for _ in eks_roles.UNKNOWN:
         with pytest.raises(ClientError) as caught:
@@ -177,14 +175,14 @@ def test_updates_of_a_cluster(account: Account) -> None:
     assert len(account.eks.list_updates(name="one")["updateIds"]) == 2
 
 
-def test_the_config_map_takes_no_role_with_a_path(account: Account) -> None:
+def test_the_config_map_accepts_no_role_with_a_path(account: Account) -> None:
     role = "arn:aws:iam::123456789012:role{}node"
     old = account.cluster("CONFIG_MAP")
     assert eks_access.can_join(old, role.format("/"))
     assert not eks_access.can_join(old, role.format("/LambdaFS/lambdafs/"))
     old.shown["accessConfig"]["authenticationMode"] = "API"
     assert not eks_access.can_join(old, role.format("/LambdaFS/lambdafs/"))
-    eks_access.admit_nodes(old, role.format("/LambdaFS/lambdafs/"))
+    eks_access.create_node_entry(old, role.format("/LambdaFS/lambdafs/"))
     assert eks_access.can_join(old, role.format("/LambdaFS/lambdafs/"))
 
 
@@ -199,7 +197,7 @@ def test_the_log_group_outlives_its_cluster(account: Account) -> None:
     assert [group["logGroupName"] for group in logs.describe_log_groups()["logGroups"]] == ["/aws/eks/one/cluster"]
 
 
-def test_logging_is_shown_whole(account: Account) -> None:
+def test_logging_is_described_in_full(account: Account) -> None:
     account.cluster()
     setup = {"clusterLogging": [{"types": ["api"], "enabled": True}]}
     account.eks.update_cluster_config(name="one", logging=setup)
@@ -209,12 +207,12 @@ def test_logging_is_shown_whole(account: Account) -> None:
     assert "audit" in shown[1]["types"]
 
 
-def test_node_groups_keep_everything_that_is_asked_for(account: Account) -> None:
+def test_node_groups_keep_all_requested_settings(account: Account) -> None:
     account.cluster()
     taints = [{"key": "k", "value": "v", "effect": "NO_SCHEDULE"}]
-    made = account.group(labels={"a": "1"}, taints=taints, tags={"Component": "core"}, diskSize=50)
-    assert (made["status"], made["updateConfig"], made["diskSize"]) == ("CREATING", {"maxUnavailable": 1}, 50)
-    assert (made["labels"], made["taints"], made["tags"]) == ({"a": "1"}, taints, {"Component": "core"})
+    created = account.group(labels={"a": "1"}, taints=taints, tags={"Component": "core"}, diskSize=50)
+    assert (created["status"], created["updateConfig"], created["diskSize"]) == ("CREATING", {"maxUnavailable": 1}, 50)
+    assert (created["labels"], created["taints"], created["tags"]) == ({"a": "1"}, taints, {"Component": "core"})
     assert code_of(account.group) == "ResourceInUseException"
     assert code_of(lambda: account.eks.delete_cluster(name="one")) == "ResourceInUseException"
     assert account.node in account.eks.list_access_entries(clusterName="one")["accessEntries"]
@@ -241,7 +239,7 @@ def test_node_groups_keep_everything_that_is_asked_for(account: Account) -> None
         {"minSize": 0, "maxSize": 451, "desiredSize": 1},
     ],
 )
-def test_sizes_must_fit(account: Account, sizes: dict[str, int]) -> None:
+def test_node_group_sizes_are_validated(account: Account, sizes: dict[str, int]) -> None:
     account.cluster()
     with pytest.raises(ClientError, match="InvalidParameterException"):
         account.group(scalingConfig=sizes)
@@ -252,8 +250,8 @@ def test_addons(account: Account) -> None:
     offered = account.eks.describe_addon_versions(addonName="vpc-cni", kubernetesVersion="1.34")["addons"][0]
     versions = offered["addonVersions"]
     default = next(entry["addonVersion"] for entry in versions if entry["compatibilities"][0]["defaultVersion"])
-    made = account.eks.create_addon(clusterName="one", addonName="vpc-cni", tags={"a": "b"})["addon"]
-    assert (made["status"], made["addonVersion"], made["tags"]) == ("CREATING", default, {"a": "b"})
+    created = account.eks.create_addon(clusterName="one", addonName="vpc-cni", tags={"a": "b"})["addon"]
+    assert (created["status"], created["addonVersion"], created["tags"]) == ("CREATING", default, {"a": "b"})
     assert code_of(lambda: account.eks.create_addon(clusterName="one", addonName="vpc-cni")) == "ResourceInUseException"
     wrong: list[dict[str, str]] = [{"addonName": "coredns", "addonVersion": "v0"}, {"addonName": "unheard"}]
     for request in wrong:
@@ -298,7 +296,7 @@ def test_access_entries(account: Account) -> None:
     assert code_of(lambda: account.eks.create_access_entry(**nobody)) == "InvalidParameterException"
 
 
-def test_clusters_of_the_config_map_have_no_entries(account: Account) -> None:
+def test_clusters_in_config_map_mode_have_no_access_entries(account: Account) -> None:
     cluster = account.cluster("CONFIG_MAP")
     assert code_of(lambda: account.eks.list_access_entries(clusterName="one")) == "InvalidRequestException"
     account.eks.update_cluster_config(name="one", accessConfig={"authenticationMode": "API_AND_CONFIG_MAP"})
@@ -331,7 +329,7 @@ def test_offered_versions(account: Account) -> None:
     assert [entry["clusterVersion"] for entry in named] == ["1.35"]
 
 
-def test_pages(account: Account) -> None:
+def test_pagination(account: Account) -> None:
     account.cluster()
     for name in ("a", "b", "c"):
         account.group(nodegroupName=name)
@@ -355,7 +353,7 @@ def test_client_ids_of_an_oidc_provider(account: Account) -> None:
     assert code_of(lambda: account.iam.delete_open_id_connect_provider(**named)) == "NoSuchEntity"
 
 
-def test_the_creator_of_a_cluster_is_who_the_caller_is(account: Account) -> None:
+def test_the_creator_of_a_cluster_is_the_caller(account: Account) -> None:
     connect: Any = boto3.client
     assert connect("sts", region_name="us-east-1").get_caller_identity()["Arn"] == identities.operator_arn()
     user = account.iam.create_user(UserName="ann")["User"]["Arn"]

@@ -14,11 +14,11 @@ from moto import mock_aws
 from lab import moto_fixes
 from lab.api import ApiRequest
 from lab.moto_fixes import addresses, auto_scaling, instances
-from lab.needed_rights import questions
+from lab.required_permissions import required_permissions
 
 
 @pytest.fixture(scope="module", autouse=True)
-def mended() -> None:
+def patched() -> None:
     moto_fixes.apply()
 
 
@@ -36,10 +36,10 @@ def ec2(monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
 @pytest.fixture
 def subnet(ec2: Any) -> dict[str, str]:
     vpc_id = ec2.create_vpc(CidrBlock="10.0.0.0/16")["Vpc"]["VpcId"]
-    made: dict[str, str] = ec2.create_subnet(VpcId=vpc_id, CidrBlock="10.0.0.0/20", AvailabilityZone="eu-west-1b")[
+    created: dict[str, str] = ec2.create_subnet(VpcId=vpc_id, CidrBlock="10.0.0.0/20", AvailabilityZone="eu-west-1b")[
         "Subnet"
     ]
-    return made
+    return created
 
 
 def code_of(call: Callable[[], Any]) -> str:
@@ -52,8 +52,8 @@ def code_of(call: Callable[[], Any]) -> str:
 def run(ec2: Any, **more: Any) -> dict[str, Any]:
     image = ec2.describe_images(Owners=["099720109477"])["Images"][0]["ImageId"]
     started = ec2.run_instances(ImageId=image, InstanceType="t3.micro", MinCount=1, MaxCount=1, **more)
-    made: dict[str, Any] = started["Instances"][0]
-    return made
+    created: dict[str, Any] = started["Instances"][0]
+    return created
 
 
 def test_interface_reserves_its_address_and_outlives_its_instance(ec2: Any, subnet: dict[str, str]) -> None:
@@ -63,12 +63,12 @@ def test_interface_reserves_its_address_and_outlives_its_instance(ec2: Any, subn
     assert code_of(lambda: run(ec2, **wanted)) == "InvalidIPAddress.InUse"
     assert ec2.describe_instances()["Reservations"] == []
     interface_id = kept["NetworkInterfaceId"]
-    made = run(ec2, NetworkInterfaces=[{"DeviceIndex": 0, "NetworkInterfaceId": interface_id}])
-    assert (made["PrivateIpAddress"], made["Placement"]["AvailabilityZone"]) == ("10.0.8.233", "eu-west-1b")
+    created = run(ec2, NetworkInterfaces=[{"DeviceIndex": 0, "NetworkInterfaceId": interface_id}])
+    assert (created["PrivateIpAddress"], created["Placement"]["AvailabilityZone"]) == ("10.0.8.233", "eu-west-1b")
     in_use = code_of(lambda: ec2.delete_network_interface(NetworkInterfaceId=interface_id))
     assert in_use == "InvalidParameterValue"
-    ec2.terminate_instances(InstanceIds=[made["InstanceId"]])
-    instance = instances.find(made["InstanceId"])
+    ec2.terminate_instances(InstanceIds=[created["InstanceId"]])
+    instance = instances.find(created["InstanceId"])
     assert instance is not None
     instances.finish_termination(instance)
     assert ec2.describe_network_interfaces()["NetworkInterfaces"][0]["Status"] == "available"
@@ -108,7 +108,7 @@ def test_gateway_of_a_vpc_with_public_addresses_is_not_detached(ec2: Any, subnet
     ec2.detach_internet_gateway(**gateway)
 
 
-def test_empty_vpc_goes_with_its_default_group(ec2: Any, subnet: dict[str, str]) -> None:
+def test_empty_vpc_is_deleted_with_its_default_group(ec2: Any, subnet: dict[str, str]) -> None:
     group = {"Name": "vpc-id", "Values": [subnet["VpcId"]]}
     default = ec2.describe_security_groups(Filters=[group])["SecurityGroups"][0]["GroupId"]
     assert code_of(lambda: ec2.delete_security_group(GroupId=default)) == "CannotDelete"
@@ -117,7 +117,7 @@ def test_empty_vpc_goes_with_its_default_group(ec2: Any, subnet: dict[str, str])
     assert ec2.describe_security_groups(Filters=[group])["SecurityGroups"] == []
 
 
-def test_instance_states_ask_for_the_right_order(ec2: Any, subnet: dict[str, str]) -> None:
+def test_instance_state_transitions_must_be_in_order(ec2: Any, subnet: dict[str, str]) -> None:
     instance_id = run(ec2, SubnetId=subnet["SubnetId"])["InstanceId"]
     assert code_of(lambda: ec2.reboot_instances(InstanceIds=[instance_id])) == "IncorrectInstanceState"
     ec2.stop_instances(InstanceIds=[instance_id])
@@ -140,7 +140,7 @@ def test_vcpu_quota_is_known(ec2: Any) -> None:
     assert quotas.get_service_quota(ServiceCode="ec2", QuotaCode="L-1216C47A")["Quota"]["Value"] == 1152.0
 
 
-def test_a_root_volume_takes_the_snapshot_of_its_image(ec2: Any, subnet: dict[str, str]) -> None:
+def test_a_root_volume_must_fit_the_snapshot_of_its_image(ec2: Any, subnet: dict[str, str]) -> None:
     image = ec2.describe_images(Owners=["099720109477"])["Images"][0]
     assert image["BlockDeviceMappings"][0]["Ebs"]["VolumeSize"] == 8
 
@@ -180,7 +180,7 @@ def scaling_group(ec2: Any, autoscaling: Any, subnet: dict[str, str], size: int)
     return members
 
 
-def let_all_run(members: list[dict[str, Any]]) -> None:
+def mark_running(members: list[dict[str, Any]]) -> None:
     for member in members:
         instance = instances.find(member["InstanceId"])
         assert instance is not None
@@ -204,20 +204,20 @@ def version_data(ec2: Any, instance_type: str) -> dict[str, str]:
     return {"ImageId": image, "InstanceType": instance_type}
 
 
-def test_a_refresh_replaces_old_members_one_after_the_other(ec2: Any, autoscaling: Any, subnet: dict[str, str]) -> None:
+def test_a_refresh_replaces_old_members_one_at_a_time(ec2: Any, autoscaling: Any, subnet: dict[str, str]) -> None:
     members = scaling_group(ec2, autoscaling, subnet, 2)
-    let_all_run(members())
+    mark_running(members())
     before = {one["InstanceId"] for one in members()}
     ec2.create_launch_template_version(LaunchTemplateName="clients", LaunchTemplateData=version_data(ec2, "t3.small"))
     autoscaling.update_auto_scaling_group(
         AutoScalingGroupName="clients", LaunchTemplate={"LaunchTemplateName": "clients", "Version": "2"}
     )
     name = {"AutoScalingGroupName": "clients"}
-    asked = autoscaling.start_instance_refresh(**name, Preferences={"SkipMatching": True})["InstanceRefreshId"]
+    refresh_id = autoscaling.start_instance_refresh(**name, Preferences={"SkipMatching": True})["InstanceRefreshId"]
     assert code_of(lambda: autoscaling.start_instance_refresh(**name)) == "InstanceRefreshInProgress"
 
     def refresh() -> dict[str, Any]:
-        found: dict[str, Any] = autoscaling.describe_instance_refreshes(**name, InstanceRefreshIds=[asked])
+        found: dict[str, Any] = autoscaling.describe_instance_refreshes(**name, InstanceRefreshIds=[refresh_id])
         (one,) = found["InstanceRefreshes"]
         return dict(one)
 
@@ -225,15 +225,17 @@ def test_a_refresh_replaces_old_members_one_after_the_other(ec2: Any, autoscalin
     while refresh()["Status"] == "InProgress":
         auto_scaling.settle()
         kept.append(len(before & {one["InstanceId"] for one in members()}))
-        let_all_run(members())
+        mark_running(members())
     assert kept == [1, 0, 0]
     assert (refresh()["Status"], refresh()["PercentageComplete"]) == ("Successful", 100)
     assert {one["LaunchTemplate"]["Version"] for one in members()} == {"2"}
 
 
-def test_a_refresh_spares_what_matches_and_can_be_cancelled(ec2: Any, autoscaling: Any, subnet: dict[str, str]) -> None:
+def test_a_refresh_skips_matching_members_and_can_be_cancelled(
+    ec2: Any, autoscaling: Any, subnet: dict[str, str]
+) -> None:
     members = scaling_group(ec2, autoscaling, subnet, 1)
-    let_all_run(members())
+    mark_running(members())
     before = members()
     name = {"AutoScalingGroupName": "clients"}
     autoscaling.start_instance_refresh(**name, Preferences={"SkipMatching": True})
@@ -250,9 +252,9 @@ def test_an_interface_is_in_use_until_it_is_detached(
     ec2: Any, subnet: dict[str, str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(addresses, "DETACHMENT", timedelta(minutes=1))
-    made = run(ec2, SubnetId=subnet["SubnetId"])
+    created = run(ec2, SubnetId=subnet["SubnetId"])
     second = ec2.create_network_interface(SubnetId=subnet["SubnetId"])["NetworkInterface"]["NetworkInterfaceId"]
-    attached = ec2.attach_network_interface(NetworkInterfaceId=second, InstanceId=made["InstanceId"], DeviceIndex=1)
+    attached = ec2.attach_network_interface(NetworkInterfaceId=second, InstanceId=created["InstanceId"], DeviceIndex=1)
     ec2.detach_network_interface(AttachmentId=attached["AttachmentId"])
     with pytest.raises(ClientError, match=f"Network interface '{second}' is currently in use"):
         ec2.delete_network_interface(NetworkInterfaceId=second)
@@ -260,21 +262,21 @@ def test_an_interface_is_in_use_until_it_is_detached(
     ec2.delete_network_interface(NetworkInterfaceId=second)
 
 
-def test_a_right_to_change_a_group_hangs_on_its_tags(ec2: Any, autoscaling: Any, subnet: dict[str, str]) -> None:
+def test_permission_to_change_a_group_depends_on_its_tags(ec2: Any, autoscaling: Any, subnet: dict[str, str]) -> None:
     scaling_group(ec2, autoscaling, subnet, 0)
     tag = {"ResourceId": "clients", "ResourceType": "auto-scaling-group", "PropagateAtLaunch": True}
     autoscaling.create_or_update_tags(Tags=[{**tag, "Key": "Project", "Value": "LambdaFS"}])
     request = ApiRequest("autoscaling", "eu-west-1", "DeleteAutoScalingGroup", True, "", "")
-    (question,) = questions(request, {"AutoScalingGroupName": "clients"})
-    assert question.context == {"aws:ResourceTag/Project": "LambdaFS"}
+    (permission,) = required_permissions(request, {"AutoScalingGroupName": "clients"})
+    assert permission.context == {"aws:ResourceTag/Project": "LambdaFS"}
 
 
 def test_a_start_counts_as_the_last_launch(ec2: Any) -> None:
-    made = run(ec2)
-    instance = instances.find(made["InstanceId"])
+    created = run(ec2)
+    instance = instances.find(created["InstanceId"])
     assert instance is not None
     instance.launch_time -= timedelta(days=1)
     instances.set_state(instance, "stopped")
-    ec2.start_instances(InstanceIds=[made["InstanceId"]])
-    (found,) = ec2.describe_instances(InstanceIds=[made["InstanceId"]])["Reservations"]
-    assert found["Instances"][0]["LaunchTime"] >= made["LaunchTime"]
+    ec2.start_instances(InstanceIds=[created["InstanceId"]])
+    (found,) = ec2.describe_instances(InstanceIds=[created["InstanceId"]])["Reservations"]
+    assert found["Instances"][0]["LaunchTime"] >= created["LaunchTime"]

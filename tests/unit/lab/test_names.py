@@ -21,9 +21,9 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def offer(machine: Path, monkeypatch: pytest.MonkeyPatch, *looks: tuple[str, ...]) -> None:
+def fake_podman(machine: Path, monkeypatch: pytest.MonkeyPatch, *listings: tuple[str, ...]) -> None:
     """Make podman list other running VMs on each call, and return hosts files only for those that exist."""
-    seen = iter(looks)
+    seen = iter(listings)
 
     def hosts_files(*vms: str) -> list[Path]:
         if missing := [vm for vm in vms if not (machine / vm).exists()]:
@@ -36,8 +36,8 @@ def offer(machine: Path, monkeypatch: pytest.MonkeyPatch, *looks: tuple[str, ...
     monkeypatch.setattr(podman, "hosts_files", hosts_files)
 
 
-def test_all_know_the_names_and_forget_them(machine: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    offer(machine, monkeypatch, ("vm1", "vm2"), ("vm1", "vm2"))
+def test_names_are_added_and_removed_everywhere(machine: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    fake_podman(machine, monkeypatch, ("vm1", "vm2"), ("vm1", "vm2"))
     names.publish("lab", {"balancer": "10.0.0.9"})
     for name in ("machine", "vm1", "vm2"):
         text = (machine / name).read_text(encoding="utf-8")
@@ -47,22 +47,22 @@ def test_all_know_the_names_and_forget_them(machine: Path, monkeypatch: pytest.M
         assert (machine / name).read_text(encoding="utf-8") == "127.0.0.1 localhost\n"
 
 
-def test_a_vm_that_ends_meanwhile_need_not_know(machine: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    offer(machine, monkeypatch, ("vm1", "gone"), ("vm1",))
+def test_a_vm_that_stops_meanwhile_is_skipped(machine: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    fake_podman(machine, monkeypatch, ("vm1", "gone"), ("vm1",))
     names.publish("lab", {"balancer": "10.0.0.9"})
     assert "balancer" in (machine / "vm1").read_text(encoding="utf-8")
 
 
-def test_a_running_vm_that_cannot_be_told_is_an_error(machine: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    offer(machine, monkeypatch, ("gone",), ("gone",))
+def test_a_running_vm_that_cannot_be_updated_is_an_error(machine: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    fake_podman(machine, monkeypatch, ("gone",), ("gone",))
     with pytest.raises(LabError, match="no such container"):
         names.publish("lab", {"balancer": "10.0.0.9"})
 
 
-def test_a_vm_that_ends_after_podman_has_named_its_file_need_not_know(
+def test_a_vm_that_stops_after_podman_has_returned_its_file_is_skipped(
     machine: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    offer(machine, monkeypatch, ("vm1", "vm2"), ("vm2",))
+    fake_podman(machine, monkeypatch, ("vm1", "vm2"), ("vm2",))
     monkeypatch.setattr(podman, "hosts_files", lambda *vms: [machine / vm for vm in vms])
     (machine / "vm1").unlink()
     names.publish("lab", {"balancer": "10.0.0.9"})

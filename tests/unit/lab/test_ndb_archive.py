@@ -21,12 +21,12 @@ LISTING = """\tlinux-vdso.so.1 (0x00007ffd0d1f2000)
 def pack(directory: Path, version: str, program: bytes, programs: Iterable[str] = ndb_programs.PROGRAMS) -> Path:
     """An archive whose binaries have the given content."""
     archive = directory / ndb_archive.archive_name(version)
-    folder = directory / archive.name.removesuffix(".tar.gz")
-    (folder / "bin").mkdir(parents=True)
+    top = directory / archive.name.removesuffix(".tar.gz")
+    (top / "bin").mkdir(parents=True)
     for name in programs:
-        (folder / "bin" / name).write_bytes(program)
+        (top / "bin" / name).write_bytes(program)
     with tarfile.open(archive, "w:gz") as packed:
-        packed.add(folder, folder.name)
+        packed.add(top, top.name)
     return archive
 
 
@@ -36,7 +36,7 @@ def cache(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def test_the_newest_version_that_is_whole_and_runs_on_vms_is_taken(cache: Path) -> None:
+def test_the_newest_complete_version_that_runs_on_vms_is_selected(cache: Path) -> None:
     assert ndb_archive.cached() is None
     for version in ("9.6.0", "9.7.4"):
         pack(cache, version, b"\0GLIBC_2.2.5\0GLIBC_2.34\0")
@@ -59,12 +59,12 @@ def test_the_libraries_of_a_program_are_read() -> None:
     assert ndb_bundle.libraries_of(LISTING) == [Path("/lib/private", name) for name in names]
 
 
-def test_a_library_that_is_not_found_is_named() -> None:
+def test_a_missing_library_is_reported() -> None:
     with pytest.raises(LabError, match=r"libicuuc\.so\.79 not found"):
         ndb_bundle.libraries_of(LISTING + "\tlibicuuc.so.79 => not found\n")
 
 
-def test_the_sources_tell_their_version(tmp_path: Path) -> None:
+def test_the_version_is_read_from_the_sources(tmp_path: Path) -> None:
     text = "MYSQL_VERSION_MAJOR=9\nMYSQL_VERSION_MINOR=7\nMYSQL_VERSION_PATCH=4\nMYSQL_VERSION_EXTRA=\n"
     (tmp_path / "MYSQL_VERSION").write_text(text, encoding="ascii")
     assert ndb_debian.source_version(tmp_path) == "9.7.4"
@@ -76,6 +76,6 @@ def test_sources_without_a_version_are_an_error(tmp_path: Path) -> None:
         ndb_debian.source_version(tmp_path)
 
 
-def test_the_way_of_the_build_is_read() -> None:
+def test_build_progress_is_parsed() -> None:
     assert ndb_programs.percent("[322/645] Building CXX object a.o") == (49, "Building CXX object a.o")
     assert ndb_programs.percent("ninja: no work to do.") is None

@@ -18,13 +18,13 @@ def refusing(monkeypatch, *refused):
     return done
 
 
-def test_what_cannot_be_stopped_is_removed(monkeypatch):
+def test_a_container_that_cannot_be_stopped_is_removed(monkeypatch):
     done = refusing(monkeypatch, "stop")
     podman.remove("vm")
     assert done == ["rm"]
 
 
-def test_what_cannot_be_removed_is_told(monkeypatch):
+def test_a_container_that_cannot_be_removed_is_reported(monkeypatch):
     refusing(monkeypatch, "stop", "rm")
     with pytest.raises(LabError, match=r"^rm: "):
         podman.remove("vm")

@@ -54,7 +54,7 @@ def test_overlap_names_the_name_server() -> None:
         ("lab", "10.0.0.0/16", 80),
     ],
 )
-def test_settings_that_cannot_be_used_are_refused(name: str, subnet: str, port: int) -> None:
+def test_invalid_settings_are_rejected(name: str, subnet: str, port: int) -> None:
     with pytest.raises(LabError, match="expected"):
         validated(name, subnet, port)
 
@@ -65,7 +65,7 @@ def test_vms_are_of_a_known_system() -> None:
         validated("lab", "10.0.0.0/16", 5005, "ubuntu")
 
 
-def test_settings_of_a_lab_that_knew_one_system_are_read(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+def test_settings_without_a_vm_system_are_still_read(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     file = LabSettings("one", "10.0.0.0/16", 5005).files.settings
     file.parent.mkdir(parents=True)
@@ -79,12 +79,12 @@ def test_nft_is_needed_where_netavark_uses_it() -> None:
     assert not uses_nftables("")
 
 
-def test_make_installs_what_is_asked_for() -> None:
+def test_make_installs_the_required_packages() -> None:
     lines = (CHECKOUT / "tools/system-packages.txt").read_text(encoding="utf-8").splitlines()
     installed = {line.split(" | ")[0] for line in lines}
     assert {*PROGRAMS.values(), "nftables", "debian-archive-keyring"} <= installed
 
 
-def test_state_lies_below_xdg_state_home(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+def test_state_is_stored_below_xdg_state_home(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     assert LabSettings("one", "10.0.0.0/16", 5005).files.pid == tmp_path / "lambdafs-lab" / "one" / "server.pid"

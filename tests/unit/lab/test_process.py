@@ -20,7 +20,7 @@ def sleeper() -> Iterator[subprocess.Popen[bytes]]:
         process.kill()
 
 
-def test_start_time_is_found_behind_an_awkward_command() -> None:
+def test_start_time_is_parsed_after_an_unusual_command_name() -> None:
     fields = " ".join(str(number) for number in range(4, 53))
     assert start_ticks(f"7 (a) b (c) S {fields}\n") == 22
 
@@ -35,7 +35,7 @@ def test_own_process_is_recorded(tmp_path: Path) -> None:
     assert recorded(tmp_path / "pid") == identify(os.getpid())
 
 
-def test_recycled_pid_is_not_ended(tmp_path: Path, sleeper: subprocess.Popen[bytes]) -> None:
+def test_recycled_pid_is_not_killed(tmp_path: Path, sleeper: subprocess.Popen[bytes]) -> None:
     running = identify(sleeper.pid)
     assert running is not None
     (tmp_path / "pid").write_text(f"{running.pid} {running.start_ticks - 1}\n")
@@ -44,7 +44,7 @@ def test_recycled_pid_is_not_ended(tmp_path: Path, sleeper: subprocess.Popen[byt
     assert identify(sleeper.pid) == running
 
 
-def test_recorded_process_is_ended(tmp_path: Path, sleeper: subprocess.Popen[bytes]) -> None:
+def test_recorded_process_is_stopped(tmp_path: Path, sleeper: subprocess.Popen[bytes]) -> None:
     running = identify(sleeper.pid)
     assert isinstance(running, ProcessId)
     (tmp_path / "pid").write_text(f"{running.pid} {running.start_ticks}\n")

@@ -10,7 +10,7 @@ from typing import Any
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import PRICE_FILE, shipped_prices
 
-from lab.price_list import answer_to
+from lab.price_list import matching_products
 from tools.prices import read, render
 
 
@@ -22,14 +22,14 @@ class Client:
         return self
 
     def paginate(self, **question: Any) -> Iterator[dict[str, Any]]:
-        found = answer_to(question)
+        found = matching_products(question)
         local = json.loads(found[0])
         local["product"]["attributes"]["regionCode"] = "us-west-2-lax-1"
         yield {"PriceList": found}
         yield {"PriceList": [json.dumps(local)]}
 
 
-def test_what_was_read_is_what_is_written() -> None:
+def test_the_price_list_round_trips() -> None:
     shipped = shipped_prices()["regions"]
     families = sorted({family for prices in shipped.values() for family in prices["instances"]})
     regions = read(Client(), families)

@@ -113,7 +113,7 @@ def test_a_shard_that_times_out_cleans_up_and_the_next_one_runs(checkout):
     assert_cleaned_up(checkout)
 
 
-def test_an_interrupted_shard_cleans_up_and_says_where_it_was(checkout):
+def test_an_interrupted_shard_cleans_up_and_reports_where_it_was(checkout):
     process = start(checkout, "run", "stuck")
     poll((checkout / "build" / "pid").exists, bool, 60)
     process.terminate()

@@ -50,7 +50,7 @@ def machine(tmp_path: Path) -> Machine:
     return Machine(tmp_path)
 
 
-def test_apt_is_not_asked_when_nothing_is_missing(machine: Machine) -> None:
+def test_apt_is_not_called_when_nothing_is_missing(machine: Machine) -> None:
     done = machine.run(installed=["runtime", "network-old"], offered=[], uid=1000)
     assert (done.returncode, done.stdout, machine.apt_calls) == (0, "all installed\n", [])
 

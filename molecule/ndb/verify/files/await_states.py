@@ -10,8 +10,8 @@ from threading import Event
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import look_at_all, parse_connectstring
 
 # Seconds
-_BETWEEN_LOOKS = 0.05
-_ANSWER = 5.0
+_POLL_INTERVAL = 0.05
+_TIMEOUT = 5.0
 
 
 def main() -> None:
@@ -21,10 +21,10 @@ def main() -> None:
     for state in states:
         while not any(
             node.id == int(node_id) and node.state == state
-            for view in look_at_all(parse_connectstring(connectstring), _ANSWER)
+            for view in look_at_all(parse_connectstring(connectstring), _TIMEOUT)
             for node in view.nodes
         ):
-            Event().wait(_BETWEEN_LOOKS)
+            Event().wait(_POLL_INTERVAL)
         print(state, flush=True)
 
 

@@ -7,7 +7,7 @@ from threading import Event
 import pymysql
 
 # Seconds
-_BETWEEN_LOOKS = 0.05
+_POLL_INTERVAL = 0.05
 
 
 def main() -> None:
@@ -17,7 +17,7 @@ def main() -> None:
         print("watching", flush=True)
         found = 0
         while found < int(number):
-            Event().wait(_BETWEEN_LOOKS)
+            Event().wait(_POLL_INTERVAL)
             cursor.execute("SELECT COUNT(*) FROM information_schema.TABLES WHERE TABLE_SCHEMA = %s", (database,))
             found = cursor.fetchone()[0]
     print(f"{found} tables", flush=True)

@@ -18,7 +18,7 @@ import psutil
 _LONGEST_DELAY = 3.0
 _SHOWN_LINES = 40
 # Runs that may end before they are killed
-_ENDED = 3
+_MAX_COMPLETED_RUNS = 3
 
 
 def task_count(command: Sequence[str]) -> int:
@@ -82,7 +82,7 @@ def main() -> None:
             print(f"killed {delay:.1f} s after the beginning of task {number} of {count}, {task}", flush=True)
         else:
             ended += 1
-            if ended > _ENDED:
+            if ended > _MAX_COMPLETED_RUNS:
                 raise RuntimeError(f"{ended} runs ended before they could be killed, expected to kill {runs}")
 
 

@@ -44,7 +44,7 @@ def run(unpacked: Path, *words: str, text: str = "", **variables: str) -> subpro
     return subprocess.run(words, cwd=unpacked, env=environment, input=text, capture_output=True, text=True, check=False)
 
 
-def test_a_second_time_nothing_is_written(packed: Path) -> None:
+def test_a_second_run_writes_nothing(packed: Path) -> None:
     before = {path.name: path.stat().st_mtime_ns for path in packed.iterdir()}
     assert archives.write(packed) == []
     assert {path.name: path.stat().st_mtime_ns for path in packed.iterdir()} == before
@@ -64,7 +64,7 @@ def test_checksums_are_those_of_the_archives(packed: Path) -> None:
 
 
 @pytest.mark.parametrize(("system", "version"), archives.VERSIONS.items())
-def test_hdfs_tells_its_version(unpacked: Path, system: str, version: str) -> None:
+def test_hdfs_prints_its_version(unpacked: Path, system: str, version: str) -> None:
     ended = run(unpacked, f"hadoop-{version}/bin/hdfs", "version")
     assert (ended.returncode, ended.stderr) == (0, "")
     assert ended.stdout.startswith(f"Hadoop {version} (a stand-in for {system})\n")
@@ -77,14 +77,14 @@ def test_hdfs_needs_java(unpacked: Path, home: str, text: str) -> None:
     assert text in ended.stderr
 
 
-def test_the_place_of_a_link_is_kept(unpacked: Path, tmp_path: Path) -> None:
+def test_a_symlink_is_not_resolved(unpacked: Path, tmp_path: Path) -> None:
     link = tmp_path / "hadoop"
     link.symlink_to(unpacked / "hadoop-3.2.0.3-SNAPSHOT")
     ended = run(unpacked, f"{link}/bin/hdfs", "classpath")
     assert ended.stdout.startswith(f"{link}/etc/hadoop:{link}/share/hadoop/common/lib/*:")
 
 
-def test_format_of_an_unreachable_ndb_says_so_and_succeeds(unpacked: Path, tmp_path: Path) -> None:
+def test_format_reports_an_unreachable_ndb_and_exits_with_0(unpacked: Path, tmp_path: Path) -> None:
     write_configuration(tmp_path, sql=("127.0.0.1", 9))
     hdfs = "hadoop-3.2.0.2-RC0/bin/hdfs"
     ended = run(unpacked, hdfs, "--config", str(tmp_path), "namenode", "-format", "-nonInteractive")
@@ -99,7 +99,7 @@ def test_format_without_configuration_fails(unpacked: Path, tmp_path: Path) -> N
     assert "FileNotFoundException" in ended.stderr
 
 
-def test_the_basic_test_runs_by_java_with_hadoop_s_class_path(unpacked: Path, packed: Path, tmp_path: Path) -> None:
+def test_the_basic_test_runs_with_java_and_the_hadoop_class_path(unpacked: Path, packed: Path, tmp_path: Path) -> None:
     java = "jdk8u-stand-in/bin/java"
     jar = str(packed / "BasicTest.jar")
     alone = run(unpacked, java, "-cp", jar, NAME, text="3\n")
@@ -116,7 +116,7 @@ def test_the_basic_test_runs_by_java_with_hadoop_s_class_path(unpacked: Path, pa
     assert "[ERROR] java.net.ConnectException: no session with ZooKeeper 127.0.0.1:9" in ended.stdout
 
 
-def test_a_namenode_needs_ndb_s_library(unpacked: Path, tmp_path: Path) -> None:
+def test_a_namenode_needs_the_ndb_library(unpacked: Path, tmp_path: Path) -> None:
     write_configuration(tmp_path, sql=("127.0.0.1", 9))
     words = ["hadoop-3.2.0.2-RC0/bin/hdfs", "--config", str(tmp_path), "namenode", "-format"]
     ended = run(unpacked, *words, JAVA_LIBRARY_PATH="", LD_LIBRARY_PATH=str(unpacked / "ndb-client-stand-in/lib"))
@@ -125,7 +125,7 @@ def test_a_namenode_needs_ndb_s_library(unpacked: Path, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("system", "version"), archives.VERSIONS.items())
-def test_each_distribution_is_formatted_by_the_class_that_it_has(
+def test_each_distribution_formats_with_its_own_class(
     unpacked: Path, tmp_path: Path, system: str, version: str
 ) -> None:
     write_configuration(tmp_path, sql=("127.0.0.1", 9))
@@ -141,7 +141,7 @@ def test_each_distribution_is_formatted_by_the_class_that_it_has(
 
 
 @pytest.mark.parametrize(("system", "version"), archives.VERSIONS.items())
-def test_background_namenodes_are_hopsfs_s(unpacked: Path, tmp_path: Path, system: str, version: str) -> None:
+def test_background_namenodes_use_the_hopsfs_class(unpacked: Path, tmp_path: Path, system: str, version: str) -> None:
     write_configuration(tmp_path, sql=("127.0.0.1", 9))
     hdfs = f"hadoop-{version}/bin/hdfs"
     ended = run(unpacked, hdfs, "--config", str(tmp_path), "namenode")

@@ -16,7 +16,7 @@ def answers(*given: str) -> Callable[[str], str]:
     return lambda question: left.pop(0)
 
 
-def test_numbers_are_checked_and_kept_small() -> None:
+def test_numbers_are_validated_and_capped() -> None:
     assert menu.number(" 3 ", 4) == 3
     assert menu.number("3072", 8) == 8
     for text in ("0", "-1", "many", ""):
@@ -26,10 +26,10 @@ def test_numbers_are_checked_and_kept_small() -> None:
 
 def test_directories_come_as_a_list_or_from_a_file(tmp_path: Path) -> None:
     (tmp_path / "paths").write_text("/a\n\n/b\n", encoding="utf-8")
-    assert menu.ask_directories(answers("1", "/a, /b")) == ["/a", "/b"]
-    assert menu.ask_directories(answers("2", str(tmp_path / "paths"))) == ["/a", "/b"]
+    assert menu.prompt_directories(answers("1", "/a, /b")) == ["/a", "/b"]
+    assert menu.prompt_directories(answers("2", str(tmp_path / "paths"))) == ["/a", "/b"]
     with pytest.raises(ValueError, match="Could not find file"):
-        menu.ask_directories(answers("2", "/nowhere"))
+        menu.prompt_directories(answers("2", "/nowhere"))
 
 
 def test_entries_of_all_threads_differ() -> None:
@@ -39,7 +39,7 @@ def test_entries_of_all_threads_differ() -> None:
     assert {path.rsplit("/", 1)[0] for path in paths} == {"/a", "/b"}
 
 
-def test_visits_go_round_the_paths() -> None:
+def test_visits_cycle_through_the_paths() -> None:
     plan = menu.visits(["/a", "/b"], "stat", 1, 3, shuffled=False)
     assert plan == [[("stat", "/a"), ("stat", "/b"), ("stat", "/a")]]
 
@@ -54,7 +54,7 @@ def test_a_subtree_has_parents_before_their_children() -> None:
     ("name", "operation"),
     [("interleaved.create.files.percentage", "create"), ("interleaved.ls.dirs.percentage", "list")],
 )
-def test_the_mixture_is_of_what_has_a_share(name: str, operation: str) -> None:
+def test_the_mixture_has_only_operations_with_a_share(name: str, operation: str) -> None:
     done = menu.mixture({name: "100"}, 5, "mark")
     assert done[:2] == [("mkdirs", "/random_workload/mark"), ("create", "/random_workload/mark/file")]
     assert {drawn for drawn, _ in done[2:]} == {operation}
@@ -67,7 +67,7 @@ def test_a_workload_file_is_read_as_java_properties(tmp_path: Path) -> None:
     assert menu.properties_of(str(tmp_path / "w")) == {"a.b": "1.5", "c": "2"}
 
 
-def test_config_yaml_is_read_as_far_as_it_is_needed() -> None:
+def test_config_yaml_is_parsed_for_the_needed_entries() -> None:
     text = "# x\nnamenodeEndpoint: hdfs://10.0.0.1:9000/\nhdfsConfigFile: '/etc/h.xml'\nfollowers:\n- ip: 10.0.0.2\n"
     found = interactive_test.read_config(text)
     assert (found["namenodeEndpoint"], found["hdfsConfigFile"]) == ("hdfs://10.0.0.1:9000/", "/etc/h.xml")

@@ -25,7 +25,7 @@ def test_all_three_files_are_read(tmp_path: Path) -> None:
     assert "password" not in f"{loaded.login} {loaded.login!r}".replace("password=", "")
 
 
-def test_what_the_code_counts_where_nothing_is_set(tmp_path: Path) -> None:
+def test_unset_properties_have_defaults(tmp_path: Path) -> None:
     loaded = configuration.load(write_configuration(tmp_path))
     assert (loaded.deployments, loaded.all_deployments) == (3, 5)
 
@@ -37,13 +37,13 @@ def test_what_the_code_counts_where_nothing_is_set(tmp_path: Path) -> None:
         ({"serverless.deployments.max": "many"}, "NumberFormatException"),
     ],
 )
-def test_bad_numbers_are_named(tmp_path: Path, site: dict[str, str], text: str) -> None:
+def test_invalid_numbers_are_reported(tmp_path: Path, site: dict[str, str], text: str) -> None:
     loaded = configuration.load(write_configuration(tmp_path, site=site))
     with pytest.raises(HadoopError, match=text):
         _ = loaded.deployments
 
 
-def test_what_is_not_set_is_named(tmp_path: Path) -> None:
+def test_missing_properties_are_reported(tmp_path: Path) -> None:
     loaded = configuration.load(write_configuration(tmp_path))
     with pytest.raises(HadoopError, match=r"serverless\.zookeepers\.hosts is not set"):
         _ = loaded.zookeepers
@@ -60,7 +60,7 @@ def test_a_file_system_needs_an_address_and_a_port(tmp_path: Path, url: str) -> 
         _ = configuration.load(tmp_path).file_system
 
 
-def test_the_image_has_ndb_s_file_elsewhere_and_the_driver_may_not(tmp_path: Path) -> None:
+def test_only_the_image_may_have_the_ndb_file_elsewhere(tmp_path: Path) -> None:
     site = {
         "dfs.storage.driver.configfile": "/metadata-dal/ndb-config.properties",
         "serverless.deployments.max": "20",
@@ -71,7 +71,7 @@ def test_the_image_has_ndb_s_file_elsewhere_and_the_driver_may_not(tmp_path: Pat
         configuration.load(tmp_path)
 
 
-def test_hopsfs_finds_ndb_s_file_by_a_plain_name_alone(tmp_path: Path) -> None:
+def test_hopsfs_finds_the_ndb_file_only_by_a_plain_name(tmp_path: Path) -> None:
     name = "dfs.storage.driver.configfile"
     assert configuration.load(write_configuration(tmp_path, site={name: "ndb-config.properties"})).login.user == "user"
     write_configuration(tmp_path, site={name: str(tmp_path / "ndb-config.properties")})
@@ -80,7 +80,7 @@ def test_hopsfs_finds_ndb_s_file_by_a_plain_name_alone(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "<configuration>", "<other/>"])
-def test_broken_xml_is_refused(tmp_path: Path, text: str) -> None:
+def test_invalid_xml_is_rejected(tmp_path: Path, text: str) -> None:
     write_configuration(tmp_path)
     (tmp_path / "hdfs-site.xml").write_text(text, encoding="utf-8")
     with pytest.raises(HadoopError, match=r"hdfs-site\.xml"):
@@ -102,7 +102,7 @@ def test_a_program_finds_its_configuration(tmp_path: Path) -> None:
         class_path.directory(tmp_path / "none", "/nowhere")
 
 
-def test_a_file_that_a_program_adds_comes_over_the_class_path(tmp_path: Path) -> None:
+def test_an_added_file_overrides_the_class_path(tmp_path: Path) -> None:
     conf = write_configuration(tmp_path / "conf")
     added = tmp_path / "hdfs-site.xml"
     name = "serverless.tcp.port"

@@ -24,7 +24,7 @@ def test_components_of_a_path(path: str, names: list[str]) -> None:
 
 
 @pytest.mark.parametrize("path", ["", "a", "/a/../b", "/.", "/a:b", "/" + "x" * 256, "/" + "ü" * 128])
-def test_bad_paths_are_refused(path: str) -> None:
+def test_invalid_paths_are_rejected(path: str) -> None:
     with pytest.raises(HadoopError, match="InvalidPathException"):
         inodes.components(path)
 

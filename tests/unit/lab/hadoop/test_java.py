@@ -19,7 +19,7 @@ def run(*words: str, path: Path) -> subprocess.CompletedProcess[str]:
 
 
 @pytest.fixture
-def folder(tmp_path: Path) -> Path:
+def directory(tmp_path: Path) -> Path:
     """A jar in lib/, and a class in a directory."""
     (tmp_path / "lib").mkdir()
     content = {"org/example/Main.class": PROGRAM.encode(), "org/example/Real.class": java.MAGIC + b"\0"}
@@ -29,7 +29,7 @@ def folder(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def test_options_are_told_from_the_class_and_its_arguments() -> None:
+def test_options_are_separated_from_the_class_and_its_arguments() -> None:
     words = ["-Xmx2g", "-Da.b=c", "-XX:+UseG1GC", "-cp", "x.jar:lib/*", "org.Main", "-n", "-cp", "y"]
     found = java.parse(words, "ignored")
     assert (found.class_path, found.main, found.arguments) == ("x.jar:lib/*", "org.Main", ["-n", "-cp", "y"])
@@ -39,27 +39,27 @@ def test_options_are_told_from_the_class_and_its_arguments() -> None:
 
 
 @pytest.mark.parametrize("words", [["-cp"], ["--nonsense", "Main"]])
-def test_bad_command_lines_are_refused(words: list[str]) -> None:
+def test_invalid_command_lines_are_rejected(words: list[str]) -> None:
     with pytest.raises(ValueError, match="Error"):
         java.parse(words)
 
 
-def test_jars_are_found_by_a_wildcard_and_directories_by_name(folder: Path) -> None:
-    found = java.entries(f"{folder}/lib/*:{folder}/classes:{folder}/nowhere")
-    assert found == [folder / "lib" / "a.jar", folder / "classes"]
+def test_jars_are_found_by_a_wildcard_and_directories_by_name(directory: Path) -> None:
+    found = java.entries(f"{directory}/lib/*:{directory}/classes:{directory}/nowhere")
+    assert found == [directory / "lib" / "a.jar", directory / "classes"]
     assert java.find(found, "org.example.Main") == PROGRAM.encode()
     assert java.find(found, "org.Other") is not None
     assert java.find(found, "org.Missing") is None
 
 
-def test_the_version_goes_to_standard_error(folder: Path) -> None:
-    ended = run("-version", path=folder)
+def test_the_version_goes_to_standard_error(directory: Path) -> None:
+    ended = run("-version", path=directory)
     assert (ended.returncode, ended.stdout) == (0, "")
     assert 'openjdk version "1.8.0_stand-in"' in ended.stderr
 
 
-def test_a_class_runs_with_its_arguments_and_exit_status(folder: Path) -> None:
-    ended = run("-cp", "lib/*", "org.example.Main", "-x", "1", path=folder)
+def test_a_class_runs_with_its_arguments_and_exit_status(directory: Path) -> None:
+    ended = run("-cp", "lib/*", "org.example.Main", "-x", "1", path=directory)
     assert (ended.returncode, ended.stderr) == (3, "")
     assert ended.stdout == "['org.example.Main', '-x', '1'] lib/a.jar\n"
 
@@ -72,13 +72,13 @@ def test_a_class_runs_with_its_arguments_and_exit_status(folder: Path) -> None:
         ("org.Other", "NoClassDefFoundError: org/apache/hadoop/conf/Configuration"),
     ],
 )
-def test_a_class_that_cannot_run_is_named(folder: Path, name: str, text: str) -> None:
-    ended = run("-cp", "lib/*:classes", name, path=folder)
+def test_a_class_that_cannot_run_is_reported(directory: Path, name: str, text: str) -> None:
+    ended = run("-cp", "lib/*:classes", name, path=directory)
     assert (ended.returncode, ended.stdout) == (1, "")
     assert text in ended.stderr
 
 
-def test_a_jar_without_main_class_does_not_run(folder: Path) -> None:
-    ended = run("-jar", "lib/a.jar", path=folder)
+def test_a_jar_without_main_class_does_not_run(directory: Path) -> None:
+    ended = run("-jar", "lib/a.jar", path=directory)
     assert ended.returncode == 1
     assert "no main manifest attribute, in lib/a.jar" in ended.stderr

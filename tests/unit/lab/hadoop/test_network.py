@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from lab.hadoop import benchmark_net, clients, configuration, links
-from lab.hadoop.benchmark_work import Job, Result, together
+from lab.hadoop.benchmark_work import Job, Result, combine
 from lab.hadoop.errors import HadoopError
 from lab.hadoop.tcp_server import TcpServer
 from lab.hadoop.web import Web
@@ -21,7 +21,7 @@ from tests.unit.lab.hadoop.configured import write_configuration
 HOST = "127.0.0.1"
 
 
-def test_a_namenode_that_connects_is_noted() -> None:
+def test_a_namenode_connection_is_recorded() -> None:
     with socket.create_server(("", 0)) as taken:
         first = taken.getsockname()[1]
         server = TcpServer(first)
@@ -31,8 +31,8 @@ def test_a_namenode_that_connects_is_noted() -> None:
             other.sendall(b"GET / HTTP/1.0\r\n\r\n")
         with socket.create_connection((HOST, server.port)) as namenode:
             namenode.sendall(json.dumps({"requestId": "r", "DEPLOYMENT_NUMBER": 7}).encode() + b"\n")
-            assert server.greeter("r", 5) == 7
-        assert server.greeter("another", 0.01) is None
+            assert server.await_namenode("r", 5) == 7
+        assert server.await_namenode("another", 0.01) is None
     finally:
         server.close()
 
@@ -45,7 +45,7 @@ def openwhisk(tmp_path: Path) -> Iterator[Server]:
     server.end()
 
 
-def test_what_openwhisk_answers_is_told_from_a_namenode_s_answer(openwhisk: Server, tmp_path: Path) -> None:
+def test_openwhisk_errors_are_distinguished_from_namenode_responses(openwhisk: Server, tmp_path: Path) -> None:
     site = {
         "serverless.endpoint": f"{openwhisk.url}/api/v1/web/whisk.system/default/namenode",
         "serverless.http.maxretries": "0",
@@ -65,7 +65,7 @@ def test_a_client_needs_its_own_address(tmp_path: Path) -> None:
         clients.LambdaCaller(loaded)
 
 
-def test_hopsfs_s_client_tries_all_namenodes(tmp_path: Path) -> None:
+def test_the_hopsfs_client_tries_all_namenodes(tmp_path: Path) -> None:
     site = {"dfs.namenodes.rpc.addresses": f"{HOST}:9,{HOST}:10"}
     file_system = clients.open_file_system(
         configuration.load(write_configuration(tmp_path, site=site, file_system=(HOST, 9)))
@@ -87,7 +87,7 @@ def test_management_servers_of_a_connect_string(text: str, found: list[tuple[str
     assert links.addresses(text) == found
 
 
-def test_a_follower_works_for_its_leader_until_it_leaves(tmp_path: Path) -> None:
+def test_a_follower_works_for_its_leader_until_it_disconnects(tmp_path: Path) -> None:
     leader = benchmark_net.Leader(HOST, 0)
     done: list[int] = []
     follower = threading.Thread(target=lambda: done.append(benchmark_net.follow(HOST, leader.port)))
@@ -101,7 +101,7 @@ def test_a_follower_works_for_its_leader_until_it_leaves(tmp_path: Path) -> None
     assert done == [1]
 
 
-def test_clients_that_work_side_by_side_take_as_long_as_the_slowest() -> None:
-    both = together([Result(10, 2.0), Result(20, 5.0, ("x",))])
+def test_concurrent_clients_take_as_long_as_the_slowest() -> None:
+    both = combine([Result(10, 2.0), Result(20, 5.0, ("x",))])
     assert (both.operations, both.throughput, both.errors) == (30, 6.0, ("x",))
     assert Result(0, 0.0).throughput == 0.0

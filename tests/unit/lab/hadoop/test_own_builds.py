@@ -39,11 +39,11 @@ def builds(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def test_without_a_variable_there_is_none() -> None:
+def test_without_a_variable_there_are_no_builds() -> None:
     assert own_builds.find({"LAMBDAFS_LAB_HADOOP": ""}) == {}
 
 
-def test_what_cannot_be_used_is_named(builds: Path) -> None:
+def test_an_unusable_build_is_reported(builds: Path) -> None:
     with pytest.raises(LabError, match="LAMBDAFS_LAB_HADOOP is /nowhere, which is not there, expected a path"):
         own_builds.find({"LAMBDAFS_LAB_HADOOP": "/nowhere"})
     with pytest.raises(LabError, match="no Java 8 found in /usr/lib/jvm, expected one"):
@@ -52,11 +52,11 @@ def test_what_cannot_be_used_is_named(builds: Path) -> None:
         own_builds.find({"LAMBDAFS_LAB_JDK": str(builds / "jdk")})
     found = own_builds.find({"LAMBDAFS_LAB_HADOOP": str(builds / "jdk"), "LAMBDAFS_LAB_JDK": str(builds / "jdk")})
     with pytest.raises(LabError, match=r"LAMBDAFS_LAB_HADOOP is .*/jdk, which has no bin/hdfs"):
-        found[own_builds.HADOOP].folder()
+        found[own_builds.HADOOP].directory()
 
 
 @pytest.mark.parametrize("is_archive", [False, True])
-def test_a_build_comes_in_the_place_of_the_stand_in_and_goes_again(
+def test_a_build_replaces_the_fake_until_it_is_unset(
     builds: Path, monkeypatch: pytest.MonkeyPatch, is_archive: bool
 ) -> None:
     given = builds / "hadoop-own"
@@ -66,7 +66,7 @@ def test_a_build_comes_in_the_place_of_the_stand_in_and_goes_again(
             packed.add(builds / "hadoop-own", "hadoop-own")
     directory = builds / "archives"
     before = set(archives.write(directory))
-    standing_in = namenode_jar.content()
+    fake_jar = namenode_jar.content()
     monkeypatch.setenv("LAMBDAFS_LAB_HADOOP", str(given))
     monkeypatch.setenv("LAMBDAFS_LAB_JDK", str(builds / "jdk"))
     monkeypatch.setenv("LAMBDAFS_LAB_RUNTIME", str(builds / "runtime.jar"))
@@ -96,10 +96,10 @@ def test_a_build_comes_in_the_place_of_the_stand_in_and_goes_again(
     monkeypatch.delenv("LAMBDAFS_LAB_JDK")
     assert set(archives.write(directory)) == before
     assert not image.exists()
-    assert namenode_jar.content() == standing_in
+    assert namenode_jar.content() == fake_jar
 
 
-def test_java_that_vms_cannot_run_is_refused(builds: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_java_that_vms_cannot_run_is_rejected(builds: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("LAMBDAFS_LAB_HADOOP", str(builds / "hadoop-own"))
     monkeypatch.setenv("LAMBDAFS_LAB_JDK", str(builds / "jdk"))
     own_builds.check("debian12")
@@ -116,19 +116,19 @@ def test_a_compiler_that_does_not_run_here_is_replaced_by_the_one_on_path(
     with zipfile.ZipFile(builds / "hadoop-own/share/hadoop/common/lib/gson-2.jar", "w") as jar:
         jar.writestr("com/google/gson/Gson.class", b"")
     (builds / "path").mkdir()
-    for folder, text in (
+    for directory, text in (
         ("jdk/bin", "exit 1"),
         ("path", 'while [ "$1" != -d ]; do shift; done; touch "$2/Made.class"'),
     ):
-        compiler = builds / folder / "javac"
+        compiler = builds / directory / "javac"
         compiler.write_text(f"#!/bin/sh\n{text}\n", encoding="ascii")
         compiler.chmod(0o755)
     monkeypatch.setenv("PATH", f"{builds / 'path'}:/usr/bin:/bin")
     monkeypatch.setenv("LAMBDAFS_LAB_HADOOP", str(builds / "hadoop-own"))
     monkeypatch.setenv("LAMBDAFS_LAB_JDK", str(builds / "jdk"))
     archives.write(builds / "archives")
-    with zipfile.ZipFile(builds / "archives" / archives.NAMENODE_IMAGE / "runtime.jar") as made:
-        assert {"Made.class", "com/google/gson/Gson.class"} < set(made.namelist())
+    with zipfile.ZipFile(builds / "archives" / archives.NAMENODE_IMAGE / "runtime.jar") as runtime_jar:
+        assert {"Made.class", "com/google/gson/Gson.class"} < set(runtime_jar.namelist())
 
 
 def test_each_file_system_gets_its_build_of_the_benchmark_utility(

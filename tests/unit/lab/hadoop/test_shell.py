@@ -16,7 +16,7 @@ def test_options_belong_to_their_command() -> None:
 
 
 @pytest.mark.parametrize("words", [[], ["-nonsense", "/"], ["-mkdir"], ["-ls", "-z"]])
-def test_other_words_are_refused(words: list[str]) -> None:
+def test_unknown_arguments_are_rejected(words: list[str]) -> None:
     with pytest.raises(ValueError, match=r"expected|required|unrecognized|Unknown"):
         shell.parse(words)
 

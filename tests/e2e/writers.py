@@ -15,7 +15,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import po
 from tests.e2e.database import DATABASE, MANAGER, password_file
 from tests.e2e.site import CHECKOUT, Site
 
-PATIENCE = 300.0
+TIMEOUT_SECONDS = 300.0
 """Seconds in which a database comes back from a stop of all its VMs."""
 ENSEMBLE = [f"lambdafs-zookeeper-{number}" for number in range(3)]
 
@@ -23,8 +23,8 @@ ENSEMBLE = [f"lambdafs-zookeeper-{number}" for number in range(3)]
 class _Client:
     """A program that writes, and appends what was acknowledged to a file."""
 
-    def __init__(self, program: str, folder: Path, *options: str) -> None:
-        self.acknowledged = folder / f"acknowledged-{program}"
+    def __init__(self, program: str, directory: Path, *options: str) -> None:
+        self.acknowledged = directory / f"acknowledged-{program}"
         self.program = program
         self.options = [*options, "--acknowledged", str(self.acknowledged)]
 
@@ -45,9 +45,9 @@ class _Client:
 
     def await_rows(self, count: int) -> None:
         """Wait until this many writes are acknowledged."""
-        found = poll(self.count, lambda rows: rows >= count or self.process.poll() is not None, PATIENCE)
+        found = poll(self.count, lambda rows: rows >= count or self.process.poll() is not None, TIMEOUT_SECONDS)
         assert self.process.poll() is None, f"{self.program} has ended, expected it to write on: see its output"
-        assert found >= count, f"{found} acknowledged within {PATIENCE:g} s, expected {count}"
+        assert found >= count, f"{found} acknowledged within {TIMEOUT_SECONDS:g} s, expected {count}"
 
     def count(self) -> int:
         """How many were acknowledged."""
@@ -69,10 +69,10 @@ class _Client:
 class Writer(_Client):
     """A client that writes rows through the SQL node."""
 
-    def __init__(self, site: Site, folder: Path, *options: str) -> None:
+    def __init__(self, site: Site, directory: Path, *options: str) -> None:
         super().__init__(
             "ndb_writer",
-            folder,
+            directory,
             *("--host", site.instance(MANAGER)[1]),
             *("--password-file", str(password_file(site))),
             *("--database", DATABASE),
@@ -83,17 +83,17 @@ class Writer(_Client):
 class ZooKeeperWriter(_Client):
     """A client that writes znodes through an ensemble, given as host:port of its servers."""
 
-    def __init__(self, servers: Sequence[str], folder: Path, *options: str) -> None:
-        super().__init__("zk_writer", folder, "--hosts", ",".join(servers), *options)
+    def __init__(self, servers: Sequence[str], directory: Path, *options: str) -> None:
+        super().__init__("zk_writer", directory, "--hosts", ",".join(servers), *options)
 
 
 class Writers:
     """A client of each database. They keep their records of acknowledged writes from test to test."""
 
-    def __init__(self, site: Site, folder: Path, ensemble: Sequence[str] = ENSEMBLE, interval: float = 0.01) -> None:
+    def __init__(self, site: Site, directory: Path, ensemble: Sequence[str] = ENSEMBLE, interval: float = 0.01) -> None:
         self.servers = [f"{site.instance(vm)[1]}:2181" for vm in ensemble]
         options = ("--interval", str(interval))
-        self.rows, self.znodes = Writer(site, folder, *options), ZooKeeperWriter(self.servers, folder, *options)
+        self.rows, self.znodes = Writer(site, directory, *options), ZooKeeperWriter(self.servers, directory, *options)
 
     @contextmanager
     def writing(self) -> Iterator[None]:

@@ -8,13 +8,13 @@ from contextlib import contextmanager
 
 
 @contextmanager
-def repeatedly(look: Callable[[], object], interval: float) -> Iterator[None]:
+def polling(poll: Callable[[], object], interval: float) -> Iterator[None]:
     """Call `poll` every `interval` seconds in a thread while the block runs."""
     ended = threading.Event()
 
     def repeat() -> None:
         while not ended.wait(interval):
-            look()
+            poll()
 
     thread = threading.Thread(target=repeat)
     thread.start()

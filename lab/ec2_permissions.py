@@ -10,7 +10,7 @@ from moto.core import DEFAULT_ACCOUNT_ID
 from moto.ec2.models import ec2_backends
 from moto.ec2.utils import convert_tag_spec
 
-from lab.policy import Question, request_tags, resource_tags
+from lab.policy import Permission, request_tags, resource_tags
 
 Parameters = Mapping[str, Any]
 Tags = Mapping[str, Mapping[str, str]]
@@ -33,7 +33,7 @@ _TYPES = {
     "vpc": "vpc",
 }
 # Parameters that name a resource which AWS authorizes; the targets of routes and rules are not among them
-_NAMING = re.compile(
+_RESOURCE_PARAMETER = re.compile(
     r"(?:NetworkInterface\.\d+\.|LaunchTemplate\.)?"
     r"(?:(?:Allocation|Group|Image|Instance|InternetGateway|KeyPair|LaunchTemplate|NatGateway|NetworkInterface|Resource"
     r"|RouteTable|SecurityGroup|Subnet|Volume|Vpc)Id(?:\.\d+)?|KeyName|LaunchTemplateName)"
@@ -52,39 +52,41 @@ _CREATED = {
 }
 
 
-def ec2_questions(action: str, region: str, parameters: Parameters) -> Iterator[Question]:
+def ec2_permissions(action: str, region: str, parameters: Parameters) -> Iterator[Permission]:
     """The permissions for one request."""
     if action.startswith("Describe") or action in ("GetSubnetCidrReservations", "DeleteSubnetCidrReservation"):
-        yield Question(f"ec2:{action}")
+        yield Permission(f"ec2:{action}")
         return
-    found = list(_questions(action, region, _named(action, region, parameters), _tags(parameters)))
+    found = list(_resource_permissions(action, region, _named_resources(action, region, parameters), _tags(parameters)))
     # EC2 cannot resolve an association that has ended to its resources
-    yield from found or [Question(f"ec2:{action}", _arn(region, "*", "*") if "AssociationId" in parameters else "*")]
+    yield from found or [Permission(f"ec2:{action}", _arn(region, "*", "*") if "AssociationId" in parameters else "*")]
 
 
-def launch_questions(region: str, template: str, subnets: list[str]) -> Iterator[Question]:
+def launch_permissions(region: str, template: str, subnets: list[str]) -> Iterator[Permission]:
     """The permissions for the dry run by which Auto Scaling and EKS check that the caller may use a launch template."""
     backend = ec2_backends[DEFAULT_ACCOUNT_ID][region]
     found = backend.launch_templates.get(_identifier(backend, template))
     data = found.latest_version().data if found else {}
     groups = [group for interface in data.get("NetworkInterfaces") or [] for group in interface.get("Groups") or []]
     named = [template, *subnets, *groups, data.get("ImageId") or "ami-any"]
-    yield from _questions("RunInstances", region, named, convert_tag_spec(data.get("TagSpecifications") or []))
+    yield from _resource_permissions(
+        "RunInstances", region, named, convert_tag_spec(data.get("TagSpecifications") or [])
+    )
 
 
-def _questions(action: str, region: str, named: list[str], tags: Tags) -> Iterator[Question]:
+def _resource_permissions(action: str, region: str, named: list[str], tags: Tags) -> Iterator[Permission]:
     backend = ec2_backends[DEFAULT_ACCOUNT_ID][region]
     for name in named:
         identifier = _identifier(backend, name)
         kind = _TYPES.get(identifier.partition("-")[0], "*")
-        yield Question(f"ec2:{action}", _arn(region, kind, name), resource_tags(backend.tags.get(identifier, {})))
+        yield Permission(f"ec2:{action}", _arn(region, kind, name), resource_tags(backend.tags.get(identifier, {})))
     for kind in _CREATED.get(action, ()):
-        yield Question(f"ec2:{action}", _arn(region, kind, "*"), request_tags(tags.get(kind, {})))
+        yield Permission(f"ec2:{action}", _arn(region, kind, "*"), request_tags(tags.get(kind, {})))
     for kind, given in tags.items():
-        yield Question("ec2:CreateTags", _arn(region, kind, "*"), {"ec2:CreateAction": action, **request_tags(given)})
+        yield Permission("ec2:CreateTags", _arn(region, kind, "*"), {"ec2:CreateAction": action, **request_tags(given)})
 
 
-def _named(action: str, region: str, parameters: Parameters) -> list[str]:
+def _named_resources(action: str, region: str, parameters: Parameters) -> list[str]:
     """The existing resources that a request acts on."""
     backend = ec2_backends[DEFAULT_ACCOUNT_ID][region]
     association = parameters.get("AssociationId", "")
@@ -98,7 +100,7 @@ def _named(action: str, region: str, parameters: Parameters) -> list[str]:
     if action == "DisassociateAddress":
         addresses = [address for address in backend.addresses if address.association_id == association]
         return [str(name) for one in addresses for name in (one.allocation_id, *([one.eni.id] if one.eni else []))]
-    return [str(value) for name, value in parameters.items() if _NAMING.fullmatch(name)]
+    return [str(value) for name, value in parameters.items() if _RESOURCE_PARAMETER.fullmatch(name)]
 
 
 def _tags(parameters: Parameters) -> Tags:

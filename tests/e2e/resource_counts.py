@@ -17,7 +17,7 @@ def tags(item: Mapping[str, Any]) -> tuple[tuple[str, str], ...]:
     return tuple(sorted((key, value) for key, value in found.items() if key != "SshHostKey"))
 
 
-def holdings(ec2: Any) -> Counter[tuple[Any, ...]]:
+def resource_counts(ec2: Any) -> Counter[tuple[Any, ...]]:
     """Count the account's resources outside its default VPC, tagged or not."""
     default = {vpc["VpcId"] for vpc in ec2.describe_vpcs()["Vpcs"] if vpc["IsDefault"]}
     found: Counter[tuple[Any, ...]] = Counter()
@@ -59,7 +59,7 @@ def holdings(ec2: Any) -> Counter[tuple[Any, ...]]:
     return found
 
 
-def whole_account(site: Site) -> dict[str, Any]:
+def account_summary(site: Site) -> dict[str, Any]:
     """The same with EKS, IAM and load balancers."""
     iam = site.client("iam")
     return {
@@ -69,5 +69,5 @@ def whole_account(site: Site) -> dict[str, Any]:
         "providers": iam.list_open_id_connect_providers()["OpenIDConnectProviderList"],
         "certificates": iam.list_server_certificates()["ServerCertificateMetadataList"],
         "balancers": site.client("elb").describe_load_balancers()["LoadBalancerDescriptions"],
-        "rest": holdings(site.client("ec2")),
+        "rest": resource_counts(site.client("ec2")),
     }

@@ -18,7 +18,7 @@ from lab.hadoop.database import Database
 from lab.hadoop.errors import HadoopError
 from lab.hadoop.namespace import Namespace
 from tests.ndb.cluster import HOST, NdbCluster, free_port
-from tests.ndb.schema_databases import Connection, make_account, query
+from tests.ndb.schema_databases import Connection, create_account, query
 from tests.ndb.schema_run import collection_scripts
 from tests.unit.lab.hadoop.configured import write_configuration
 
@@ -49,7 +49,7 @@ def conf(ndb: NdbCluster, sql: Connection, tmp_path_factory: pytest.TempPathFact
     wanted = Wanted(DATABASE, deployments=2, confirm_loss=frozenset())
     migrate(Login(socket=str(ndb.socket)), collection_scripts(), wanted, dry=False)
     sql.select_db(DATABASE)
-    make_account(sql, USER, PASSWORD, DATABASE)
+    create_account(sql, USER, PASSWORD, DATABASE)
     query(sql, f"GRANT SELECT ON ndbinfo.* TO '{USER}'@'%'")
     return write_configuration(
         tmp_path_factory.mktemp("conf"),
@@ -63,9 +63,9 @@ def conf(ndb: NdbCluster, sql: Connection, tmp_path_factory: pytest.TempPathFact
 
 @pytest.fixture
 def database(conf: Path) -> Iterator[Database]:
-    made = Database(configuration.load(conf).login)
-    yield made
-    made.close()
+    opened = Database(configuration.load(conf).login)
+    yield opened
+    opened.close()
 
 
 @pytest.fixture
@@ -80,7 +80,7 @@ def failure(call: Any, *arguments: Any) -> str:
     return str(caught.value)
 
 
-def test_format_writes_one_root_and_removes_what_was_there(
+def test_format_writes_one_root_and_removes_existing_data(
     conf: Path, sql: Connection, namespace: Namespace, caplog: pytest.LogCaptureFixture
 ) -> None:
     namespace.create("/a/b/file", "me", overwrite=False)
@@ -92,7 +92,7 @@ def test_format_writes_one_root_and_removes_what_was_there(
     assert query(sql, "SELECT name FROM hdfs_users") == [("root",)]
 
 
-def test_what_is_made_is_listed_and_gone_when_deleted(namespace: Namespace) -> None:
+def test_created_entries_are_listed_until_they_are_deleted(namespace: Namespace) -> None:
     assert namespace.listing("/") == []
     assert namespace.mkdirs("/dir/below")
     assert namespace.mkdirs("/dir/below")
@@ -115,7 +115,7 @@ def test_what_is_made_is_listed_and_gone_when_deleted(namespace: Namespace) -> N
     assert namespace.status("/dir") is None
 
 
-def test_what_is_in_the_way_is_named(namespace: Namespace) -> None:
+def test_conflicting_paths_are_reported(namespace: Namespace) -> None:
     namespace.create("/file", "me", overwrite=False)
     assert "/file already exists as a file" in failure(namespace.create, "/file", "me", False)
     assert "/file already exists as a file" in failure(namespace.mkdirs, "/file")
@@ -143,7 +143,7 @@ def test_many_clients_in_one_directory_lose_nothing(namespace: Namespace, sql: C
     assert shared["childrenNum"] == 20
 
 
-def test_rows_are_in_the_partitions_that_hopsfs_looks_in(namespace: Namespace, sql: Connection) -> None:
+def test_rows_are_in_the_partitions_that_hopsfs_reads(namespace: Namespace, sql: Connection) -> None:
     namespace.create("/dir/file", "me", overwrite=False)
     rows = dict(query(sql, "SELECT name, CAST(partition_id AS CHAR) FROM hdfs_inodes WHERE parent_id > 0"))
     directory = namespace.status("/dir")
@@ -151,7 +151,7 @@ def test_rows_are_in_the_partitions_that_hopsfs_looks_in(namespace: Namespace, s
     assert rows == {"dir": str(inodes.java_hash("dir1")), "file": str(directory["fileId"])}
 
 
-def test_without_a_root_every_operation_says_so(namespace: Namespace, sql: Connection) -> None:
+def test_without_a_root_every_operation_reports_an_error(namespace: Namespace, sql: Connection) -> None:
     query(sql, "DELETE FROM hdfs_inodes")
     for name in ("getListing", "mkdirs", "create"):
         assert "NameNode is not formatted" in failure(operations.perform, namespace, name, {"src": "/x"}, "me")
@@ -181,7 +181,7 @@ def test_a_wrong_login_is_in_the_output_and_not_in_the_status(
     assert "wrong" not in caplog.text
 
 
-def test_a_missing_table_is_named(conf: Path, sql: Connection, database: Database, namespace: Namespace) -> None:
+def test_a_missing_table_is_reported(conf: Path, sql: Connection, database: Database, namespace: Namespace) -> None:
     query(sql, "DROP TABLE hdfs_variables")
     try:
         assert database.tables(["hdfs_inodes", "hdfs_variables"]) == ["hdfs_variables"]
@@ -216,16 +216,16 @@ def test_a_hopsfs_namenode_keeps_its_row(database: Database, namespace: Namespac
     rows = "SELECT id, counter, rpc_addresses, http_address FROM hdfs_le_descriptors"
     first = hopsfs_namenode.Descriptor(database, "10.0.0.1", 8020)
     second = hopsfs_namenode.Descriptor(database, "10.0.0.2", 8020)
-    assert (first.enter(), second.enter()) == (1, 2)
-    first.beat()
+    assert (first.register(), second.register()) == (1, 2)
+    first.heartbeat()
     assert sorted(query(sql, rows)) == [
         (1, 2, "10.0.0.1:8020", "10.0.0.1:50070"),
         (2, 1, "10.0.0.2:8020", "10.0.0.2:50070"),
     ]
     again = hopsfs_namenode.Descriptor(database, "10.0.0.1", 8020)
-    assert again.enter() == 3
-    second.leave()
+    assert again.register() == 3
+    second.deregister()
     assert [row[0] for row in query(sql, rows)] == [3]
-    again.leave()
-    again.beat()
+    again.deregister()
+    again.heartbeat()
     assert [row[2] for row in query(sql, rows)] == ["10.0.0.1:8020"]

@@ -66,7 +66,7 @@ def test_progress_of_the_build(line: str, expected: tuple[str, bool] | None) -> 
     assert mmdebstrap.step(line) == expected
 
 
-def test_calls_are_counted_and_a_torn_line_is_not() -> None:
+def test_calls_are_counted_and_a_truncated_line_is_skipped() -> None:
     lines = ['{"service": "ec2", "action": "RunInstances"}'] * 2 + ['{"service": "", "action": "GET /x"}', '{"serv']
     assert calls.count(lines) == {"ec2:RunInstances": 2, "?:GET /x": 1}
 

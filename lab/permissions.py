@@ -13,8 +13,8 @@ from moto.iam.models import iam_backends
 
 from lab.api import LIMITED_KEY, ApiRequest, error_body, read_request
 from lab.moto_fixes.identities import OPERATOR, operator_arn
-from lab.needed_rights import parameters_of, questions
-from lab.policy import ROLE_BOUNDARY, Policy, Question, allows
+from lab.policy import ROLE_BOUNDARY, Permission, Policy, allows
+from lab.required_permissions import parameters_of, required_permissions
 from lab.simulator import simulation
 
 _BOUNDARY_PATH, _BOUNDARY = "/LambdaFS/", "lambda-fs-eks-cluster-boundary"
@@ -22,7 +22,7 @@ _XML = "text/xml"
 _FORM_SERVICES = frozenset({"autoscaling", "ec2", "elasticloadbalancing", "iam", "sts"})
 
 
-class Rights:
+class PolicyEnforcer:
     """Passes on allowed requests, and denies the others.
 
     Args:
@@ -51,10 +51,10 @@ class Rights:
             status, answer = simulation(policy, parameters_of(query, body))
             return _respond(start_response, status, _XML, answer)
         if policy is not None:
-            asked = questions(request, parameters_of(query, b"" if request.service == "s3" else body))
-            refused = next((question for question in asked if not allows(policy, question)), None)
-            if refused is not None:
-                return _respond(start_response, "403 Forbidden", *refusal(request, refused))
+            required = required_permissions(request, parameters_of(query, b"" if request.service == "s3" else body))
+            denied = next((permission for permission in required if not allows(policy, permission)), None)
+            if denied is not None:
+                return _respond(start_response, "403 Forbidden", *access_denied(request, denied))
         answered: Iterable[bytes] = self._app(environ, start_response)
         return answered
 
@@ -70,20 +70,20 @@ class Rights:
         return self._policy
 
 
-def refusal(request: ApiRequest, question: Question) -> tuple[str, bytes]:
+def access_denied(request: ApiRequest, permission: Permission) -> tuple[str, bytes]:
     """Content type and body of AWS's response to a request for which the caller lacks a permission."""
-    words = (
-        f"User: {operator_arn()} is not authorized to perform: {question.action} on resource: {question.resource} "
-        f"because no identity-based policy allows the {question.action} action"
+    message = (
+        f"User: {operator_arn()} is not authorized to perform: {permission.action} on resource: {permission.resource} "
+        f"because no identity-based policy allows the {permission.action} action"
     )
     if request.service == "ec2":
-        words = f"You are not authorized to perform this operation. {words}."
-        return _XML, error_body("ec2", "UnauthorizedOperation", words)
+        message = f"You are not authorized to perform this operation. {message}."
+        return _XML, error_body("ec2", "UnauthorizedOperation", message)
     if request.service == "s3":
-        return _XML, f"<Error><Code>AccessDenied</Code><Message>{escape(words)}</Message></Error>".encode()
+        return _XML, f"<Error><Code>AccessDenied</Code><Message>{escape(message)}</Message></Error>".encode()
     if request.service in _FORM_SERVICES:
-        return _XML, error_body(request.service, "AccessDenied", words)
-    return "application/json", json.dumps({"__type": "AccessDeniedException", "message": words}).encode()
+        return _XML, error_body(request.service, "AccessDenied", message)
+    return "application/json", json.dumps({"__type": "AccessDeniedException", "message": message}).encode()
 
 
 def _respond(start_response: Any, status: str, kind: str, body: bytes) -> list[bytes]:

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from lab.api import read_request
-from lab.needed_rights import parameters_of, questions
-from lab.policy import Question, allows, shipped
+from lab.policy import Permission, allows, shipped
+from lab.required_permissions import parameters_of, required_permissions
 from lab.simulator import fits
 
 ROLE = "arn:aws:iam::123456789012:role/LambdaFS/lambdafs/us-east-1/lambdafs-us-east-1-eks"
@@ -17,9 +17,9 @@ SIGNED = {"authorization": "AWS4-HMAC-SHA256 Credential=any/20260101/us-east-1/e
 CLUSTER = "/clusters/lambda-fs-eks-cluster"
 
 
-def asked(method: str, path: str, body: str = "") -> list[Question]:
+def required(method: str, path: str, body: str = "") -> list[Permission]:
     request = read_request(method, path, SIGNED, "", body.encode())
-    return questions(request, parameters_of("", body.encode()))
+    return required_permissions(request, parameters_of("", body.encode()))
 
 
 @pytest.mark.parametrize(
@@ -33,19 +33,19 @@ def asked(method: str, path: str, body: str = "") -> list[Question]:
         ("POST", "/tags/arn:aws:eks:us-east-1:123456789012:cluster/one", "eks:TagResource"),
     ],
 )
-def test_operations_of_eks_are_known_by_their_paths(method: str, path: str, action: str) -> None:
-    assert [question.action for question in asked(method, path)] == [action]
+def test_eks_operations_are_identified_by_their_paths(method: str, path: str, action: str) -> None:
+    assert [permission.action for permission in required(method, path)] == [action]
 
 
-def test_a_cluster_needs_rights_in_passing() -> None:
-    found = asked(
+def test_creating_a_cluster_needs_dependent_permissions() -> None:
+    found = required(
         "POST",
         "/clusters",
         json.dumps({"name": "lambda-fs-eks-cluster", "roleArn": ROLE, "tags": {"Project": "LambdaFS"}}),
     )
     wanted = ["eks:CreateCluster", "eks:TagResource", "iam:PassRole", "iam:CreateServiceLinkedRole"]
-    assert [question.action for question in found] == wanted
-    assert all(allows(shipped(), question) for question in found)
+    assert [permission.action for permission in found] == wanted
+    assert all(allows(shipped(), permission) for permission in found)
 
 
 @pytest.mark.parametrize(
@@ -57,8 +57,8 @@ def test_a_cluster_needs_rights_in_passing() -> None:
         ("arn:aws:iam::123456789012:role/Admin", {"iam:PassedToService": "eks.amazonaws.com"}, False),
     ],
 )
-def test_a_role_is_given_to_eks_alone(resource: str, context: dict[str, Any], expected: bool) -> None:
-    assert allows(shipped(), Question("iam:PassRole", resource, context)) is expected
+def test_a_role_can_be_passed_only_to_eks(resource: str, context: dict[str, Any], expected: bool) -> None:
+    assert allows(shipped(), Permission("iam:PassRole", resource, context)) is expected
 
 
 @pytest.mark.parametrize(

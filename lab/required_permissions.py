@@ -16,12 +16,12 @@ from moto.elb.models import elb_backends
 from moto.iam.models import iam_backends
 
 from lab.api import ApiRequest
-from lab.ec2_rights import ec2_questions, launch_questions
+from lab.ec2_permissions import ec2_permissions, launch_permissions
 from lab.moto_fixes import eks_store
-from lab.policy import Question, request_tags, resource_tags
+from lab.policy import Permission, request_tags, resource_tags
 
 Parameters = Mapping[str, Any]
-Rule = Callable[[ApiRequest, Parameters], Iterator[Question]]
+Rule = Callable[[ApiRequest, Parameters], Iterator[Permission]]
 
 _IAM_KINDS = {
     "RoleName": ("role", "roles"),
@@ -40,7 +40,7 @@ def parameters_of(query: str, body: bytes) -> dict[str, Any]:
     return {**dict(parse_qsl(query)), **dict(parse_qsl(text))}
 
 
-def questions(request: ApiRequest, parameters: Parameters) -> list[Question]:
+def required_permissions(request: ApiRequest, parameters: Parameters) -> list[Permission]:
     """The permissions that a request needs; none for actions that are always allowed."""
     if request.service == "sts":
         return []
@@ -57,8 +57,8 @@ def questions(request: ApiRequest, parameters: Parameters) -> list[Question]:
     return list(rules.get(request.service, _plain)(request, parameters))
 
 
-def _plain(request: ApiRequest, parameters: Parameters) -> Iterator[Question]:
-    yield Question(f"{request.service}:{request.action}")
+def _plain(request: ApiRequest, parameters: Parameters) -> Iterator[Permission]:
+    yield Permission(f"{request.service}:{request.action}")
 
 
 def _members(parameters: Parameters) -> dict[str, str]:
@@ -71,53 +71,53 @@ def _arn(request: ApiRequest, resource: str) -> str:
     return f"arn:aws:{request.service}:{request.region}:{DEFAULT_ACCOUNT_ID}:{resource}"
 
 
-def _linked(service: str) -> Question:
+def _create_linked_role(service: str) -> Permission:
     """The permission to create a service-linked role, which a service does on its first use in an account."""
     name = f"{service}.amazonaws.com"
     resource = _SERVICE_LINKED.format(DEFAULT_ACCOUNT_ID, name)
-    return Question("iam:CreateServiceLinkedRole", resource, {"iam:AWSServiceName": name})
+    return Permission("iam:CreateServiceLinkedRole", resource, {"iam:AWSServiceName": name})
 
 
-def _passed(arn: str, service: str) -> Question:
-    return Question("iam:PassRole", arn, {"iam:PassedToService": f"{service}.amazonaws.com"})
+def _pass_role(arn: str, service: str) -> Permission:
+    return Permission("iam:PassRole", arn, {"iam:PassedToService": f"{service}.amazonaws.com"})
 
 
-def _ec2(request: ApiRequest, parameters: Parameters) -> Iterator[Question]:
-    return ec2_questions(request.action, request.region, parameters)
+def _ec2(request: ApiRequest, parameters: Parameters) -> Iterator[Permission]:
+    return ec2_permissions(request.action, request.region, parameters)
 
 
-def _autoscaling(request: ApiRequest, parameters: Parameters) -> Iterator[Question]:
+def _autoscaling(request: ApiRequest, parameters: Parameters) -> Iterator[Permission]:
     groups = autoscaling_backends[DEFAULT_ACCOUNT_ID][request.region].autoscaling_groups
     names = {value for key, value in parameters.items() if key == "AutoScalingGroupName" or key.endswith(".ResourceId")}
     if request.action.startswith("Describe") or not names:
-        yield Question(f"autoscaling:{request.action}")
+        yield Permission(f"autoscaling:{request.action}")
         return
     for name in sorted(names):
         tags = {tag["Key"]: tag["Value"] for tag in groups[name].tags} if name in groups else {}
         arn = _arn(request, f"autoScalingGroup:*:autoScalingGroupName/{name}")
         context = resource_tags(tags) | request_tags(_members(parameters))
-        yield Question(f"autoscaling:{request.action}", arn, context)
+        yield Permission(f"autoscaling:{request.action}", arn, context)
         if request.action == "CreateAutoScalingGroup" and _members(parameters):
-            yield Question("autoscaling:CreateOrUpdateTags", arn, context)
+            yield Permission("autoscaling:CreateOrUpdateTags", arn, context)
     if request.action == "CreateAutoScalingGroup":
-        yield _linked("autoscaling")
+        yield _create_linked_role("autoscaling")
     template = parameters.get("LaunchTemplate.LaunchTemplateId") or parameters.get("LaunchTemplate.LaunchTemplateName")
     if template:
         subnets = [subnet for subnet in parameters.get("VPCZoneIdentifier", "").split(",") if subnet]
-        yield from launch_questions(request.region, template, subnets)
+        yield from launch_permissions(request.region, template, subnets)
 
 
-def _load_balancing(request: ApiRequest, parameters: Parameters) -> Iterator[Question]:
+def _load_balancing(request: ApiRequest, parameters: Parameters) -> Iterator[Permission]:
     name = parameters.get("LoadBalancerName") or parameters.get("LoadBalancerNames.member.1")
     if request.action.startswith("Describe") or not name:
         yield from _plain(request, parameters)
         return
     found = elb_backends[DEFAULT_ACCOUNT_ID][request.region].load_balancers.get(name)
     tags = resource_tags(found.tags if found else {})
-    yield Question(f"{request.service}:{request.action}", _arn(request, f"loadbalancer/{name}"), tags)
+    yield Permission(f"{request.service}:{request.action}", _arn(request, f"loadbalancer/{name}"), tags)
 
 
-def _s3(request: ApiRequest, parameters: Parameters) -> Iterator[Question]:
+def _s3(request: ApiRequest, parameters: Parameters) -> Iterator[Permission]:
     """Requests in path style, as clients send them to an endpoint that is an address."""
     method, _, path = request.action.partition(" /")
     bucket, _, key = path.partition("/")
@@ -125,10 +125,10 @@ def _s3(request: ApiRequest, parameters: Parameters) -> Iterator[Question]:
         on_upload = {"DELETE": "AbortMultipartUpload", "GET": "ListMultipartUploadParts"}
         on_object = {"DELETE": "DeleteObject", "GET": "GetObject", "HEAD": "GetObject"}
         action = (on_upload if "uploadId" in parameters else on_object).get(method, "PutObject")
-        yield Question(f"s3:{action}", f"arn:aws:s3:::{bucket}/{key}")
+        yield Permission(f"s3:{action}", f"arn:aws:s3:::{bucket}/{key}")
     else:
         action = {"DELETE": "DeleteBucket", "GET": "ListBucket", "HEAD": "ListBucket"}.get(method, "CreateBucket")
-        yield Question(f"s3:{action}", f"arn:aws:s3:::{bucket}")
+        yield Permission(f"s3:{action}", f"arn:aws:s3:::{bucket}")
 
 
 @cache
@@ -144,7 +144,7 @@ def _eks_operations() -> list[tuple[str, re.Pattern[str], str]]:
     return sorted(found, key=lambda operation: -len(operation[1].pattern))
 
 
-def _eks(request: ApiRequest, parameters: Parameters) -> Iterator[Question]:
+def _eks(request: ApiRequest, parameters: Parameters) -> Iterator[Permission]:
     method, _, path = request.action.partition(" ")
     action, places = next(
         (name, {key: unquote(value) for key, value in match.groupdict().items()})
@@ -153,24 +153,24 @@ def _eks(request: ApiRequest, parameters: Parameters) -> Iterator[Question]:
     )
     arn, tags = _eks_resource(request, places)
     given = request_tags(parameters.get("tags") or {})
-    yield Question(f"eks:{action}", arn, resource_tags(tags) | given)
+    yield Permission(f"eks:{action}", arn, resource_tags(tags) | given)
     if given and action.startswith("Create"):
         new = {"clusterName": places.get("clusterName") or places.get("name") or parameters["name"]}
         new |= {key: parameters[key] for key in _EKS_PARTS if key in parameters}
         arn, tags = _eks_resource(request, new)
-        yield Question("eks:TagResource", arn, resource_tags(tags) | given)
+        yield Permission("eks:TagResource", arn, resource_tags(tags) | given)
     if template := parameters.get("launchTemplate"):
-        yield from launch_questions(
+        yield from launch_permissions(
             request.region, template.get("id") or template["name"], parameters.get("subnets", [])
         )
     if action == "CreateCluster":
-        yield _passed(parameters["roleArn"], "eks")
-        yield _linked("eks")
+        yield _pass_role(parameters["roleArn"], "eks")
+        yield _create_linked_role("eks")
     if action == "CreateNodegroup":
-        yield _passed(parameters["nodeRole"], "eks")
-        yield _linked("eks-nodegroup")
+        yield _pass_role(parameters["nodeRole"], "eks")
+        yield _create_linked_role("eks-nodegroup")
     if parameters.get("serviceAccountRoleArn"):
-        yield _passed(parameters["serviceAccountRoleArn"], "eks")
+        yield _pass_role(parameters["serviceAccountRoleArn"], "eks")
 
 
 def _eks_resource(request: ApiRequest, places: Mapping[str, str]) -> tuple[str, Mapping[str, str]]:
@@ -188,7 +188,7 @@ def _eks_resource(request: ApiRequest, places: Mapping[str, str]) -> tuple[str, 
     return (eks_store.arn_of(found[0]), found[0].get("tags") or {}) if found else (arn, {})
 
 
-def _iam(request: ApiRequest, parameters: Parameters) -> Iterator[Question]:
+def _iam(request: ApiRequest, parameters: Parameters) -> Iterator[Permission]:
     backend = iam_backends[DEFAULT_ACCOUNT_ID]["aws"]
     resource, given = _iam_arn(parameters), _members(parameters)
     creates = request.action.startswith(("Create", "Upload"))
@@ -200,9 +200,9 @@ def _iam(request: ApiRequest, parameters: Parameters) -> Iterator[Question]:
         "iam:PermissionsBoundary": parameters.get("PermissionsBoundary") or (role and role.permissions_boundary_arn),
     }
     context = resource_tags(tags) | request_tags(given) | {key: value for key, value in keys.items() if value}
-    yield Question(f"iam:{request.action}", resource, context)
+    yield Permission(f"iam:{request.action}", resource, context)
     if given and creates:
-        yield Question(f"iam:Tag{re.sub(r'^(?:Create|Upload)', '', request.action)}", resource, context)
+        yield Permission(f"iam:Tag{re.sub(r'^(?:Create|Upload)', '', request.action)}", resource, context)
 
 
 def _iam_arn(parameters: Parameters) -> str:
@@ -219,15 +219,15 @@ def _iam_arn(parameters: Parameters) -> str:
     return "*"
 
 
-def _logs(request: ApiRequest, parameters: Parameters) -> Iterator[Question]:
+def _logs(request: ApiRequest, parameters: Parameters) -> Iterator[Permission]:
     name = parameters.get("logGroupName")
     place = f"{request.region}:{DEFAULT_ACCOUNT_ID}"
-    yield Question(f"logs:{request.action}", f"arn:aws:logs:{place}:log-group:{name}:*" if name else "*")
+    yield Permission(f"logs:{request.action}", f"arn:aws:logs:{place}:log-group:{name}:*" if name else "*")
 
 
-def _ssm(request: ApiRequest, parameters: Parameters) -> Iterator[Question]:
+def _ssm(request: ApiRequest, parameters: Parameters) -> Iterator[Permission]:
     place = f"arn:aws:ssm:{request.region}:{DEFAULT_ACCOUNT_ID}:parameter"
     names = parameters.get("Names") or [parameters.get("Name") or parameters.get("Path") or "*"]
-    yield from (Question(f"ssm:{request.action}", f"{place}{name}") for name in names)
+    yield from (Permission(f"ssm:{request.action}", f"{place}{name}") for name in names)
     if parameters.get("Tags"):
-        yield Question("ssm:AddTagsToResource", f"{place}{names[0]}")
+        yield Permission("ssm:AddTagsToResource", f"{place}{names[0]}")
