@@ -57,13 +57,13 @@ def lay_out(builds: Mapping[str, Build], target: Path) -> None:
     if (target / "signature").exists() and (target / "signature").read_text(encoding="utf-8") == signature:
         return
     shutil.rmtree(target, ignore_errors=True)
-    home, jdk = builds[HADOOP].folder(), builds[JDK].folder()
+    home, jdk = builds[HADOOP].directory(), builds[JDK].directory()
     for name in ("libs", "native"):
         (target / name).mkdir(parents=True)
     own = action_jar(home)
     for jar in (path for part in _JARS for path in (home / "share/hadoop" / part).glob("*.jar") if path != own):
         shutil.copyfile(jar, target / "libs" / jar.name)
-    client = builds["ndb-client.tar.gz"].folder() / "lib" if "ndb-client.tar.gz" in builds else None
+    client = builds["ndb-client.tar.gz"].directory() / "lib" if "ndb-client.tar.gz" in builds else None
     for directory in filter(None, (home / "lib/native", client)):
         for library in directory.glob("*.so*") if directory.is_dir() else ():
             shutil.copyfile(library, target / "native" / library.name)

@@ -87,7 +87,7 @@ class NodeGroups:
         if group.shown["status"] == "DELETING":
             if not node_instances.of_group(self._cluster, group):
                 del self._cluster.node_groups[group.name]
-                eks_access.dismiss_nodes(self._cluster, group.shown["nodeRole"])
+                eks_access.delete_node_entry(self._cluster, group.shown["nodeRole"])
         elif not eks_access.can_join(self._cluster, group.shown["nodeRole"]):
             is_new = group.shown["status"] in ("CREATING", "CREATE_FAILED")
             group.shown["status"], code, words = _NEVER_JOINED if is_new else _LOST_ACCESS

@@ -16,8 +16,8 @@ from urllib.request import Request, urlopen
 
 from lab.kubernetes import packages
 from tests.e2e.drivers import hadoop_properties
+from tests.e2e.polling import polling
 from tests.e2e.site import Site
-from tests.e2e.watching import repeatedly
 
 PAGE = 200
 EXEC_SECONDS = 1
@@ -115,5 +115,5 @@ def command_lines() -> Iterator[set[str]]:
                 with suppress(OSError):
                     seen.add(Path(f"/proc/{pid}/cmdline").read_bytes().replace(b"\0", b" ").decode(errors="replace"))
 
-    with repeatedly(read_new_processes, 0.02):
+    with polling(read_new_processes, 0.02):
         yield seen

@@ -17,7 +17,7 @@ from tests.e2e.faults import container
 from tests.e2e.result import Result
 from tests.e2e.scaling import NAMENODE_PORT, NAMENODES, answers, running
 from tests.e2e.site import CLUSTER, Site
-from tests.e2e.writing import ENSEMBLE, Writers
+from tests.e2e.writers import ENSEMBLE, Writers
 
 SETTINGS = (
     "lambdafs_size=trial",

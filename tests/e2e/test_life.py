@@ -22,12 +22,12 @@ from tests.e2e.database import DATABASE, MANAGER, password_file, sql
 from tests.e2e.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
 from tests.e2e.experiments import FEW_FILES, ONE_SHORT_RUN, has_figure, save_experiment, table
 from tests.e2e.faults import container, play_with_fault
-from tests.e2e.holdings import whole_account
 from tests.e2e.openwhisk import Platform, action_names, command_lines
+from tests.e2e.resource_counts import account_summary
 from tests.e2e.result import Task
 from tests.e2e.scaling import group_sizes, running
 from tests.e2e.site import CLUSTER, COMPLETE, COMPLETE_DEPLOYMENTS, SECOND, TOKEN_HELPER, program, running_site
-from tests.e2e.writing import ENSEMBLE, Writers
+from tests.e2e.writers import ENSEMBLE, Writers
 
 pytestmark = pytest.mark.e2e
 
@@ -42,7 +42,7 @@ COMPOSED = ("instance_id", "lambdafs_cluster", "lambdafs_component", "lambdafs_i
 def empty_site(tmp_path_factory):
     root = tmp_path_factory.mktemp("life")
     with running_site("life", root, *COMPLETE, f"backup_location={root}/backups") as site:
-        yield site, whole_account(site)
+        yield site, account_summary(site)
 
 
 @pytest.fixture(scope="module")
@@ -283,7 +283,7 @@ def test_a_stop_and_a_start(site, writers):
 
 def test_teardown_leaves_only_backups_that_verify_without_a_database(site, empty_site):
     site.shell("ansible-playbook playbooks/teardown.yml -e confirm_teardown=lambdafs").succeeded()
-    assert whole_account(site) == empty_site[1]
+    assert account_summary(site) == empty_site[1]
     assert [name for name in ("openwhisk", "kubeconfig") if (site.state / name).exists()] == []
     verified = site.shell("ansible-playbook playbooks/backup.yml --tags verify").succeeded()
     assert stored(site)[-1].name in verified.text

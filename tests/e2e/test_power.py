@@ -18,12 +18,12 @@ from tests.e2e import faults
 from tests.e2e.drivers import DRIVER
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.openwhisk import Platform
+from tests.e2e.polling import polling
 from tests.e2e.result import Task
 from tests.e2e.scaling import CLIENTS, identities, running
 from tests.e2e.shell import extra_vars
 from tests.e2e.site import CHECKOUT, Site, running_site
-from tests.e2e.watching import repeatedly
-from tests.e2e.writing import Writers
+from tests.e2e.writers import Writers
 
 pytestmark = pytest.mark.e2e
 
@@ -174,7 +174,7 @@ def test_certificate_and_key_are_renewed_while_the_driver_uses_them(site: Site) 
             except subprocess.CalledProcessError as error:
                 answers.append(error.stderr)
 
-    with repeatedly(use, 0.5):
+    with polling(use, 0.5):
         site.play("playbooks/renew.yml", "-e", "renew_now=certificate,ssh_key").succeeded()
     assert answers
     assert not any(answers), "".join(answers)

@@ -14,7 +14,7 @@ from threading import Thread
 import pytest
 
 from tests.e2e.backups import follow_advice
-from tests.e2e.holdings import holdings
+from tests.e2e.resource_counts import resource_counts
 from tests.e2e.result import Task
 from tests.e2e.site import Site, program, running_site
 
@@ -36,7 +36,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
 def refused(site: Site, *arguments: str, **environment: str) -> str:
     """The errors of a site.yml that has to fail without a change, and so without a cost report."""
     result = site.play("site.yml", *arguments, environment=environment).rejected()
-    assert not holdings(site.client("ec2"))
+    assert not resource_counts(site.client("ec2"))
     assert "confirm_teardown" not in result.text
     return f"{result.warnings} {result.errors}"  # Ansible prints the error of an inventory plugin as a warning
 
@@ -97,7 +97,7 @@ def test_a_region_without_software_gives_one_error(site: Site) -> None:
     archives = ("hadoop-lambdafs.tar.gz", "hadoop-hopsfs.tar.gz", "BasicTest.jar")
     result.rejected(*archives, "lambdafs_software", "playbooks/export_software.yml")
     assert (result.output.count("fatal: "), result.changed) == (1, {"localhost": 0})
-    assert not holdings(site.client("ec2", "eu-central-1"))
+    assert not resource_counts(site.client("ec2", "eu-central-1"))
     assert site.client("iam").list_roles()["Roles"] == []
 
 
@@ -131,9 +131,9 @@ def test_two_vpcs_of_one_name(site: Site) -> None:
     twins = [
         ec2.create_vpc(CidrBlock=cidr, TagSpecifications=tags)["Vpc"]["VpcId"] for cidr in (site.subnet, "10.5.0.0/16")
     ]
-    before = holdings(ec2)
+    before = resource_counts(ec2)
     site.play("site.yml").failed(*twins)
-    assert holdings(ec2) == before
+    assert resource_counts(ec2) == before
     for twin in twins:
         ec2.delete_vpc(VpcId=twin)
 
@@ -158,7 +158,7 @@ def test_a_failed_run_reports_what_is_billed_and_its_teardown_command_works(bill
     assert "hunter2" not in result.output
     (teardown,) = [line for line in report.splitlines() if "confirm_teardown=other" in line]
     follow_advice(billed, f"export lambdafs_ndb_password=hunter2hunter2; {teardown}").succeeded()
-    assert not holdings(billed.client("ec2"))
+    assert not resource_counts(billed.client("ec2"))
 
 
 @pytest.mark.parametrize("name", ["start", "scale", "experiment", "upgrade", "renew"])

@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.tls import client_context
 
 from lab.kubernetes import pki
-from tests.unit.handshake import shake_hands
+from tests.unit.handshake import run_handshake
 
 
 @pytest.mark.parametrize("name", ["kubernetes.default", "10.0.0.4"])
@@ -22,7 +22,7 @@ def test_the_api_server_and_its_administrator_trust_each_other(tmp_path: Path, n
     server.verify_flags &= ~ssl.VERIFY_X509_STRICT  # the real one is written in Go, which has no such check
     client = client_context(cafile=str(files.ca))
     client.load_cert_chain(files.admin, files.admin_key)
-    shake_hands(server, client, name)
+    run_handshake(server, client, name)
     client.verify_flags |= ssl.VERIFY_X509_STRICT
     with pytest.raises(ssl.SSLCertVerificationError, match="Missing Authority Key Identifier"):
-        shake_hands(server, client, name)
+        run_handshake(server, client, name)

@@ -21,7 +21,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.rights import
 )
 from botocore import xform_name
 
-from lab.policy import Question, allows, resource_tags
+from lab.policy import Permission, allows, resource_tags
 from lab.simulator import fits
 from tests.e2e.policies import released_policy
 
@@ -186,7 +186,7 @@ def test_only_reading_and_one_deletion_are_not_confined() -> None:
 
 def test_the_managed_policy_allows_all_that_is_needed_and_no_way_around_the_boundary() -> None:
     needed = simulations(LONGEST["permissions"], "123456789012", "us-gov-west-1", with_eks=True)
-    asked = [Question(action, one.resource, one.context) for one in needed for action in one.actions]
+    asked = [Permission(action, one.resource, one.context) for one in needed for action in one.actions]
     assert len(asked) > 90
     assert [one.action for one in asked if not allows(LONGEST["managed"], one)] == []
     granted = {
@@ -216,7 +216,7 @@ def test_preflight_only_warns_the_holder_of_the_released_policy() -> None:
         action
         for one in needed
         for action in one.actions
-        if not allows(released, Question(action, one.resource, one.context))
+        if not allows(released, Permission(action, one.resource, one.context))
     ]
     assert rights_problem("me", denied) is None
     assert "not allowed to call ec2:UpdateSecurityGroupRuleDescriptionsEgress" in str(rights_warning("me", denied, []))
@@ -241,7 +241,7 @@ def test_the_boundary_confines_roles_to_their_cluster(action: str, kind: str) ->
     def is_permitted(cluster: str) -> bool:
         arn = f"arn:aws:{action.partition(':')[0]}:us-east-1:123456789012:{kind}/one"
         tags = resource_tags({f"kubernetes.io/cluster/{cluster}": "owned"})
-        return allows(DEFAULT["boundary"], Question(action, arn, tags))
+        return allows(DEFAULT["boundary"], Permission(action, arn, tags))
 
     assert (is_permitted("lambda-fs-eks-cluster"), is_permitted("theirs")) == (True, False)
 

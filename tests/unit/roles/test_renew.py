@@ -16,7 +16,7 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.tls import client_context
 
 from tests.repository import ROOT
-from tests.unit.handshake import shake_hands
+from tests.unit.handshake import run_handshake
 from tests.unit.roles.role_templates import Roles
 
 PLAYBOOK = """
@@ -148,7 +148,7 @@ def test_clients_take_either_certificate_during_a_renewal(tmp_path: Path) -> Non
     for certificate, key in pairs:
         server = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         server.load_cert_chain(folder / certificate, folder / key)
-        shake_hands(server, client_context(cadata=both), "owdev-nginx")
+        run_handshake(server, client_context(cadata=both), "owdev-nginx")
 
 
 def test_one_key_pair_is_made_once_and_replaced_by_a_renewal_alone(tmp_path: Path) -> None:

@@ -12,7 +12,7 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
 
-from tests.unit.handshake import shake_hands
+from tests.unit.handshake import run_handshake
 
 
 def certificate(name: str, key: ec.EllipticCurvePrivateKey, issuer: str, signer: ec.EllipticCurvePrivateKey) -> bytes:
@@ -61,9 +61,9 @@ def strict_python(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.usefixtures("strict_python")
 def test_a_certificate_that_mysqld_made_is_trusted_by_its_ca_alone(server: ssl.SSLContext, tmp_path: Path) -> None:
-    shake_hands(server, tls_context(str(tmp_path / "ca.pem")), "any")
+    run_handshake(server, tls_context(str(tmp_path / "ca.pem")), "any")
 
     stranger = ec.generate_private_key(ec.SECP256R1())
     (tmp_path / "other.pem").write_bytes(certificate("ca", stranger, "ca", stranger))
     with pytest.raises(ssl.SSLCertVerificationError):
-        shake_hands(server, tls_context(str(tmp_path / "other.pem")), "any")
+        run_handshake(server, tls_context(str(tmp_path / "other.pem")), "any")

@@ -20,7 +20,7 @@ from botocore.exceptions import EndpointConnectionError
 from moto import mock_aws
 from moto.server import ThreadedMotoServer
 
-from tests.e2e.watching import repeatedly
+from tests.e2e.polling import polling
 from tests.unit.static_hosts import play, write_inventory
 
 PATH = "/LambdaFS/lambdafs"
@@ -76,7 +76,7 @@ def test_a_run_waits_for_the_end_of_a_lock_that_nobody_renews(ssm: Any) -> None:
 def test_a_lock_that_is_renewed_keeps_others_out(ssm: Any) -> None:
     lives, own = lock(ssm, "lives"), state_lock.me(1)
     assert lives.take() is None
-    with repeatedly(lives.renew, 0.2):
+    with polling(lives.renew, 0.2):
         holder = state_lock.take(lock(ssm, "next"), own | {"pid": 2}, patience=0, again=0.1)
     assert holder is not None and holder["user"] == "lives"
     assert state_lock.take(lock(ssm, "again"), own, patience=0) is not None
