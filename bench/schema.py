@@ -1,7 +1,7 @@
 """Times the metadata schema on a real NDB cluster of two data nodes on this machine.
 
-The same database is made by the mysql client from scripts in the shape of HopsFS's own: every version one after the
-other, one change a statement. Usage: PYTHONPATH=collections python -m bench.schema
+The same database is created by the mysql client from scripts in the shape of HopsFS's own: each version in
+order, one change per statement. Usage: PYTHONPATH=collections python -m bench.schema
 """
 
 from __future__ import annotations
@@ -28,14 +28,14 @@ PLANNED = 1000
 
 
 def hopsfs_script(scripts: Scripts, deployments: int) -> list[str]:
-    """Statements as HopsFS's own scripts have them."""
+    """The statements in the form of HopsFS's own scripts."""
     steps = [sql for step in scripts.steps for sql in statements_of(str(step.version))]
     changes = [change for sql in steps for change in single_changes(sql) if change not in DISK_OBJECTS]
     tables = [template.statement(number) for template in scripts.templates for number in range(deployments)]
     return [*changes, *tables]
 
 
-def by_client(cluster: NdbCluster, statements: list[str]) -> None:
+def run_with_client(cluster: NdbCluster, statements: list[str]) -> None:
     """Send the statements through the mysql client."""
     script = f"CREATE DATABASE {DATABASE}; USE {DATABASE};\n" + "".join(f"{sql};\n" for sql in statements)
     subprocess.run(
@@ -59,21 +59,21 @@ def measure(cluster: NdbCluster, table: Table) -> None:
         return lambda: migrate(login, scripts, Wanted(DATABASE, deployments), dry)
 
     with cluster.connect() as connection:
-        # The disk objects outlive a database: made before either way is timed
+        # The disk objects outlive a database, so they are created before either method is timed
         for sql in DISK_OBJECTS:
             query(connection, sql)
         for size in SIZES:
             statements = hopsfs_script(scripts, size)
             altered = sum(sql.startswith("ALTER") for sql in statements)
-            theirs = seconds(lambda statements=statements: by_client(cluster, statements))  # type: ignore[misc]
+            theirs = seconds(lambda statements=statements: run_with_client(cluster, statements))  # type: ignore[misc]
             query(connection, f"DROP DATABASE {DATABASE}")
-            made = seconds(ours(size))
+            first_run = seconds(ours(size))
             again = seconds(ours(size))
             planned = seconds(ours(PLANNED, dry=True))
             query(connection, f"DROP DATABASE {DATABASE}")
             what = f"mysql client, {len(statements)} statements, {altered} of them ALTERs"
             table.add_row(f"{size}", what, f"{theirs:.1f}", "1")
-            table.add_row("", "ndb_schema from nothing", f"{made:.1f}", f"{made / theirs:.2f}")
+            table.add_row("", "ndb_schema from nothing", f"{first_run:.1f}", f"{first_run / theirs:.2f}")
             table.add_row("", "ndb_schema again, nothing to do", f"{again:.2f}", f"{again / theirs:.3f}")
             table.add_row("", f"its plan for {PLANNED} deployments", f"{planned:.2f}", "")
 
@@ -81,9 +81,9 @@ def measure(cluster: NdbCluster, table: Table) -> None:
 def main() -> None:
     """Print the table."""
     table = Table("deployments", "what", "s", "ratio", title="Metadata schema, two data nodes", title_justify="left")
-    with tempfile.TemporaryDirectory() as folder:
-        programs = unpack(archive_path(), Path(folder) / "programs")
-        with NdbCluster(programs, Path(folder) / "cluster") as cluster:
+    with tempfile.TemporaryDirectory() as directory:
+        programs = unpack(archive_path(), Path(directory) / "programs")
+        with NdbCluster(programs, Path(directory) / "cluster") as cluster:
             cluster.start()
             measure(cluster, table)
     Console(width=100).print(table)

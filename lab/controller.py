@@ -1,4 +1,4 @@
-"""What to do so that a lab's containers follow its EC2 instances: a pure function of both."""
+"""Plans the actions that keep a lab's containers in sync with its EC2 instances: a pure function of both."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ class Vm:
 
     Attributes:
         state: pending, running, stopping, stopped, shutting-down or terminated.
-        authorized_key: public key of the instance's key pair in OpenSSH form, or an empty text.
-        reboot_asked: RebootInstances was called and not yet carried out.
+        authorized_key: public key of the instance's key pair in OpenSSH form, or an empty string.
+        reboot_requested: RebootInstances was called and the reboot is pending.
     """
 
     instance_id: str
@@ -28,12 +28,12 @@ class Vm:
     hostname: str
     state: str
     authorized_key: str = ""
-    reboot_asked: bool = False
+    reboot_requested: bool = False
     image_id: str = ""
 
 
 class Kind(Enum):
-    """What can be done for one instance."""
+    """The kinds of action for an instance."""
 
     LAUNCH = "launch"
     START = "start"
@@ -48,11 +48,11 @@ class Kind(Enum):
 
 @dataclass(frozen=True)
 class Action:
-    """One thing to do.
+    """One planned action.
 
     Attributes:
-        container: name of the container concerned, or an empty text where there is none yet.
-        reason: why an instance is given up; only for REFUSE.
+        container: name of the affected container, or an empty string if there is none yet.
+        reason: why the instance cannot run; only for REFUSE.
     """
 
     kind: Kind
@@ -67,13 +67,13 @@ def plan(
     network: ipaddress.IPv4Network,
     busy: Collection[str] = (),
 ) -> list[Action]:
-    """The actions that bring the containers nearer to the instances.
+    """The next actions that reconcile the containers with the instances.
 
     Args:
         vms: all instances of the lab.
         containers: all containers of the lab.
         network: the lab's subnet.
-        busy: ids of instances for which an action is under way; they are left alone.
+        busy: ids of instances with an action in progress; they are skipped.
     """
     by_instance = {container.instance_id: container for container in containers}
     known = {vm.instance_id: vm for vm in vms}
@@ -112,12 +112,12 @@ class _Addresses:
 
 
 def _for_vm(vm: Vm, container: Container | None, addresses: _Addresses) -> Action | None:
-    """The next action for one instance, or None where there is nothing to do."""
+    """The next action for one instance, or None if there is nothing to do."""
     match vm.state:
         case "pending":
-            return _towards_running(vm, container, addresses)
+            return _for_pending_vm(vm, container, addresses)
         case "running":
-            return _while_running(vm, container)
+            return _for_running_vm(vm, container)
         case "stopping" | "stopped":
             if container is not None and container.is_running:
                 return Action(Kind.STOP, vm.instance_id, container.name)
@@ -128,7 +128,7 @@ def _for_vm(vm: Vm, container: Container | None, addresses: _Addresses) -> Actio
             return Action(Kind.MARK_TERMINATED, vm.instance_id) if vm.state == "shutting-down" else None
 
 
-def _towards_running(vm: Vm, container: Container | None, addresses: _Addresses) -> Action | None:
+def _for_pending_vm(vm: Vm, container: Container | None, addresses: _Addresses) -> Action | None:
     if container is not None:
         match container.state:
             case "running":
@@ -156,11 +156,11 @@ def _towards_running(vm: Vm, container: Container | None, addresses: _Addresses)
     return None
 
 
-def _while_running(vm: Vm, container: Container | None) -> Action | None:
+def _for_running_vm(vm: Vm, container: Container | None) -> Action | None:
     if container is None:
         return Action(Kind.REFUSE, vm.instance_id, reason="its container was removed by something other than the lab")
     if not container.is_running:
         return Action(Kind.MARK_STOPPED, vm.instance_id, container.name)
-    if vm.reboot_asked:
+    if vm.reboot_requested:
         return Action(Kind.RESTART, vm.instance_id, container.name)
     return None

@@ -1,4 +1,4 @@
-"""Whether an IAM policy allows a request: as much of IAM's rules as the operator's policy uses."""
+"""Evaluates an IAM policy; supports only the features that the operator's policy uses."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ Policy = Mapping[str, Any]
 
 
 @dataclass(frozen=True)
-class Question:
-    """One right that a request needs.
+class Permission:
+    """One permission that a request needs.
 
     Attributes:
         action: such as `ec2:RunInstances`.
         resource: ARN, or an asterisk for an action without resource-level permissions.
-        context: condition key → value, as far as the request has it.
+        context: condition key → value, for the keys that the request has.
     """
 
     action: str
@@ -48,26 +48,26 @@ def shipped() -> Policy:
     return document
 
 
-def allows(policy: Policy, question: Question) -> bool:
+def allows(policy: Policy, permission: Permission) -> bool:
     """Whether one of the policy's statements allows it; the operator's policy denies nothing explicitly."""
-    return any(_applies(statement, question) for statement in policy["Statement"])
+    return any(_applies(statement, permission) for statement in policy["Statement"])
 
 
-def _applies(statement: Mapping[str, Any], question: Question) -> bool:
+def _applies(statement: Mapping[str, Any], permission: Permission) -> bool:
     if statement["Effect"] != "Allow":
         raise LabError(f"the lab knows no {statement['Effect']} in a policy, expected Allow; extend lab/policy.py")
     return (
-        any(fnmatchcase(question.action.lower(), action.lower()) for action in listed(statement["Action"]))
-        and any(fnmatchcase(question.resource, resource) for resource in listed(statement["Resource"]))
+        any(fnmatchcase(permission.action.lower(), action.lower()) for action in listed(statement["Action"]))
+        and any(fnmatchcase(permission.resource, resource) for resource in listed(statement["Resource"]))
         and all(
-            _holds(operator, listed(wanted), question.context.get(key))
+            _condition_matches(operator, listed(wanted), permission.context.get(key))
             for operator, pairs in statement.get("Condition", {}).items()
             for key, wanted in pairs.items()
         )
     )
 
 
-def _holds(operator: str, wanted: list[str], value: str | None) -> bool:
+def _condition_matches(operator: str, wanted: list[str], value: str | None) -> bool:
     if operator == "Null":
         return (value is None) == (wanted[0] == "true")
     if value is None:

@@ -1,4 +1,4 @@
-"""The thread that makes containers follow instances: it looks, asks the controller for a plan, and carries it out."""
+"""The thread that keeps containers in sync with instances: it reads both, gets a plan, and executes it."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ STOPPERS = 64
 """EC2 stops all VMs of a call at once, and a stop costs no processor time."""
 TICK_SECONDS = 1.0
 RELIST_SECONDS = 4.0
-MOST_ATTEMPTS = 4
+MAX_ATTEMPTS = 4
 KEPT_ERRORS = 20
 _UNSETTLED = frozenset({"pending", "stopping", "shutting-down"})
 
@@ -39,7 +39,7 @@ _log = logging.getLogger(__name__)
 
 @dataclass
 class Failure:
-    """How often in a row an instance's action failed, and when (monotonic seconds) to try again."""
+    """The consecutive failures of an instance's action, and when to retry (monotonic seconds)."""
 
     count: int = 0
     retry_at: float = 0.0
@@ -50,7 +50,7 @@ class Reconciler(threading.Thread):
 
     Args:
         lock: guards moto's data.
-        is_wanted: tells at each round whether this server is still the lab's server.
+        is_wanted: returns in each round whether this server is still the lab's server.
         on_unwanted: called once when it is not.
         on_start: called with a container's name when its VM has started.
     """
@@ -82,11 +82,11 @@ class Reconciler(threading.Thread):
         self._listed_at = float("-inf")
 
     def wake(self) -> None:
-        """Look again now."""
+        """Start the next round now."""
         self._wake.set()
 
     def stop(self) -> None:
-        """End the thread; actions under way are waited for."""
+        """Stop the thread; waits for actions in progress."""
         self._stopped.set()
         self._wake.set()
         for pool in (self._workers, self._stoppers):
@@ -121,7 +121,7 @@ class Reconciler(threading.Thread):
             nat_gateways.settle(utcnow())
             auto_scaling.settle()
             vms = self._vms()
-        unsettled = any(vm.state in _UNSETTLED or vm.reboot_asked for vm in vms)
+        unsettled = any(vm.state in _UNSETTLED or vm.reboot_requested for vm in vms)
         if unsettled or monotonic() - self._listed_at > RELIST_SECONDS:
             self._containers = podman.containers(self._settings.name)
             self._listed_at = monotonic()
@@ -132,14 +132,14 @@ class Reconciler(threading.Thread):
         for action in plan(vms, self._containers, self._settings.network, busy):
             self._busy.add(action.instance_id)
             pool = self._stoppers if action.kind is Kind.STOP else self._workers
-            pool.submit(self._carry_out, action)
+            pool.submit(self._execute, action)
 
     def _vms(self) -> list[Vm]:
-        return [instances.as_vm(instance) for instance in instances.all_instances() if _matters(instance)]
+        return [instances.as_vm(instance) for instance in instances.all_instances() if _needs_reconciling(instance)]
 
-    def _carry_out(self, action: Action) -> None:
+    def _execute(self, action: Action) -> None:
         try:
-            self._do(action)
+            self._dispatch(action)
             if action.kind is not Kind.REMOVE:
                 self._failures.pop(action.instance_id, None)
         except Exception as error:
@@ -151,7 +151,7 @@ class Reconciler(threading.Thread):
             self._busy.discard(action.instance_id)
             self.wake()
 
-    def _do(self, action: Action) -> None:
+    def _dispatch(self, action: Action) -> None:
         _log.info("%s %s %s", action.kind.value, action.instance_id, action.reason)
         match action.kind:
             case Kind.LAUNCH:
@@ -176,7 +176,7 @@ class Reconciler(threading.Thread):
                 self._apply(action.instance_id, instances.finish_termination)
             case Kind.REFUSE:
                 self.note(action.instance_id, action.reason)
-                self._apply(action.instance_id, lambda instance: instances.give_up(instance, action.reason))
+                self._apply(action.instance_id, lambda instance: instances.fail_launch(instance, action.reason))
 
     def _launch(self, instance_id: str) -> None:
         vm = self._vm(instance_id)
@@ -215,7 +215,7 @@ class Reconciler(threading.Thread):
             return instances.as_vm(instance)
 
     def _apply(self, instance_id: str, change: Callable[[Instance], None]) -> None:
-        """Change an instance in moto's data, if it is still there."""
+        """Change an instance in moto's data, if it still exists."""
         with self._lock:
             instance = instances.find(instance_id)
             if instance is not None:
@@ -225,19 +225,19 @@ class Reconciler(threading.Thread):
         failure = self._failures.setdefault(action.instance_id, Failure())
         failure.count += 1
         failure.retry_at = monotonic() + 2.0**failure.count
-        if failure.count >= MOST_ATTEMPTS and action.kind in (Kind.LAUNCH, Kind.START, Kind.AWAIT_SSH):
+        if failure.count >= MAX_ATTEMPTS and action.kind in (Kind.LAUNCH, Kind.START, Kind.AWAIT_SSH):
             self._failures.pop(action.instance_id)
-            reason = f"{action.kind.value} failed {MOST_ATTEMPTS} times, see the lab's log"
-            self._apply(action.instance_id, lambda instance: instances.give_up(instance, reason))
+            reason = f"{action.kind.value} failed {MAX_ATTEMPTS} times, see the lab's log"
+            self._apply(action.instance_id, lambda instance: instances.fail_launch(instance, reason))
 
     def note(self, subject: str, message: str) -> None:
-        """Keep an error for `status`."""
+        """Record an error for `status`."""
         now = datetime.now(UTC).isoformat(timespec="seconds")
         with self._lock:
             self._errors.append({"time": now, "subject": subject, "message": message})
 
 
-def _matters(instance: Instance) -> bool:
+def _needs_reconciling(instance: Instance) -> bool:
     """Whether an instance may need something; the container of one that does not is removed as unknown."""
     return instance.state != "terminated" and not node_instances.is_node(instance)
 

@@ -1,6 +1,6 @@
-"""The lab's one background process: moto's server on loopback, mended, with the controller as a thread.
+"""The lab's one background process: moto's server on loopback, patched, with the controller as a thread.
 
-A stand-in for the AWS API. Started by `python -m lab up`.
+It emulates the AWS API. Started by `python -m lab up`.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ _log = logging.getLogger("lab.server")
 
 
 def environment(lab: settings.LabSettings, inherited: dict[str, str]) -> dict[str, str]:
-    """The environment that the server runs in: what is inherited, less AWS's and moto's variables."""
+    """The server's environment: the inherited one, without AWS's and moto's variables."""
     kept = {name: value for name, value in inherited.items() if not name.startswith(("AWS_", "MOTO_"))}
     return kept | {
         "AWS_ACCESS_KEY_ID": "lab",
@@ -69,9 +69,9 @@ def serve(lab: settings.LabSettings, image: str, kubernetes: Path) -> None:
     from lab.gateway import Gateway, only_s3
     from lab.kubernetes import addresses
     from lab.kubernetes.clusters import Clusters
+    from lab.permissions import PolicyEnforcer
     from lab.price_list import PriceList
     from lab.reconciler import Reconciler
-    from lab.rights import Rights
 
     moto_fixes.apply()
     lock = threading.RLock()
@@ -94,13 +94,13 @@ def serve(lab: settings.LabSettings, image: str, kubernetes: Path) -> None:
         reconciler.wake()
         clusters.wake()
 
-    def introduce(container: str) -> None:
+    def publish_names(container: str) -> None:
         if found := clusters.names():
-            names.tell([container], lab.name, found)
+            names.write_to_vms([container], lab.name, found)
 
-    reconciler = Reconciler(lab, image, lock, is_wanted, ended.set, introduce)
+    reconciler = Reconciler(lab, image, lock, is_wanted, ended.set, publish_names)
     clusters = Clusters(lab, kubernetes, lock, reconciler.note)
-    moto = Rights(PriceList(DomainDispatcherApplication(create_backend_app)), policy.shipped())
+    moto = PolicyEnforcer(PriceList(DomainDispatcherApplication(create_backend_app)), policy.shipped())
     application = Gateway(moto, lock, lab.files.api_log, wake, state, clusters.answer, str(lab.network[1]))
     server = make_server(HOST, lab.port, application, threaded=True, request_handler=MotoRequestHandler)
     # VMs reach S3 as they do on AWS, without passing through the control node's loopback address

@@ -1,4 +1,4 @@
-"""Whether a VM's sshd answers."""
+"""Waits for a VM's sshd."""
 
 from __future__ import annotations
 
@@ -15,17 +15,17 @@ _CONNECT_SECONDS = 1.0
 
 
 def await_ssh(address: str, stop: threading.Event, timeout_seconds: float = 60.0) -> None:
-    """Wait until an SSH server greets on port 22 of the address.
+    """Wait until an SSH server sends its banner on port 22 of the address.
 
     Args:
-        stop: ends the wait early.
+        stop: cancels the wait early.
 
     Raises:
-        LabError: nothing greeted in time, or the wait was ended.
+        LabError: the wait timed out or was cancelled.
     """
     deadline = monotonic() + timeout_seconds
     pause = _FIRST_PAUSE_SECONDS
-    while not _greets(address):
+    while not _sends_banner(address):
         if monotonic() > deadline:
             raise LabError(
                 f"sshd at {address}:{PORT} did not answer within {timeout_seconds:.0f} s; "
@@ -38,7 +38,7 @@ def await_ssh(address: str, stop: threading.Event, timeout_seconds: float = 60.0
         pause = min(pause * 1.5, _LONGEST_PAUSE_SECONDS)
 
 
-def _greets(address: str) -> bool:
+def _sends_banner(address: str) -> bool:
     try:
         with socket.create_connection((address, PORT), timeout=_CONNECT_SECONDS) as connection:
             return connection.recv(4) == b"SSH-"

@@ -31,7 +31,7 @@ _BIN = PurePosixPath("usr/local/bin")
 
 
 def are_published() -> bool:
-    """Whether upstream's AMIs are still shared with everybody."""
+    """Whether upstream's AMIs are still public."""
     return os.environ.get("LAMBDAFS_LAB_PUBLISHED_AMIS", "yes") != "no"
 
 
@@ -64,15 +64,15 @@ class _Layer:
 
     def _placed(self, member: tarfile.TarInfo) -> tarfile.TarInfo:
         path = PurePosixPath(member.name)
-        is_users = path.is_relative_to(_HOME)
-        if is_users and path.parent not in self._directories:
+        is_in_home = path.is_relative_to(_HOME)
+        if is_in_home and path.parent not in self._directories:
             parent = tarfile.TarInfo(str(path.parent))
             parent.type = tarfile.DIRTYPE
             self._archive.addfile(self._placed(parent))
         if member.isdir():
             self._directories.add(path)
         member.mode = 0o755 if member.isdir() or member.mode & 0o100 else 0o644
-        member.uid = member.gid = VM_USER_ID if is_users else 0
+        member.uid = member.gid = VM_USER_ID if is_in_home else 0
         member.uname = member.gname = ""
         return member
 
@@ -91,7 +91,7 @@ def _ndb(layer: _Layer, _files: LabFiles) -> None:
 
 
 def _driver(system: str, layer: _Layer, files: LabFiles) -> None:
-    """Beside a user's own builds, an archive that was not given is absent."""
+    """With a user's own builds, an archive that was not given is absent."""
     archives, version = files.hadoop_archives, VERSIONS[system]
     hadoop = _SOURCES / f"hadoop-dist/target/hadoop-{version}"
     layer.unpack(archives / f"hadoop-{system}.tar.gz", hadoop)

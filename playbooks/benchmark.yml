@@ -26,13 +26,13 @@
   tasks:
     - name: Check that the system has a driver
       ansible.builtin.assert:
-        that: groups[_benchmark_drivers] | default([]) | length > 0
+        that: groups[__driver_group] | default([]) | length > 0
         fail_msg: >-
-          Found no VM in the group {{ _benchmark_drivers }}; expected a driver to run the benchmark on: set
-          lambdafs_{{ _benchmark_drivers }}_count and run site.yml, or choose another benchmark_system.
+          Found no VM in the group {{ __driver_group }}; expected a driver to run the benchmark on: set
+          lambdafs_{{ __driver_group }}_count and run site.yml, or choose another benchmark_system.
         quiet: true
       vars:
-        _benchmark_drivers: "driver_{{ benchmark_system | default('lambdafs') }}"
+        __driver_group: "driver_{{ benchmark_system | default('lambdafs') }}"
       run_once: true
 
 - name: Run a benchmark from the driver

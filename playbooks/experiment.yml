@@ -34,7 +34,7 @@
         name: lambdafs.cluster.experiment
     - name: Select the systems to measure
       ansible.builtin.set_fact:
-        _experiment_todo: "{{ [] if ansible_check_mode else _experiment_wanted }}"
+        __systems_to_run: "{{ [] if ansible_check_mode else _experiment_wanted }}"
 
 - name: Check the values of the axis
   hosts: driver_lambdafs[0]
@@ -75,13 +75,13 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.experiment
         tasks_from: restore.yml
-      when: _experiment_todo | length > 0 or _experiment_interrupted
+      when: __systems_to_run | length > 0 or _experiment_interrupted
 
 - name: Restore the configuration of drivers, clients and NameNodes
   ansible.builtin.import_playbook: fragments/drivers.yml
   vars:
     __drivers_skipped: >-
-      {{ hostvars['localhost']._experiment_todo | length == 0 and not hostvars['localhost']._experiment_interrupted }}
+      {{ hostvars['localhost'].__systems_to_run | length == 0 and not hostvars['localhost']._experiment_interrupted }}
 
 - name: Draw the figure
   hosts: localhost

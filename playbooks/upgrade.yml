@@ -138,9 +138,9 @@
         state: required
         hosts: "{{ item.value }}"
         action: upgrade NDB
-      loop: "{{ _upgrade_checks | dict2items }}"
+      loop: "{{ __required_guards | dict2items }}"
       vars:
-        _upgrade_checks:
+        __required_guards:
           NDB is ready for restarts: "{{ __lambdafs_ndb_sql_hosts }}"
           NDB accepts the release: "{{ __lambdafs_ndb_mgmd_hosts }}"
           ready for the upgrade: "{{ __lambdafs_ndb_managers + __lambdafs_ndb_datanode_hosts + __lambdafs_ndb_sql_vms }}"
@@ -161,9 +161,9 @@
 # Skips the VMs of other tiers
 - name: Upgrade ZooKeeper and NDB
   ansible.builtin.import_playbook: fragments/configure.yml
-  when: group_names | intersect(_upgrade_groups) | length > 0
+  when: group_names | intersect(__upgraded_groups) | length > 0
   vars: &tiers
-    _upgrade_groups: [zookeeper, ndb_mgmd, ndb_datanode, ndb_sql]
+    __upgraded_groups: [zookeeper, ndb_mgmd, ndb_datanode, ndb_sql]
 
 - name: Record that ZooKeeper and NDB are upgraded
   hosts: localhost
@@ -181,7 +181,7 @@
 
 - name: Verify the deployment
   ansible.builtin.import_playbook: verify.yml
-  when: inventory_hostname == 'localhost' or group_names | intersect(_upgrade_groups) | length > 0
+  when: inventory_hostname == 'localhost' or group_names | intersect(__upgraded_groups) | length > 0
   vars:
     <<: *tiers
     __scope_nested: true

@@ -1,4 +1,4 @@
-"""Archives whose bytes depend on their content alone."""
+"""Reproducible archives: their bytes depend only on their content."""
 
 from __future__ import annotations
 
@@ -67,14 +67,14 @@ def _info(name: str, mode: int, kind: bytes) -> tarfile.TarInfo:
 
 
 def checksum_file(path: Path) -> Path:
-    """The file that holds an archive's SHA-256, in 64 digits."""
+    """The file that contains an archive's SHA-256, as 64 hex digits."""
     return path.with_name(f"{path.name}.sha256")
 
 
 def write(path: Path, content: bytes) -> bool:
-    """Write an archive and its checksum where they are not there already; returns whether they were not."""
+    """Write an archive and its checksum unless they are up to date; returns whether they changed."""
     digest = hashlib.sha256(content).hexdigest()
-    if _holds(path, digest):
+    if _is_current(path, digest):
         return False
     partial = path.with_name(f".{path.name}.partial")
     partial.write_bytes(content)
@@ -83,10 +83,10 @@ def write(path: Path, content: bytes) -> bool:
     return True
 
 
-def _holds(path: Path, digest: str) -> bool:
-    """Whether an archive and its checksum are there and fit."""
+def _is_current(path: Path, digest: str) -> bool:
+    """Whether an archive and its checksum exist and match."""
     try:
-        noted = checksum_file(path).read_text(encoding="utf-8")
-        return noted == digest == hashlib.sha256(path.read_bytes()).hexdigest()
+        recorded = checksum_file(path).read_text(encoding="utf-8")
+        return recorded == digest == hashlib.sha256(path.read_bytes()).hexdigest()
     except FileNotFoundError:
         return False

@@ -14,27 +14,27 @@ _LINE_SECONDS = 5.0
 
 
 class TcpServer:
-    """Listens on the first free port from a given one upward, and keeps who connected for which request.
+    """Listens on the first free port from a given one upward, and records who connected for which request.
 
     Raises:
         HadoopError: no port is free.
     """
 
     def __init__(self, first_port: int) -> None:
-        self._socket = _listening(first_port)
+        self._socket = _listen(first_port)
         self.port: int = self._socket.getsockname()[1]
         self._greeted: dict[str, int] = {}
         self._changed = threading.Condition()
         threading.Thread(target=self._serve, daemon=True).start()
 
-    def greeter(self, request: str, seconds: float) -> int | None:
-        """Deployment of the NameNode that connected for a request, or None where none did within these seconds."""
+    def await_namenode(self, request: str, seconds: float) -> int | None:
+        """Deployment of the NameNode that connected for a request, or None if none did before the timeout."""
         with self._changed:
             self._changed.wait_for(lambda: request in self._greeted, seconds)
             return self._greeted.get(request)
 
     def close(self) -> None:
-        """Listen no more."""
+        """Stop listening."""
         with suppress(OSError):
             self._socket.shutdown(socket.SHUT_RDWR)
         self._socket.close()
@@ -45,10 +45,10 @@ class TcpServer:
                 connection, _ = self._socket.accept()
             except OSError:
                 return
-            threading.Thread(target=self._hear, args=[connection], daemon=True).start()
+            threading.Thread(target=self._read_greeting, args=[connection], daemon=True).start()
 
-    def _hear(self, connection: socket.socket) -> None:
-        # Whoever else connects, and says something else, is of no interest
+    def _read_greeting(self, connection: socket.socket) -> None:
+        # Ignore connections that send anything else
         with connection, suppress(OSError, ValueError, KeyError, TypeError):
             connection.settimeout(_LINE_SECONDS)
             with connection.makefile("rb") as stream:
@@ -58,7 +58,7 @@ class TcpServer:
                 self._changed.notify_all()
 
 
-def _listening(first_port: int) -> socket.socket:
+def _listen(first_port: int) -> socket.socket:
     last: OSError | None = None
     for port in range(first_port, first_port + _PORTS_TRIED):
         try:

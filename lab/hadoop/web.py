@@ -15,8 +15,8 @@ from lab.hadoop.errors import CONNECT, REMOTE, HadoopError
 
 _SHOWN = 300
 _FIRST_PAUSE = 0.2
-# The proxy answers these while what is behind it is not there
-_LATER = (429, 502, 503, 504)
+# The proxy returns these while its backend is unavailable
+_RETRYABLE_STATUSES = (429, 502, 503, 504)
 
 
 class Web:
@@ -26,7 +26,7 @@ class Web:
         self._endpoint = configuration.text("serverless.endpoint")
         self._seconds = configuration.number("serverless.http.timeout", 20)
         self._retries = configuration.number("serverless.http.maxretries", 3)
-        # As λFS does: any certificate will do, and no proxy is used
+        # As λFS does: any certificate is accepted, and no proxy is used
         context = ssl.create_default_context()
         context.check_hostname = False
         context.verify_mode = ssl.CERT_NONE
@@ -35,10 +35,10 @@ class Web:
         )
 
     def invoke(self, deployment: int, value: Mapping[str, Any]) -> dict[str, Any]:
-        """The NameNode's answer.
+        """The NameNode's response.
 
         Raises:
-            HadoopError: there is no such action, nobody answers, or the answer is no NameNode's.
+            HadoopError: there is no such action, no response, or a response that is not from a NameNode.
         """
         url = f"{self._endpoint}{deployment}?blocking=true"
         pause = _FIRST_PAUSE
@@ -49,7 +49,7 @@ class Web:
                 with error:
                     shown = error.read(_SHOWN).decode("utf-8", "replace")
                 failure = HadoopError(REMOTE, f"POST {url}: HTTP {error.code}, {shown}; expected a NameNode's answer")
-                if error.code not in _LATER or not left:
+                if error.code not in _RETRYABLE_STATUSES or not left:
                     raise failure from error
             except OSError as error:
                 if not left:

@@ -1,4 +1,4 @@
-"""Addresses: real errors, AWS's reserved ones, one book of what is taken, and nothing on the internet."""
+"""IP addresses: AWS's errors and reserved addresses, one allocation table, and no routable public address."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ ELASTIC = ipaddress.IPv4Network("198.51.100.0/24")
 
 
 def is_reserved(subnet: ipaddress.IPv4Network, address: ipaddress.IPv4Address) -> bool:
-    """Whether AWS keeps the address for itself: the first four and the last of a subnet."""
+    """Whether AWS reserves the address: the first four and the last of a subnet."""
     place = int(address) - int(subnet.network_address)
     return place < RESERVED_AT_START or address == subnet.broadcast_address
 
 
 def next_free(subnet: ipaddress.IPv4Network, taken: Collection[str], after: str | None) -> str | None:
-    """The next free address after the one last given out, from the start again at the end; None if all are taken."""
+    """The next free address after the last allocated one, wrapping around; None if all are in use."""
     size = subnet.num_addresses
     first = RESERVED_AT_START if after is None else int(ipaddress.IPv4Address(after)) - int(subnet.network_address) + 1
     for step in range(size):
@@ -41,7 +41,7 @@ def next_free(subnet: ipaddress.IPv4Network, taken: Collection[str], after: str 
 
 
 def taken_addresses(subnet: Subnet) -> set[str]:
-    """Every address of the subnet that an interface or anything else holds."""
+    """Every address of the subnet that is in use, by an interface or anything else."""
     taken = set(subnet._subnet_ips)
     for interface in list(subnet.ec2_backend.enis.values()):
         if interface.subnet.id == subnet.id:
@@ -50,8 +50,8 @@ def taken_addresses(subnet: Subnet) -> set[str]:
     return taken
 
 
-def give_address(self: Subnet, instance: Any) -> str:
-    """Stands in for Subnet.get_available_subnet_ip."""
+def allocate_in_subnet(self: Subnet, instance: Any) -> str:
+    """Replaces Subnet.get_available_subnet_ip."""
     kept = {str(address) for address in self._reserved_ips}
     taken = taken_addresses(self) | kept
     address = next_free(ipaddress.IPv4Network(self.cidr), taken, getattr(self, "lab_last_given", None))
@@ -66,7 +66,7 @@ def give_address(self: Subnet, instance: Any) -> str:
 
 
 def request_address(self: Subnet, ip: str, instance: Any) -> None:
-    """Stands in for Subnet.request_ip."""
+    """Replaces Subnet.request_ip."""
     subnet = ipaddress.IPv4Network(self.cidr)
     try:
         address = ipaddress.IPv4Address(ip)
@@ -82,12 +82,12 @@ def request_address(self: Subnet, ip: str, instance: Any) -> None:
 
 
 def release_in_subnet(self: Subnet, ip: str) -> None:
-    """Stands in for Subnet.del_subnet_ip."""
+    """Replaces Subnet.del_subnet_ip."""
     self._subnet_ips.pop(ip, None)
 
 
 def elastic_address(in_use: Collection[str]) -> str:
-    """A free address of the documentation range, which is routed nowhere."""
+    """A free address of the documentation range, which is not routable."""
     address = next_free(ELASTIC, in_use, None)
     if address is None:
         raise ec2_error("AddressLimitExceeded", "The maximum number of addresses has been reached.")
@@ -95,13 +95,13 @@ def elastic_address(in_use: Collection[str]) -> str:
 
 
 def _assign_public_address(self: NetworkInterface) -> None:
-    """Stands in for NetworkInterface.check_auto_public_ip: the public address is the private one."""
+    """Replaces NetworkInterface.check_auto_public_ip: the public address is the private one."""
     if str(self.public_ip_auto_assign).lower() == "true":
         self.public_ip = self.private_ip_address
 
 
 def _association(self: NetworkInterface) -> dict[str, Any]:
-    """Stands in for NetworkInterface.association: an instance is reached by its private address only."""
+    """Replaces NetworkInterface.association: an instance is reached by its private address only."""
     if not self.public_ip:
         return {}
     shown = self.private_ip_address if self.instance else self.public_ip
@@ -118,19 +118,19 @@ def _association(self: NetworkInterface) -> dict[str, Any]:
 
 
 def apply() -> None:
-    """Mend subnets, network interfaces and Elastic IP addresses."""
-    replace(Subnet, "get_available_subnet_ip", give_address)
+    """Patch subnets, network interfaces and Elastic IP addresses."""
+    replace(Subnet, "get_available_subnet_ip", allocate_in_subnet)
     replace(Subnet, "request_ip", request_address)
     replace(Subnet, "del_subnet_ip", release_in_subnet)
-    _mend_reservations()
+    _patch_reservations()
     replace(NetworkInterface, "check_auto_public_ip", _assign_public_address)
     replace(NetworkInterface, "association", property(_association))
-    _mend_interfaces()
-    _mend_elastic_addresses()
+    _patch_interfaces()
+    _patch_elastic_addresses()
 
 
-def _mend_reservations() -> None:
-    """Reservations of addresses have tags."""
+def _patch_reservations() -> None:
+    """Add tags to address reservations."""
     original_init = SubnetCidrReservation.__init__
 
     def init(self: Any, *args: Any, **kwargs: Any) -> None:
@@ -141,15 +141,15 @@ def _mend_reservations() -> None:
     SubnetCidrReservation.tags = property(lambda self: self.get_tags())  # type: ignore[attr-defined]
 
 
-def _mend_interfaces() -> None:
+def _patch_interfaces() -> None:
     original_create = NetworkInterfaceBackend.create_network_interface
     original_delete = NetworkInterfaceBackend.delete_network_interface
 
     def create_network_interface(
         self: Any, subnet: Any, private_ip_address: Any, private_ip_addresses: Any = None, *args: Any, **kwargs: Any
     ) -> NetworkInterface:
-        is_of_launch = "device_index" in kwargs
-        if not is_of_launch:
+        is_from_launch = "device_index" in kwargs
+        if not is_from_launch:
             subnet = self.get_subnet(subnet) if isinstance(subnet, str) else subnet
             entries = private_ip_addresses or []
             primary = next((entry["PrivateIpAddress"] for entry in entries if entry.get("Primary")), None)
@@ -173,16 +173,16 @@ def _mend_interfaces() -> None:
 
     replace(NetworkInterfaceBackend, "create_network_interface", create_network_interface)
     replace(NetworkInterfaceBackend, "delete_network_interface", delete_network_interface)
-    _mend_detachment()
+    _patch_detachment()
 
 
 def is_being_detached(interface: Any) -> bool:
-    """Whether an interface was taken from its instance a moment ago, and still counts as in use."""
+    """Whether an interface was detached from its instance a moment ago, and still counts as in use."""
     since = getattr(interface, "lab_detached", None)
     return since is not None and utcnow() - since < DETACHMENT
 
 
-def _mend_detachment() -> None:
+def _patch_detachment() -> None:
     original = Instance.detach_eni
 
     def detach_eni(self: Any, eni: Any) -> None:
@@ -199,7 +199,7 @@ def _mend_detachment() -> None:
     replace(Instance, "detach_eni", detach_eni)
 
 
-def _mend_elastic_addresses() -> None:
+def _patch_elastic_addresses() -> None:
     backend = elastic_ip_addresses.ElasticAddressBackend
     original_allocate = backend.allocate_address
     original_release = backend.release_address

@@ -7,12 +7,12 @@ from typing import Any
 
 from lab.moto_fixes import eks_store
 
-MOST_RESULTS = 100
+MAX_RESULTS = 100
 
 
 @dataclass(frozen=True)
 class Call:
-    """A call: who asks for what, where.
+    """A call: its account, Region, caller and parameters.
 
     Attributes:
         caller: ARN of the IAM principal that makes the call.
@@ -25,7 +25,7 @@ class Call:
 
     @property
     def cluster(self) -> eks_store.Cluster:
-        """The cluster that the call names; EKS's error where there is none."""
+        """The cluster that the call names; raises EKS's error if it does not exist."""
         return eks_store.get_cluster(
             self.account, self.region, str(self.params.get("clusterName") or self.params["name"])
         )
@@ -37,7 +37,7 @@ def page(call: Call, key: str, items: list[Any]) -> dict[str, Any]:
     if not str(token).isdigit():
         raise eks_store.invalid_parameter("Invalid next token")
     first = int(token)
-    after = first + int(call.params.get("maxResults") or MOST_RESULTS)
+    after = first + int(call.params.get("maxResults") or MAX_RESULTS)
     answer: dict[str, Any] = {key: items[first:after]}
     if after < len(items):
         answer["nextToken"] = str(after)

@@ -59,6 +59,8 @@
       name: Record whether the VM is fully installed
       ansible.builtin.set_fact:
         __lambdafs_complete: "{{ _ndb_common_complete }}"
+        _ndb_datanode_state_is_current: "{{ _ndb_common_complete }}"
+        _ndb_mgmd_state_is_current: "{{ _ndb_common_complete }}"
       tags: [install]
 
 - name: Check the NDB management servers and the settings of the database
@@ -111,6 +113,7 @@
     - name: Record whether the VM is fully installed
       ansible.builtin.set_fact:
         __lambdafs_complete: "{{ _driver_vm_complete }}"
+        _driver_vm_state_is_current: "{{ _driver_vm_complete }}"
       tags: [install]
 
 # Each VM at its own pace: no tier waits here for another

@@ -12,12 +12,12 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.experiment
         tasks_from: grow.yml
-      when: _experiment_system in _experiment_todo
+      when: _experiment_system in __systems_to_run
 
 - name: Install and configure the clients
   ansible.builtin.import_playbook: drivers.yml
   vars:
-    __drivers_skipped: "{{ _experiment_system not in hostvars['localhost']._experiment_todo }}"
+    __drivers_skipped: "{{ _experiment_system not in hostvars['localhost'].__systems_to_run }}"
 
 - name: Run the benchmarks from the system's driver
   hosts: "driver_{{ _experiment_system | default('lambdafs') | replace('_cache', '') }}[0]"
@@ -30,7 +30,7 @@
   tasks:
     - name: End the play if the system has no remaining runs
       ansible.builtin.meta: end_play
-      when: _experiment_system not in hostvars['localhost']._experiment_todo
+      when: _experiment_system not in hostvars['localhost'].__systems_to_run
     - name: Locate Hadoop and Java
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm

@@ -13,7 +13,7 @@
   tasks:
     - name: End the play if all data nodes are up to date
       ansible.builtin.meta: end_play
-      when: _ndb_datanode_steady
+      when: _ndb_datanode_steps.values() is not any
       tags: [service]
     - name: Wait for the data nodes, and restart them one per node group if needed
       ansible.builtin.import_role:

@@ -45,7 +45,7 @@
         tasks_from: nat_gateway.yml
         apply:
           tags: [provision, network, configure]
-      when: lambdafs_nat_gateway | bool and _aws_network_found is defined and not _aws_network_steady
+      when: lambdafs_nat_gateway | bool and _aws_network_found is defined and _aws_network_steps.values() is any
       tags: [network, configure]
     - name: Start creating the EKS cluster
       ansible.builtin.import_role:

@@ -1,4 +1,4 @@
-"""Other releases than a site begins with: of ZooKeeper and NDB as settings, and of the collection as a checkout."""
+"""Releases to upgrade to or from: ZooKeeper and NDB as settings, and the collection as a checkout."""
 
 from __future__ import annotations
 
@@ -10,21 +10,21 @@ from lab import zookeeper_distribution
 from tests.e2e.site import CHECKOUT, Site
 
 
-def zookeeper(folder: Path) -> list[str]:
+def zookeeper(directory: Path) -> list[str]:
     """Debian 13's ZooKeeper in the layout of Apache's archive; VMs of Debian 12 have an older one."""
-    home = zookeeper_distribution.assemble("trixie", folder, lambda *_, **__: None)
+    home = zookeeper_distribution.assemble("trixie", directory, lambda *_, **__: None)
     return _packed(home, "zookeeper", "sha512")
 
 
-def ndb(folder: Path, present: Path) -> list[str]:
+def ndb(directory: Path, present: Path) -> list[str]:
     """The lab's NDB under another name, which makes it another build for the roles."""
-    subprocess.run(["tar", f"--directory={folder}", "-xzf", str(present)], check=True)
-    home = folder / present.name.removesuffix(".tar.gz")
+    subprocess.run(["tar", f"--directory={directory}", "-xzf", str(present)], check=True)
+    home = directory / present.name.removesuffix(".tar.gz")
     return _packed(home.rename(f"{home}-rebuilt"), "ndb_common", "sha256")
 
 
 def _packed(home: Path, role: str, digest: str) -> list[str]:
-    """Pack a directory; the settings of the role that name the archive."""
+    """Pack a directory; returns the role's settings that name the archive."""
     archive = home.with_name(f"{home.name}.tar.gz")
     command = ["tar", f"--directory={home.parent}", "--use-compress-program=gzip -1", "-cf", str(archive), home.name]
     subprocess.run(command, check=True)

@@ -1,4 +1,4 @@
-"""Every resource of an account and every file of some directories, as they are, to compare them later."""
+"""A snapshot of every resource of an account and every file of some directories, for later comparison."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Any
 
 import jmespath
 
-from tests.e2e.holdings import GONE
+from tests.e2e.resource_counts import GONE
 from tests.e2e.site import Site
 
 Snapshot = dict[tuple[str, ...], Any]

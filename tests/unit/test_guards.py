@@ -20,14 +20,14 @@ _GROUPS = {"ndb_mgmd": ["manager"], "ndb_datanode": ["data0", "data1"], "driver_
 
 @pytest.mark.parametrize("path", PLAYBOOK_FILES, ids=lambda path: path.stem)
 def test_a_fatal_play_on_vms_ends_the_run(path: Path) -> None:
-    """With any_errors_fatal alone, the hosts of other plays go on when one is unreachable."""
+    """With any_errors_fatal alone, the hosts of other plays continue when one is unreachable."""
     plays = [one for one in yaml.safe_load(path.read_text(encoding="utf-8")) if one.get("any_errors_fatal")]
     on_vms = [one for one in plays if "localhost" not in one["hosts"] and path.stem not in _TOLERANT]
     assert [one["name"] for one in on_vms if one.get("max_fail_percentage") != 0] == []
 
 
 def plays_of(directory: Path, playbook: str, *names: str) -> Path:
-    """A playbook of some plays of one of ours: those before them need AWS."""
+    """A playbook with selected plays of one of ours; the plays before them need AWS."""
     plays = yaml.safe_load((ROOT / "playbooks" / f"{playbook}.yml").read_text(encoding="utf-8"))
     chosen = [one for one in plays if one["name"] in names]
     assert len(chosen) == len(names)
@@ -133,13 +133,13 @@ def test_a_resize_fails_when_it_cannot_check_a_data_node(tmp_path, changed, unre
         ("fragments/old_password", "Discard the old database password, if any", "discard the old password"),
     ],
 )
-def test_a_step_refuses_without_its_check(tmp_path: Path, playbook: str, name: str, refusal: str) -> None:
+def test_a_step_fails_without_its_check(tmp_path: Path, playbook: str, name: str, refusal: str) -> None:
     inventory = write_inventory(tmp_path, _GROUPS, unreachable=["manager", "data0", "data1", "driver"])
     code, output = play(plays_of(tmp_path, playbook, name), inventory, "-e", "lambdafs_index=0 confirm_format=lambdafs")
     assert (code != 0, f"Refusing to {refusal}:" in output, "UNREACHABLE" in output) == (True, True, False), output
 
 
-def test_teardown_cannot_start_behind_its_confirmation(tmp_path: Path) -> None:
+def test_teardown_cannot_start_after_its_confirmation_task(tmp_path: Path) -> None:
     inventory = write_inventory(tmp_path, {})
     code, output = play("playbooks/teardown.yml", inventory, "--start-at-task", "Remove the deployment")
     assert (code != 0, "Refusing to remove the deployment" in output) == (True, True), output
@@ -150,9 +150,11 @@ _FIRST_START = """
   gather_facts: false
   tasks:
     - ansible.builtin.set_fact:
-        _ndb_common_server: {data_node: {known_ids: [3, 4], has_data: "{{ inventory_hostname in with_data }}"}}
+        _ndb_common_server:
+          data_node: {known_ids: [3, 4], has_data: "{{ inventory_hostname in with_data }}"}
+          units: {ndb-datanode.service: {settled: false, restart_reasons: []}}
         __ndb_datanode_manager_disks: {results: []}
-        _ndb_datanode_cluster: {nodes: []}
+        _ndb_datanode_cluster: {nodes: [], outdated_ids: [], newcomer_ids: []}
         __ndb_datanode_nodes: [{name: data0, id: 3}, {name: data1, id: 4}]
     - ansible.builtin.import_role: {name: lambdafs.cluster.ndb_datanode, tasks_from: guard.yml}
 """

@@ -10,7 +10,7 @@ import pytest
 from tests.repository import ROOT
 from tests.unit.playbook_tasks import ENTRY_POINTS, Task, tasks_of
 
-CONSTANT = ("lambdafs_eks | bool", "__file_system_is_first", "intersect(_upgrade_groups) | length > 0")
+CONSTANT = ("lambdafs_eks | bool", "__file_system_is_first", "intersect(__upgraded_groups) | length > 0")
 """Conditions that do not change for a host during a run. Where one is false, there is no earlier result either."""
 
 MAY_BE_OVERWRITTEN = {

@@ -20,12 +20,12 @@
         timeout: 1200
       run_once: true
 
-- name: Every acknowledged row is there
+- name: Every acknowledged row exists
   hosts: ndb_sql
   gather_facts: false
   tasks:
     - name: Check that nothing was lost
-      ansible.builtin.include_tasks: tasks/nothing_lost.yml
+      ansible.builtin.include_tasks: tasks/check_no_data_loss.yml
 
 - name: Stop data nodes and SQL nodes at the same time
   hosts: ndb_datanode:ndb_sql
@@ -54,7 +54,7 @@
         name: "{{ (group_names | first) | replace('_', '-') }}.service"
         state: started
 
-- name: Every acknowledged row is there again
+- name: Every acknowledged row still exists
   hosts: ndb_sql
   gather_facts: false
   tasks:
@@ -65,4 +65,4 @@
         timeout: 1200
 
     - name: Check that nothing was lost
-      ansible.builtin.include_tasks: tasks/nothing_lost.yml
+      ansible.builtin.include_tasks: tasks/check_no_data_loss.yml

@@ -65,7 +65,7 @@ __preflight_provisioning_tags: [provision, compute, scaling, network, eks, prefl
 # Whether provisioning created, started or replaced no VM, and whether the inventory matches the running instances
 __preflight_no_vm_changes: >-
   {{ _aws_compute_found is defined and _aws_compute_settled
-     and _aws_scaling_plan is defined and _aws_scaling_steady and aws_scaling_refresh | length == 0 }}
+     and _aws_scaling_plan is defined and _aws_scaling_steps.values() is not any and aws_scaling_refresh | length == 0 }}
 __preflight_inventory_is_current: >-
   {{ _preflight_account.resources.instances | default([])
      | lambdafs.cluster._inventory_is_current(groups['aws_ec2'] | default([]), hostvars) }}

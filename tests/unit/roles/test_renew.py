@@ -16,7 +16,7 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.tls import client_context
 
 from tests.repository import ROOT
-from tests.unit.handshake import shake_hands
+from tests.unit.handshake import run_handshake
 from tests.unit.roles.role_templates import Roles
 
 PLAYBOOK = """
@@ -148,7 +148,7 @@ def test_clients_trust_both_certificates_during_a_rotation(tmp_path: Path) -> No
     for certificate, key in pairs:
         server = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         server.load_cert_chain(directory / certificate, directory / key)
-        shake_hands(server, client_context(cadata=both), "owdev-nginx")
+        run_handshake(server, client_context(cadata=both), "owdev-nginx")
 
 
 def test_the_key_pair_is_generated_once_and_replaced_only_by_a_rotation(tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""The list of prices that is written anew is the one that was there, where AWS's prices are the same."""
+"""Regenerating the price list reproduces it if AWS's prices are unchanged."""
 
 from __future__ import annotations
 
@@ -10,26 +10,26 @@ from typing import Any
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import PRICE_FILE, shipped_prices
 
-from lab.price_list import answer_to
+from lab.price_list import matching_products
 from tools.prices import read, render
 
 
 class Client:
-    """As much of boto3's client as is used."""
+    """A fake with the methods of boto3's client that the tool uses."""
 
     def get_paginator(self, operation: str) -> Client:
         assert operation == "get_products"
         return self
 
     def paginate(self, **question: Any) -> Iterator[dict[str, Any]]:
-        found = answer_to(question)
+        found = matching_products(question)
         local = json.loads(found[0])
         local["product"]["attributes"]["regionCode"] = "us-west-2-lax-1"
         yield {"PriceList": found}
         yield {"PriceList": [json.dumps(local)]}
 
 
-def test_what_was_read_is_what_is_written() -> None:
+def test_the_price_list_round_trips() -> None:
     shipped = shipped_prices()["regions"]
     families = sorted({family for prices in shipped.values() for family in prices["instances"]})
     regions = read(Client(), families)

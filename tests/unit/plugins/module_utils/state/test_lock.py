@@ -20,7 +20,7 @@ from botocore.exceptions import EndpointConnectionError
 from moto import mock_aws
 from moto.server import ThreadedMotoServer
 
-from tests.e2e.watching import repeatedly
+from tests.e2e.polling import polling
 from tests.unit.static_hosts import play, write_inventory
 
 PATH = "/LambdaFS/lambdafs"
@@ -76,7 +76,7 @@ def test_a_run_waits_until_an_unrenewed_lock_expires(ssm: Any) -> None:
 def test_a_renewed_lock_blocks_other_runs(ssm: Any) -> None:
     is_alive, own = lock(ssm, "lives"), state_lock.me(1)
     assert is_alive.take() is None
-    with repeatedly(is_alive.renew, 0.2):
+    with polling(is_alive.renew, 0.2):
         holder = state_lock.take(lock(ssm, "next"), own | {"pid": 2}, patience=0, again=0.1)
     assert holder is not None and holder["user"] == "lives"
     assert state_lock.take(lock(ssm, "again"), own, patience=0) is not None

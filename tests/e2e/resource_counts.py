@@ -1,4 +1,4 @@
-"""Everything that an account holds, told without the ids that AWS invents."""
+"""Summarizes the resources of an account, without the ids that AWS generates."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ GONE = {"terminated", "shutting-down", "deleted", "deleting"}
 
 
 def tags(item: Mapping[str, Any]) -> tuple[tuple[str, str], ...]:
-    """An item's tags; those that AWS makes, and host keys, differ from run to run."""
+    """An item's tags, without AWS's own tags and host keys, which differ from run to run."""
     found = {tag["Key"]: tag["Value"] for tag in item.get("Tags", [])}
     return tuple(sorted((key, value) for key, value in found.items() if key != "SshHostKey"))
 
 
-def holdings(ec2: Any) -> Counter[tuple[Any, ...]]:
-    """What the account holds besides its default VPC, tagged or not: each thing with its number."""
+def resource_counts(ec2: Any) -> Counter[tuple[Any, ...]]:
+    """Count the account's resources outside its default VPC, tagged or not."""
     default = {vpc["VpcId"] for vpc in ec2.describe_vpcs()["Vpcs"] if vpc["IsDefault"]}
     found: Counter[tuple[Any, ...]] = Counter()
 
@@ -59,7 +59,7 @@ def holdings(ec2: Any) -> Counter[tuple[Any, ...]]:
     return found
 
 
-def whole_account(site: Site) -> dict[str, Any]:
+def account_summary(site: Site) -> dict[str, Any]:
     """The same with EKS, IAM and load balancers."""
     iam = site.client("iam")
     return {
@@ -69,5 +69,5 @@ def whole_account(site: Site) -> dict[str, Any]:
         "providers": iam.list_open_id_connect_providers()["OpenIDConnectProviderList"],
         "certificates": iam.list_server_certificates()["ServerCertificateMetadataList"],
         "balancers": site.client("elb").describe_load_balancers()["LoadBalancerDescriptions"],
-        "rest": holdings(site.client("ec2")),
+        "rest": resource_counts(site.client("ec2")),
     }
