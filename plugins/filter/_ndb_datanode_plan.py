@@ -12,7 +12,7 @@ description:
   - This filter is internal to the collection's roles and may change in any release.
 author:
   - lambdafs.cluster developers (@lambdafs)
-positional: hosts, hostvars, cluster, managers, replicas, data_dir
+positional: hosts, cluster, managers, replicas, data_dir
 options:
   _input:
     description: The data nodes among the result of P(lambdafs.cluster.ndb_nodes#filter).
@@ -20,12 +20,7 @@ options:
     elements: dict
     required: true
   hosts:
-    description: The hosts of the play.
-    type: list
-    elements: str
-    required: true
-  hostvars:
-    description: Ansible's C(hostvars), with the results that the role has registered.
+    description: By host of the play, C(state) and C(unit_written).
     type: dict
     required: true
   cluster:
@@ -50,15 +45,14 @@ options:
 EXAMPLES = r"""
 - name: Print the result
   ansible.builtin.debug:
-    msg: "{{ nodes | lambdafs.cluster._ndb_datanode_plan(ansible_play_hosts, hostvars, cluster, disks, 2, '/data') }}"
+    msg: "{{ nodes | lambdafs.cluster._ndb_datanode_plan(hosts, cluster, disks, 2, '/data') }}"
 """
 
 RETURN = r"""
 _value:
   description:
-    - C(steady), C(known_ids), C(new_ids), C(established_play_ids), C(new_play_ids), C(deciding_hosts), C(lost_groups),
-      C(lost_directories) and C(all_lost).
-    - After every host has recorded whether it needs a restart, also C(rounds).
+    - C(steps), C(known_ids), C(new_ids), C(established_play_ids), C(new_play_ids), C(deciding_hosts),
+      C(lost_groups), C(lost_directories) and C(all_lost).
   type: dict
 """
 

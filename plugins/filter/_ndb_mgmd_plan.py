@@ -12,15 +12,9 @@ description:
   - This filter is internal to the collection's roles and may change in any release.
 author:
   - lambdafs.cluster developers (@lambdafs)
-positional: hostvars
 options:
   _input:
-    description: The hosts of the play.
-    type: list
-    elements: str
-    required: true
-  hostvars:
-    description: Ansible's C(hostvars), with the results that the role has registered.
+    description: By host of the play, C(state), C(state_is_current), C(configuration) and C(units_written).
     type: dict
     required: true
 """
@@ -28,12 +22,12 @@ options:
 EXAMPLES = r"""
 - name: Print the result
   ansible.builtin.debug:
-    msg: "{{ ansible_play_hosts | lambdafs.cluster._ndb_mgmd_plan(hostvars) }}"
+    msg: "{{ hosts | lambdafs.cluster._ndb_mgmd_plan }}"
 """
 
 RETURN = r"""
 _value:
-  description: C(steady), and C(pending) after every host was inspected.
+  description: C(steps), with the hosts on which each step is pending.
   type: dict
 """
 

@@ -12,28 +12,27 @@ description:
   - This filter is internal to the collection's roles and may change in any release.
 author:
   - lambdafs.cluster developers (@lambdafs)
-positional: hostvars
+positional: data_nodes
 options:
   _input:
-    description: The hosts of the play.
-    type: list
-    elements: str
-    required: true
-  hostvars:
-    description: Ansible's C(hostvars), with the results that the role has registered.
+    description: By host of the play, C(state) and C(status).
     type: dict
+    required: true
+  data_nodes:
+    description: The number of data nodes in the inventory.
+    type: int
     required: true
 """
 
 EXAMPLES = r"""
 - name: Print the result
   ansible.builtin.debug:
-    msg: "{{ ansible_play_hosts | lambdafs.cluster._ndb_sql_plan(hostvars) }}"
+    msg: "{{ hosts | lambdafs.cluster._ndb_sql_plan(4) }}"
 """
 
 RETURN = r"""
 _value:
-  description: C(steady), and C(pending) after every host has recorded whether it needs a restart.
+  description: C(steps), with the hosts on which each step is pending, and C(outdated).
   type: dict
 """
 

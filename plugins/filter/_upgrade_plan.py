@@ -12,14 +12,14 @@ description:
   - This filter is internal to the collection's roles and may change in any release.
 author:
   - lambdafs.cluster developers (@lambdafs)
-positional: hostvars, openwhisk
+positional: ndb, openwhisk
 options:
   _input:
-    description: Ansible's C(groups).
+    description: By ZooKeeper host, C(state) and C(ensemble); V(null) if not inspected.
     type: dict
     required: true
-  hostvars:
-    description: Ansible's C(hostvars), with the results of the ZooKeeper and NDB preflight checks.
+  ndb:
+    description: By NDB host, C(state) and C(cluster); V(null) if not inspected.
     type: dict
     required: true
   openwhisk:
@@ -31,7 +31,7 @@ options:
 EXAMPLES = r"""
 - name: Print the result
   ansible.builtin.debug:
-    msg: "{{ groups | lambdafs.cluster._upgrade_plan(hostvars, openwhisk) }}"
+    msg: "{{ zookeeper | lambdafs.cluster._upgrade_plan(ndb, openwhisk) }}"
 """
 
 RETURN = r"""

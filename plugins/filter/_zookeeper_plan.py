@@ -12,7 +12,7 @@ description:
   - This filter is internal to the collection's roles and may change in any release.
 author:
   - lambdafs.cluster developers (@lambdafs)
-positional: hosts, hostvars, live, metrics
+positional: hosts, live, metrics
 options:
   _input:
     description: The result of P(lambdafs.cluster.zookeeper_servers#filter).
@@ -20,12 +20,7 @@ options:
     elements: dict
     required: true
   hosts:
-    description: The hosts of the play.
-    type: list
-    elements: str
-    required: true
-  hostvars:
-    description: Ansible's C(hostvars), with the results that the role has registered.
+    description: By host of the play, C(state), C(config_written), C(units_written), C(was_established) and C(needs_restart).
     type: dict
     required: true
   live:
@@ -41,14 +36,14 @@ options:
 EXAMPLES = r"""
 - name: Print the result
   ansible.builtin.debug:
-    msg: "{{ servers | lambdafs.cluster._zookeeper_plan(ansible_play_hosts, hostvars, live, true) }}"
+    msg: "{{ servers | lambdafs.cluster._zookeeper_plan(hosts, live, true) }}"
 """
 
 RETURN = r"""
 _value:
   description:
-    - C(steady).
-    - After the ensemble was queried, also C(established), C(serving), C(member_hosts), C(moved), C(joined),
+    - C(steps).
+    - After the ensemble was queried, also C(established), C(serving), C(member_hosts), C(joined),
       C(initial_members) and C(mixed_data).
     - After every host has recorded whether it needs a restart, also C(pending).
   type: dict

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import PurePath
 from typing import Any
@@ -41,25 +41,23 @@ class _Tier:
         return f"{running} will be upgraded to {self.home} on {', '.join(self.outdated)}{resuming}"
 
 
-def _zookeeper(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) -> _Tier | None:
+def _zookeeper(hosts: Mapping[str, Mapping[str, Any]]) -> _Tier | None:
     """The tier, or None if this run has inspected none of its hosts."""
-    queried = [host for host in hosts if "__zookeeper_live" in hostvars[host]]
+    queried = [name for name, host in hosts.items() if host["ensemble"]]
     if not queried:
         return None
-    states = {host: hostvars[host]["_zookeeper_server"] for host in queried}
-    versions = {server["version"] for server in hostvars[queried[0]]["__zookeeper_live"]["servers"]}
+    states = {name: hosts[name]["state"] for name in queried}
+    versions = {server["version"] for server in hosts[queried[0]]["ensemble"]["servers"]}
     processes = [(host, state["classpath"] in state["command"]) for host, state in states.items() if state["running"]]
     return _Tier("ZooKeeper", "zookeeper_archive", states[queried[0]]["home"], versions, processes)
 
 
-def _ndb(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) -> _Tier | None:
+def _ndb(hosts: Mapping[str, Mapping[str, Any]]) -> _Tier | None:
     """The tier, or None if this run has inspected none of its hosts."""
-    states = {host: hostvars[host]["_ndb_common_server"] for host in hosts if "_ndb_common_server" in hostvars[host]}
+    states = {name: host["state"] for name, host in hosts.items() if host["state"]}
     if not states:
         return None
-    versions = {
-        node["version"] for host in states for node in hostvars[host].get("__ndb_sql_cluster", {"nodes": []})["nodes"]
-    }
+    versions = {node["version"] for name in states if hosts[name]["cluster"] for node in hosts[name]["cluster"]["nodes"]}
     processes = [
         (f"{host} ({PurePath(name).stem})", any(path in unit["command"] for path in state["paths"].values()))
         for host, state in states.items()
@@ -95,13 +93,12 @@ def _openwhisk_line(results: Mapping[str, Mapping[str, Any]]) -> str:
 
 
 def upgrade_plan(
-    groups: Mapping[str, Sequence[str]],
-    hostvars: Mapping[str, Mapping[str, Any]],
+    zookeeper: Mapping[str, Mapping[str, Any]],
+    ndb: Mapping[str, Mapping[str, Any]],
     openwhisk: Mapping[str, Mapping[str, Any]],
 ) -> dict[str, list[str]]:
     """The report, and the tiers whose upgrade is needed and has not started. Tiers that --tags skipped are omitted."""
-    ndb_hosts = [host for group in ("ndb_mgmd", "ndb_datanode", "ndb_sql") for host in groups.get(group, [])]
-    tiers = [tier for tier in (_zookeeper(groups.get("zookeeper", []), hostvars), _ndb(ndb_hosts, hostvars)) if tier]
+    tiers = [tier for tier in (_zookeeper(zookeeper), _ndb(ndb)) if tier]
     lines = [tier.line for tier in tiers]
     if openwhisk["release_values"]:
         lines.append(_openwhisk_line(openwhisk))

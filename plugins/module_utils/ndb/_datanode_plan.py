@@ -7,36 +7,44 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_state import lost_groups, restart_rounds
+from ansible_collections.lambdafs.cluster.plugins.module_utils._steps import hosts_by_step
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_state import lost_groups
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE, of_kind
 
 UNIT = "ndb-datanode.service"
-PENDING = "__ndb_datanode_restart_pending"
 
 
-def _is_settled(variables: Mapping[str, Any], state: Mapping[str, Any], known: Collection[int]) -> bool:
-    """Whether the node runs with the unit on disk, and its host has recorded every node that was ever started."""
-    unit = state["units"][UNIT]
-    return bool(
-        unit["settled"]
-        and not unit["restart_reasons"]
-        and not variables.get("__ndb_datanode_unit_written", {}).get("changed")
-        and set(known) <= set(state["data_node"]["known_ids"])
-    )
+def _host_steps(state: Mapping[str, Any], known: Collection[int]) -> dict[str, Any]:
+    """Whether each step is pending on one host."""
+    return {
+        "start": not state["units"][UNIT]["settled"],
+        "record": not set(known) <= set(state["data_node"]["known_ids"]),
+    }
 
 
 def datanode_plan(
     nodes: Sequence[Mapping[str, Any]],
-    hosts: Sequence[str],
-    hostvars: Mapping[str, Mapping[str, Any]],
+    hosts: Mapping[str, Mapping[str, Any]],
     cluster: Mapping[str, Any],
     managers: Sequence[Mapping[str, Any]],
     replicas: int,
     data_dir: str,
 ) -> dict[str, Any]:
-    """The plan for the hosts of a play. It fails if one of them was not inspected."""
-    variables = {host: hostvars[host] for host in hosts}
-    states = {host: variables[host]["_ndb_common_server"] for host in hosts}
+    """Plan the work on the hosts of a play. It fails if one of them was not inspected.
+
+    Args:
+        nodes: the data nodes according to the inventory.
+        hosts: by host of the play: `state` and `unit_written`, the results of ndb_server_info and vm_files. The latter
+            is None until its task has run.
+        cluster: the result of ndb_cluster_info.
+        managers: the result of ndb_datanode_info on each management server.
+        replicas: the number of data nodes in a node group.
+        data_dir: the DataDir of the data nodes.
+
+    Returns:
+        Among others `steps`, in which a step is pending if its value is true or not empty. `restart` has node IDs.
+    """
+    states = {name: host["state"] for name, host in hosts.items()}
     names = {node["id"]: node["name"] for node in nodes}
     in_play = {node_id: name for node_id, name in names.items() if name in hosts}
 
@@ -52,12 +60,20 @@ def datanode_plan(
     # Node groups in which no node has shown data: a host outside the play may hold the only copy
     unproven = lost_groups(known or list(names), int(replicas), {**dict.fromkeys(names, False), **has_data}, started)
 
-    plan: dict[str, Any] = {
-        "steady": started.issuperset(names)
-        and not cluster["outdated_ids"]
-        and not cluster["newcomer_ids"]
-        and all(set(manager["known_ids"]) == set(names) for manager in managers)
-        and all(_is_settled(variables[host], states[host], known) for host in hosts),
+    # A unit that this run has written is not among the restart reasons until the host is inspected again
+    is_rewritten = any(host["unit_written"] and host["unit_written"]["changed"] for host in hosts.values())
+    is_started = started.issuperset(names) and not cluster["outdated_ids"] and not cluster["newcomer_ids"]
+    return {
+        "steps": {
+            **hosts_by_step({name: _host_steps(state, known) for name, state in states.items()}),
+            "wait": is_rewritten or not is_started,
+            "restart": [
+                node_id
+                for node_id, name in in_play.items()
+                if states[name]["units"][UNIT]["restart_reasons"] or node_id in cluster["outdated_ids"]
+            ],
+            "record_on_managers": any(set(manager["known_ids"]) != set(names) for manager in managers),
+        },
         "known_ids": known,
         "new_ids": new,
         "established_play_ids": [node_id for node_id in in_play if node_id not in new],
@@ -67,7 +83,3 @@ def datanode_plan(
         "lost_directories": [f"{names[node_id]}:{data_dir}/ndb_{node_id}_fs" for node_id in lost_ids],
         "all_lost": len(lost_ids) == len(names),
     }
-    if all(PENDING in variables[name] for name in in_play.values()):
-        pending = [one for one, name in in_play.items() if variables[name][PENDING] or one in cluster["outdated_ids"]]
-        plan["rounds"] = restart_rounds(pending, cluster["node_groups"])
-    return plan

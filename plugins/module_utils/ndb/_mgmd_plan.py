@@ -4,30 +4,39 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._steps import hosts_by_step
+
 UNIT = "ndb-mgmd.service"
+SHUTDOWN_UNIT = "ndb-mgmd-shutdown.service"
 
 
-def _is_settled(variables: Mapping[str, Any], units: Mapping[str, Mapping[str, Any]]) -> bool:
-    """Whether this run has found the server installed, and running with the wanted units and configuration."""
-    return bool(
-        variables.get("__lambdafs_complete")
-        and variables.get("__ndb_mgmd_configuration", {}).get("in_place")
-        and not variables.get("__ndb_mgmd_written", {}).get("changed")
-        and not units[UNIT]["restart_reasons"]
-        and all(unit["settled"] for unit in units.values())
-    )
-
-
-def mgmd_plan(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
-    """The plan for the hosts of a play. It has `pending` only after the unit was inspected on all of them."""
-    variables = {host: hostvars[host] for host in hosts}
-    units = {host: variables[host].get("_ndb_common_server", {}).get("units", {}) for host in hosts}
-    if not all(UNIT in units[host] for host in hosts):
-        return {"steady": False}
+def _host_steps(host: Mapping[str, Any]) -> dict[str, Any]:
+    """Whether each step is pending on one host."""
+    units = host["state"]["units"]
+    is_in_place = host["state_is_current"] and (host["configuration"] or {}).get("in_place")
     return {
-        "steady": all(_is_settled(variables[host], units[host]) for host in hosts),
-        "pending": [host for host in hosts if units[host][UNIT]["restart_reasons"]],
+        "configure": not is_in_place or (host["units_written"] or {}).get("changed"),
+        "start": not units[UNIT]["settled"],
+        "start_shutdown_unit": not units[SHUTDOWN_UNIT]["settled"],
+        "wait": not units[UNIT]["running"],
+        "restart": units[UNIT]["restart_reasons"],
     }
+
+
+def mgmd_plan(hosts: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
+    """Plan the work on the hosts of a play.
+
+    Args:
+        hosts: by host of the play: `state`, `configuration` and `units_written` (the results of ndb_server_info,
+            ndb_config and vm_files), and `state_is_current`. A value is None until its task has run.
+
+    Returns:
+        `steps`, with the hosts on which each step is pending. Until the units were inspected on every host, the only
+        step is `configure`.
+    """
+    if not all(host["state"] and {UNIT, SHUTDOWN_UNIT} <= set(host["state"]["units"]) for host in hosts.values()):
+        return {"steps": {"configure": list(hosts)}}
+    return {"steps": hosts_by_step({name: _host_steps(host) for name, host in hosts.items()})}

@@ -4,24 +4,40 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
 
-PENDING = "__ndb_sql_restart_pending"
+from ansible_collections.lambdafs.cluster.plugins.module_utils._steps import hosts_by_step
+
+UNIT = "ndb-sql.service"
 
 
-def _is_settled(variables: Mapping[str, Any]) -> bool:
-    """Whether the server has reported that the NDB engine is available, and its unit is enabled and running."""
-    engines = variables.get("__ndb_sql_running", {}).get("query_result", [[]])[0]
-    return any(row["SUPPORT"] in ("YES", "DEFAULT") for row in engines) and bool(
-        variables["_ndb_common_server"]["units"]["ndb-sql.service"]["settled"]
-    )
+def _host_steps(host: Mapping[str, Any], data_nodes: int) -> dict[str, Any]:
+    """Whether each step is pending on one host."""
+    unit = host["state"]["units"][UNIT]
+    engines, counts = (host["status"] or {}).get("query_result", ([], []))
+    # An SQL node learns of new data nodes only when it starts
+    restart = unit["restart_reasons"] or any(int(row["Value"]) < data_nodes for row in counts)
+    return {
+        "start": not unit["settled"],
+        "restart": restart,
+        "wait": not any(row["SUPPORT"] in ("YES", "DEFAULT") for row in engines),
+    }
 
 
-def sql_plan(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
-    """The plan for the hosts of a play. It has `pending` only after each has recorded whether it needs a restart."""
-    variables = {host: hostvars[host] for host in hosts}
-    if not all(PENDING in variables[host] for host in hosts):
-        return {"steady": False}
-    pending = [host for host in hosts if variables[host][PENDING]]
-    return {"steady": not pending and all(_is_settled(variables[host]) for host in hosts), "pending": pending}
+def sql_plan(hosts: Mapping[str, Mapping[str, Any]], data_nodes: int) -> dict[str, Any]:
+    """Plan the work on the hosts of a play. It fails if one of them was not inspected.
+
+    Args:
+        hosts: by host of the play: `state`, the result of ndb_server_info, and `status`, that of the queries for the
+            NDB engine and the number of data nodes. `status` is None until the server was queried.
+        data_nodes: the number of data nodes in the inventory.
+
+    Returns:
+        `steps`, with the hosts on which each step is pending, and `outdated`, the hosts that do not run with the files
+        on disk.
+    """
+    return {
+        "steps": hosts_by_step({name: _host_steps(host, int(data_nodes)) for name, host in hosts.items()}),
+        "outdated": [name for name, host in hosts.items() if host["state"]["units"][UNIT]["restart_reasons"]],
+    }

@@ -7,19 +7,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._steps import hosts_by_step
+
 SERVING_STATES = ("leader", "follower", "observer", "standalone")
-PENDING = "__zookeeper_restart_pending"
-
-
-def _is_settled(variables: Mapping[str, Any], state: Mapping[str, Any], metrics: bool) -> bool:
-    """Whether the server and its exporter run with the files on disk, and this run has changed none of them."""
-    if not state or not state["installed"] or not state["settled"] or state["restart_reasons"] or state["foreign_pids"]:
-        return False
-    if any(variables.get(name, {}).get("changed") for name in ("__zookeeper_configured", "__zookeeper_units")):
-        return False
-    if metrics and not state["prometheus_provider"]:
-        return bool(state["exporter_settled"] and not state["exporter_restart_reasons"])
-    return not state["exporter_loaded"]
 
 
 def _is_established(server_id: int, state: Mapping[str, Any], live: Mapping[str, Any]) -> bool:
@@ -28,8 +18,7 @@ def _is_established(server_id: int, state: Mapping[str, Any], live: Mapping[str,
     Any other server is new, and starts with a member list that the role writes for it.
     """
     return (
-        bool(state)
-        and not state["data"]["blank"]
+        not state["data"]["blank"]
         and server_id in state["configuration"]["member_ids"]
         and (not live["quorum"] or server_id in live["member_ids"])
     )
@@ -45,25 +34,49 @@ def _initial_members(
     return sorted([*others, server["line"]])
 
 
+def _host_steps(host: Mapping[str, Any], is_established: bool, serves: bool, metrics: bool) -> dict[str, Any]:
+    """Whether each step is pending on one host."""
+    state = host["state"]
+    # Files that this run has written are not among the restart reasons until the host is inspected again
+    is_rewritten = any(result and result["changed"] for result in (host["config_written"], host["units_written"]))
+    needs_exporter = metrics and not state["prometheus_provider"]
+    return {
+        "stop_foreign": state["foreign_pids"],
+        "start": not state["installed"] or not state["settled"] or (state["restart_reasons"] and not serves),
+        "start_new": not is_established and not serves,
+        "start_exporter": needs_exporter and (not state["exporter_settled"] or state["exporter_restart_reasons"]),
+        "stop_exporter": not needs_exporter and state["exporter_loaded"],
+        "restart": state["restart_reasons"] or is_rewritten,
+    }
+
+
 def zookeeper_plan(
     servers: Sequence[Mapping[str, Any]],
-    hosts: Sequence[str],
-    hostvars: Mapping[str, Mapping[str, Any]],
+    hosts: Mapping[str, Mapping[str, Any]],
     live: Mapping[str, Any],
     metrics: bool,
 ) -> dict[str, Any]:
-    """The plan for the hosts of a play.
+    """Plan the work on the hosts of a play.
 
-    It has only `steady` until the ensemble was queried, and `pending` only after each host has recorded whether it
-    needs a restart.
+    Args:
+        servers: the ensemble according to the inventory.
+        hosts: by host of the play: `state`, `config_written` and `units_written` (the results of zookeeper_server_info,
+            zookeeper_config and vm_files), and `was_established` and `needs_restart`, which the role records before it
+            starts a server. A value is None until its task has run.
+        live: the result of zookeeper_info; empty before the first query.
+        metrics: whether the servers export Prometheus metrics.
+
+    Returns:
+        `steps`, in which a step is pending if its value is true or not empty. Until the ensemble and every host were
+        inspected, the plan has nothing else. It has `pending` only after each host has recorded `needs_restart`.
     """
-    if "member_ids" not in live:
-        return {"steady": False}
-    variables = {host: hostvars[host] for host in hosts}
-    states = {host: variables[host].get("_zookeeper_server", {}) for host in hosts}
+    if "member_ids" not in live or not all(host["state"] for host in hosts.values()):
+        foreign = [name for name, host in hosts.items() if host["state"] and host["state"]["foreign_pids"]]
+        return {"steps": {"stop_foreign": foreign, "wait": True}}
     member_ids = list(live["member_ids"])
     in_play = [server for server in servers if server["name"] in hosts]
     member_hosts = [server["name"] for server in live["servers"] if server["id"] in member_ids]
+    serving = [server["name"] for server in live["servers"] if server["state"] in SERVING_STATES]
     # Members whose host was replaced by one with another address, which the other members do not know yet
     moved = [
         server["line"]
@@ -71,20 +84,23 @@ def zookeeper_plan(
         if server["id"] in member_ids and server["name"] not in member_hosts and server["line"] not in live["members"]
     ]
     # By the fact from before any server was started: `established` changes as soon as a quorum forms
-    new = [host for host in hosts if states[host] and not variables[host].get("__zookeeper_is_established")]
+    new = [name for name, host in hosts.items() if not host["was_established"]]
+    by_host = {name: _host_steps(host, name not in new, name in serving, metrics) for name, host in hosts.items()}
     plan: dict[str, Any] = {
-        "steady": bool(live.get("met"))
-        and not moved
-        and member_ids == [server["id"] for server in servers]
-        and all(_is_settled(variables[host], states[host], metrics) for host in hosts),
-        "established": [one["name"] for one in in_play if _is_established(one["id"], states[one["name"]], live)],
-        "serving": [server["name"] for server in live["servers"] if server["state"] in SERVING_STATES],
+        "steps": {
+            **hosts_by_step(by_host),
+            "form_quorum": not live["quorum"] and len(new) < len(hosts),
+            "update_addresses": moved,
+            "wait": not live.get("met"),
+            "join": member_ids != [server["id"] for server in servers],
+        },
+        "established": [one["name"] for one in in_play if _is_established(one["id"], hosts[one["name"]]["state"], live)],
+        "serving": serving,
         "member_hosts": member_hosts,
-        "moved": moved,
         "joined": [server for server in servers if server["name"] in hosts or server["id"] in member_ids],
         "initial_members": {server["name"]: _initial_members(server, servers, live) for server in in_play},
-        "mixed_data": len({states[host]["data"]["blank"] for host in new}) > 1,
+        "mixed_data": len({hosts[name]["state"]["data"]["blank"] for name in new}) > 1,
     }
-    if all(PENDING in variables[host] for host in hosts):
-        plan["pending"] = [host for host in hosts if variables[host][PENDING]]
+    if all(host["needs_restart"] is not None for host in hosts.values()):
+        plan["pending"] = [name for name, host in hosts.items() if host["needs_restart"]]
     return plan

@@ -13,7 +13,7 @@
 
 - name: End the role if the network is up to date
   ansible.builtin.meta: end_role
-  when: _aws_network_steady
+  when: _aws_network_steps.values() is not any
   tags: [configure]
 
 - name: Bind the state directory before the first resource is created

@@ -5,7 +5,7 @@
     in_vpc: true
     tags: "{{ __lambdafs_tags | combine({'Name': lambdafs_cluster_name ~ '-nat'}) }}"
   register: __aws_network_address
-  when: __aws_network_resources.elastic_ips | length == 0
+  when: _aws_network_steps.elastic_ip
 
 - name: Start creating the NAT gateway
   amazon.aws.ec2_vpc_nat_gateway:
@@ -19,4 +19,4 @@
     tags: "{{ __lambdafs_tags | combine({'Name': lambdafs_cluster_name ~ '-nat'}) }}"
     purge_tags: false
   register: __aws_network_nat
-  when: not __aws_network_plan.nat_gateway.is_current
+  when: _aws_network_steps.nat_gateway

@@ -11,4 +11,4 @@
     purge_routes: "{{ __aws_network_plan.public.purge_routes }}"
     tags: "{{ __aws_network_plan.public.tags }}"
     purge_tags: false
-  when: not __aws_network_plan.public.is_current
+  when: _aws_network_steps.public_routes

@@ -2,7 +2,7 @@
 - name: Report the security group rules to be removed
   ansible.builtin.debug:
     msg: "{{ __aws_network_group_plan.removed }}"
-  when: __aws_network_group_plan.removed | length > 0
+  when: _aws_network_steps.security_group and __aws_network_group_plan.removed | length > 0
 
 - name: Create or update the security group
   amazon.aws.ec2_security_group:
@@ -16,4 +16,4 @@
         cidr_ip: 0.0.0.0/0
     tags: "{{ __aws_network_group_plan.tags }}"
     purge_tags: false
-  when: not __aws_network_group_plan.is_current
+  when: _aws_network_steps.security_group

@@ -8,7 +8,7 @@
     map_public: "{{ item.public }}"
     tags: "{{ item.tags }}"
     purge_tags: false
-  loop: "{{ __aws_network_subnet_plan }}"
+  loop: "{{ _aws_network_steps.subnets }}"
   loop_control:
     label: "{{ item.cidr }}"
   register: __aws_network_subnets

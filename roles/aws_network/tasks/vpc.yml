@@ -11,7 +11,7 @@
     tags: "{{ __lambdafs_tags }}"
     purge_tags: false
   register: __aws_network_vpc
-  when: not __aws_network_plan.vpc.is_current
+  when: _aws_network_steps.vpc
 
 - name: Create or update the internet gateway
   amazon.aws.ec2_vpc_igw:
@@ -23,4 +23,4 @@
          else __lambdafs_tags | combine({'Name': lambdafs_cluster_name ~ '-igw'}) }}
     purge_tags: false
   register: __aws_network_internet_gateway
-  when: not __aws_network_plan.internet_gateway.is_current
+  when: _aws_network_steps.internet_gateway

@@ -48,6 +48,13 @@ __aws_network_wanted_group:
     {{ __aws_network_resources.eks_clusters | default([])
        | map(attribute='resources_vpc_config.cluster_security_group_id', default='') | first | default('') }}
 
-# Whether main.yml has nothing to create or update
-_aws_network_steady: >-
-  {{ __aws_network_plan.is_current and __aws_network_subnet_plan | length == 0 and __aws_network_group_plan.is_current }}
+# The steps of main.yml, each true or not empty if it is pending. One expression, so that each plan is computed once
+_aws_network_steps: >-
+  {% set plan = __aws_network_plan -%}
+  {{ {'vpc': not plan.vpc.is_current,
+      'internet_gateway': not plan.internet_gateway.is_current,
+      'subnets': __aws_network_subnet_plan,
+      'elastic_ip': lambdafs_nat_gateway | bool and __aws_network_resources.elastic_ips | length == 0,
+      'nat_gateway': lambdafs_nat_gateway | bool and not plan.nat_gateway.is_current,
+      'public_routes': not plan.public.is_current,
+      'security_group': not __aws_network_group_plan.is_current} }}

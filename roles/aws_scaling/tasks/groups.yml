@@ -1,18 +1,18 @@
 ---
 - name: Report the changes to the Auto Scaling groups
   ansible.builtin.debug:
-    msg: "{{ _aws_scaling_plan.changes }}"
-  when: _aws_scaling_plan.changes | length > 0
+    msg: "{{ _aws_scaling_steps.changes }}"
+  when: _aws_scaling_steps.changes | length > 0
 
 - name: Report the Auto Scaling groups that are skipped
   ansible.builtin.debug:
-    msg: "{{ _aws_scaling_plan.skipped }}"
-  when: _aws_scaling_plan.skipped | length > 0
+    msg: "{{ _aws_scaling_steps.skipped }}"
+  when: _aws_scaling_steps.skipped | length > 0
 
 - name: Report the VMs with an outdated launch template
   ansible.builtin.debug:
-    msg: "{{ _aws_scaling_plan.stale }}"
-  when: _aws_scaling_plan.stale | length > 0
+    msg: "{{ _aws_scaling_steps.stale }}"
+  when: _aws_scaling_steps.stale | length > 0
 
 - name: Create or update the launch templates
   amazon.aws.ec2_launch_template:
@@ -27,7 +27,7 @@
     tag_specifications: "{{ item.data.tag_specifications }}"
     tags: "{{ item.tags }}"
     purge_tags: false
-  loop: "{{ _aws_scaling_plan.templates }}"
+  loop: "{{ _aws_scaling_steps.templates }}"
   loop_control:
     label: "{{ item.name }}"
 
@@ -36,7 +36,7 @@
     region: "{{ lambdafs_region }}"
     resource: "{{ item.id }}"
     tags: "{{ item.tags }}"
-  loop: "{{ _aws_scaling_plan.retag }}"
+  loop: "{{ _aws_scaling_steps.retag }}"
   loop_control:
     label: "{{ item.id }}"
 
@@ -60,7 +60,7 @@
     metrics_collection: "{{ item.kept.metrics_collection | default(omit) }}"
     metrics_list: "{{ item.kept.metrics_list | default(omit) }}"
     wait_for_instances: false
-  loop: "{{ _aws_scaling_plan.groups }}"
+  loop: "{{ _aws_scaling_steps.groups }}"
   loop_control:
     label: "{{ item.name }}"
 
@@ -69,6 +69,6 @@
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     region: "{{ lambdafs_region }}"
-    groups: "{{ _aws_scaling_plan.wait }}"
+    groups: "{{ _aws_scaling_steps.wait }}"
     timeout: "{{ aws_scaling_timeout }}"
-  when: _aws_scaling_plan.wait | length > 0 and not ansible_check_mode
+  when: _aws_scaling_steps.wait | length > 0 and not ansible_check_mode

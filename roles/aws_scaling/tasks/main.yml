@@ -12,7 +12,7 @@
     file: groups.yml
     apply:
       tags: [scaling, configure]
-  when: not _aws_scaling_steady
+  when: _aws_scaling_steps.values() is any
   tags: [configure]
 
 - name: Replace the VMs with an outdated launch template

@@ -48,9 +48,10 @@ __aws_scaling_network:
   key_name: "{{ lambdafs_key_name }}"
 __aws_scaling_is_planned: >-
   {{ __aws_scaling_found is defined and __aws_scaling_network.security_group != __aws_scaling_placeholder_id }}
-_aws_scaling_steady: >-
-  {{ ['changes', 'skipped', 'stale', 'templates', 'retag', 'groups', 'wait'] | map('extract', _aws_scaling_plan)
-     | select | length == 0 }}
+# The steps of groups.yml, each with its pending items
+_aws_scaling_steps: >-
+  {{ _aws_scaling_plan | dict2items
+     | selectattr('key', 'in', ['changes', 'skipped', 'stale', 'templates', 'retag', 'groups', 'wait']) | items2dict }}
 
 # The groups of the tiers in aws_scaling_refresh: those that exist, and those with VMs to replace
 __aws_scaling_selected_groups: >-

@@ -6,11 +6,11 @@
   environment: "{{ _driver_vm_environment }}"
   register: __driver_vm_version
   changed_when: false
-  when: not ansible_check_mode and __driver_vm_version is not defined and not __driver_vm_steady
+  when: not ansible_check_mode and __driver_vm_version is not defined and not __driver_vm_is_unchanged
 
 - name: Check that Java runs
   ansible.builtin.command:
     argv: ["{{ driver_vm_java_home }}/bin/java", -version]
   register: __driver_vm_java_version
   changed_when: false
-  when: not ansible_check_mode and __driver_vm_java_version is not defined and not __driver_vm_steady
+  when: not ansible_check_mode and __driver_vm_java_version is not defined and not __driver_vm_is_unchanged

@@ -10,12 +10,12 @@
 
 - name: Check a fully installed driver for configuration drift
   ansible.builtin.import_tasks: inspect_files.yml
-  when: __driver_vm_is_driver and __lambdafs_complete | default(false)
+  when: __driver_vm_is_driver and _driver_vm_state_is_current | default(false)
   tags: [driver, configure]
 
 - name: End the role if the host is up to date
   ansible.builtin.meta: end_role
-  when: __driver_vm_has_files
+  when: __driver_vm_steps.values() is not any
   tags: [driver, configure]
 
 - name: Configure Hadoop and SSH
@@ -24,6 +24,7 @@
 
 - name: Configure time synchronization
   ansible.builtin.import_tasks: service.yml
+  when: __driver_vm_steps.time
   tags: [driver, service]
 
 - name: Check that Hadoop and Java run

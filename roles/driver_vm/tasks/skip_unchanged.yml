@@ -20,4 +20,4 @@
 
 - name: Skip clients that are up to date
   ansible.builtin.meta: end_host
-  when: __driver_vm_has_files
+  when: __driver_vm_steps.values() is not any

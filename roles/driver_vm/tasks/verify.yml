@@ -9,8 +9,8 @@
     apply:
       tags: [driver, health]
   loop: >-
-    {{ ([] if __driver_vm_steady else ['health.yml'])
-       + ([] if __driver_vm_has_files or __driver_vm_written is defined else ['compare.yml']) }}
+    {{ ([] if __driver_vm_is_unchanged else ['health.yml'])
+       + ([] if __driver_vm_drift == [] or __driver_vm_written is defined else ['compare.yml']) }}
   loop_control:
     loop_var: __driver_vm_step
   tags: [driver, health]

@@ -78,11 +78,19 @@ __driver_vm_question:
 _driver_vm_complete: >-
   {{ _driver_vm_found.installed and _driver_vm_found.java_installed and _driver_vm_found.unlinked | length == 0
      and _driver_vm_found.outdated_files | length == 0 and __driver_vm_missing_packages | length == 0 }}
-# Whether this run found the host up to date
-__driver_vm_steady: >-
-  {{ __lambdafs_complete | default(false)
-     and (__driver_vm_has_files or not (__driver_vm_written | default({})).changed | default(true)) }}
-__driver_vm_has_files: "{{ (__driver_vm_inspected | default({})).differing | default(none) == [] }}"
+# The paths that inspect_files.yml has found to differ. Until it has compared them, every step is pending
+__driver_vm_drift: "{{ (__driver_vm_inspected | default({})).differing | default(none) }}"
+__driver_vm_ssh_paths: ["{{ __driver_vm_key_line.path }}", "{{ __driver_vm_ssh_config.path }}"]
+__driver_vm_steps:
+  hadoop: >-
+    {{ __driver_vm_drift is none or __driver_vm_drift is not subset(__driver_vm_ssh_paths + [__driver_vm_time_file.path]) }}
+  ssh: "{{ __driver_vm_drift is none or __driver_vm_drift | intersect(__driver_vm_ssh_paths) | length > 0 }}"
+  time: "{{ __driver_vm_drift is none or __driver_vm_time_file.path in __driver_vm_drift }}"
+  kubeconfig: "{{ driver_vm_kubeconfig | bool and __driver_vm_is_operators }}"
+# Whether this run has neither installed software on the host nor changed Hadoop's configuration
+__driver_vm_is_unchanged: >-
+  {{ _driver_vm_state_is_current | default(false)
+     and (__driver_vm_drift == [] or not (__driver_vm_written | default({})).changed | default(true)) }}
 
 # Hadoop's configuration
 _driver_vm_files:

@@ -5,7 +5,7 @@
     file: service.yml
     apply:
       tags: [ndb, service]
-  when: not _ndb_datanode_steady
+  when: _ndb_datanode_steps.values() is any
   tags: [ndb, service]
 
 - name: Check data node health
@@ -13,5 +13,5 @@
     file: health.yml
     apply:
       tags: [ndb, health]
-  when: not _ndb_datanode_steady
+  when: _ndb_datanode_steps.values() is any
   tags: [ndb, health]

@@ -12,5 +12,5 @@
     enabled: true
     state: "{{ omit if __ndb_datanode_is_new else 'started' }}"
   when:
-    - not __ndb_datanode_service.settled
+    - inventory_hostname in _ndb_datanode_steps.start
     - not ansible_check_mode or __ndb_datanode_service.loaded

@@ -9,7 +9,7 @@
     __ndb_datanode_watched_ids: >-
       {{ __ndb_datanode_plan.established_play_ids
          | difference(_ndb_datanode_cluster.nodes | selectattr('state', 'eq', 'started') | map(attribute='id')) }}
-  when: _ndb_datanode_cluster.outdated_ids | length > 0
+  when: _ndb_datanode_steps.wait and _ndb_datanode_cluster.outdated_ids | length > 0
 
 # Includes nodes that were already running: if one has failed since, its node group would not survive a restart
 - name: Wait for the data nodes to start
@@ -30,3 +30,4 @@
     file: record_started.yml
     apply:
       tags: [ndb, service]
+  when: _ndb_datanode_steps.record | length > 0 or _ndb_datanode_steps.record_on_managers

@@ -18,7 +18,7 @@
 
 - name: End the role if all data nodes are up to date
   ansible.builtin.meta: end_role
-  when: _ndb_datanode_steady
+  when: _ndb_datanode_steps.values() is not any
   tags: [ndb, service]
 
 - name: Start the data nodes that are not running

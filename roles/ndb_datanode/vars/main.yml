@@ -41,17 +41,17 @@ __ndb_datanode_lacks_volume: >-
      and _ndb_common_server.data_node.mount != ['src', 'path', 'fstype', 'opts'] | map('extract', __ndb_datanode_mount) | list }}
 # Whether the host state that this run gathered earlier is still current
 __ndb_datanode_seen: >-
-  {{ __lambdafs_complete | default(false) and 'ndb-datanode.service' in _ndb_common_server.units }}
+  {{ _ndb_common_state_is_current | default(false) and 'ndb-datanode.service' in _ndb_common_server.units }}
 __ndb_datanode_service: "{{ _ndb_common_server.units['ndb-datanode.service'] }}"
 
 __ndb_datanode_id: "{{ (_ndb_common_own | selectattr('kind', '==', 'datanode') | first).id }}"
 __ndb_datanode_nodes: "{{ _ndb_common_nodes | selectattr('kind', '==', 'datanode') }}"
 __ndb_datanode_plan: >-
   {{ __ndb_datanode_nodes | lambdafs.cluster._ndb_datanode_plan(
-       ansible_play_hosts, hostvars, _ndb_datanode_cluster, __ndb_datanode_manager_disks.results, ndb_common_replicas,
-       ndb_common_datanode_data_dir) }}
-# True if all nodes run with the files on disk and every management server knows them, so that this run has nothing to do
-_ndb_datanode_steady: "{{ __ndb_datanode_plan.steady }}"
+       ansible_play_hosts | lambdafs.cluster._host_variables(
+         hostvars, {'state': '_ndb_common_server', 'unit_written': '__ndb_datanode_unit_written'}),
+       _ndb_datanode_cluster, __ndb_datanode_manager_disks.results, ndb_common_replicas, ndb_common_datanode_data_dir) }}
+_ndb_datanode_steps: "{{ __ndb_datanode_plan.steps }}"
 __ndb_datanode_is_new: "{{ __ndb_datanode_id in __ndb_datanode_plan.new_ids }}"
 # The variables of the hosts whose node has not started in tasks/watch.yml
 __ndb_datanode_unstarted: >-

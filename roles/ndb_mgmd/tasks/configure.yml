@@ -12,7 +12,7 @@
       tags: [ndb, configure]
   vars:
     __ndb_mgmd_reload: false
-  when: not __ndb_mgmd_steady
+  when: __ndb_mgmd_steps.values() is any
 
 - name: Save a copy of the configuration
   ansible.builtin.import_tasks: save_config.yml

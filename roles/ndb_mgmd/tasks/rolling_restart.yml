@@ -8,6 +8,6 @@
 
 - name: Restart the management servers one at a time
   ansible.builtin.include_tasks: restart.yml
-  loop: "{{ __ndb_mgmd_plan.pending }}"
+  loop: "{{ __ndb_mgmd_steps.restart }}"
   loop_control:
     loop_var: __ndb_mgmd_restarted

@@ -14,7 +14,7 @@
 
 - name: End the role if all management servers are up to date
   ansible.builtin.meta: end_role
-  when: __ndb_mgmd_steady
+  when: __ndb_mgmd_steps.values() is not any
   tags: [ndb, service]
 
 - name: Start, reload or restart the management servers as needed
@@ -29,5 +29,5 @@
     file: health.yml
     apply:
       tags: [ndb, health]
-  when: not __ndb_mgmd_steady
+  when: __ndb_mgmd_steps.values() is any
   tags: [ndb, health]

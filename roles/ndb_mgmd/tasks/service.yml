@@ -15,7 +15,7 @@
     enabled: true
     state: started
   when:
-    - not __ndb_mgmd_service.settled
+    - inventory_hostname in __ndb_mgmd_steps.start
     - not ansible_check_mode or __ndb_mgmd_service.loaded
 
 - name: Enable the unit that delays shutdown until the data nodes have stopped
@@ -24,7 +24,7 @@
     enabled: true
     state: started
   when:
-    - not _ndb_common_server.units['ndb-mgmd-shutdown.service'].settled
+    - inventory_hostname in __ndb_mgmd_steps.start_shutdown_unit
     - not ansible_check_mode or _ndb_common_server.units['ndb-mgmd-shutdown.service'].loaded
 
 - name: Wait for the management server
@@ -32,14 +32,14 @@
     file: health.yml
     apply:
       tags: [ndb, service]
-  when: not __ndb_mgmd_service.running
+  when: inventory_hostname in __ndb_mgmd_steps.wait
 
 - name: Restart management servers with a changed unit, one at a time
   ansible.builtin.include_tasks:
     file: restart.yml
     apply:
       tags: [ndb, service]
-  loop: "{{ __ndb_mgmd_plan.pending }}"
+  loop: "{{ __ndb_mgmd_steps.restart }}"
   loop_control:
     loop_var: __ndb_mgmd_restarted
 
@@ -51,4 +51,4 @@
       tags: [ndb, service]
   vars:
     __ndb_mgmd_reload: true
-  when: __ndb_mgmd_starts
+  when: inventory_hostname in __ndb_mgmd_steps.wait + __ndb_mgmd_steps.restart

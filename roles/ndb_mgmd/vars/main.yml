@@ -36,14 +36,15 @@ __ndb_mgmd_units:
   ndb-mgmd-shutdown.service: []
 # Whether the host state that this run gathered earlier is still current
 __ndb_mgmd_known: >-
-  {{ __lambdafs_complete | default(false) and 'ndb-mgmd.service' in _ndb_common_server.units }}
-__ndb_mgmd_plan: "{{ ansible_play_hosts | lambdafs.cluster._ndb_mgmd_plan(hostvars) }}"
-# True if all servers run with the wanted units and configuration, so that this run has nothing to do
-__ndb_mgmd_steady: "{{ __ndb_mgmd_plan.steady }}"
+  {{ _ndb_common_state_is_current | default(false) and 'ndb-mgmd.service' in _ndb_common_server.units }}
+__ndb_mgmd_steps: >-
+  {{ (ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {
+        'state': '_ndb_common_server', 'state_is_current': '_ndb_common_state_is_current',
+        'configuration': '__ndb_mgmd_configuration', 'units_written': '__ndb_mgmd_written'})
+      | lambdafs.cluster._ndb_mgmd_plan).steps }}
 # True while the configuration is only validated, which is not reported as a change
 __ndb_mgmd_check: false
 __ndb_mgmd_service: "{{ _ndb_common_server.units['ndb-mgmd.service'] }}"
-__ndb_mgmd_starts: "{{ not __ndb_mgmd_service.running or __ndb_mgmd_service.restart_reasons | length > 0 }}"
 __ndb_mgmd_new_nodes: "{{ (__ndb_mgmd_configuration | default({})).newcomers | default([]) }}"
 
 # Memory and CPUs of the data node hosts, reusing what this run has already gathered

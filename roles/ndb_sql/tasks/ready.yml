@@ -7,14 +7,14 @@
     node_ids: "{{ _ndb_common_nodes | selectattr('kind', '==', 'datanode') | map(attribute='id') }}"
     generations: true
     timeout: "{{ ndb_sql_verify_timeout }}"
-  register: __ndb_sql_cluster
+  register: _ndb_sql_cluster
   run_once: true
 
 - name: Check that every data node has a node group
   ansible.builtin.assert:
-    that: __ndb_sql_cluster.newcomer_ids | length == 0
+    that: _ndb_sql_cluster.newcomer_ids | length == 0
     fail_msg: >-
-      data node {{ __ndb_sql_cluster.newcomer_ids | join(', ') }} has no node group yet, expected one: finish adding the nodes
+      data node {{ _ndb_sql_cluster.newcomer_ids | join(', ') }} has no node group yet, expected one: finish adding the nodes
       with site.yml --tags ndb first
     quiet: true
   run_once: true

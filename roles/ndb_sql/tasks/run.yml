@@ -17,5 +17,5 @@
     file: health.yml
     apply:
       tags: [ndb, health]
-  when: not __ndb_sql_steady
+  when: __ndb_sql_steps.values() is any
   tags: [ndb, health]

@@ -6,7 +6,6 @@
       tags: [ndb, service]
   when: __ndb_sql_written is defined and __ndb_sql_written is changed
 
-# An SQL node learns of new data nodes only when it starts
 - name: Query the NDB engine status and the number of known data nodes
   action: "{{ 'mysql_query' | lambdafs.cluster._mysql_module }}"
   args:
@@ -22,13 +21,18 @@
   until: __ndb_sql_running is succeeded
   when: _ndb_sql_service.running
 
-- name: Record whether the SQL node needs a restart
-  ansible.builtin.set_fact:
-    __ndb_sql_restart_pending: "{{ _ndb_sql_service.restart_reasons | length > 0 or __ndb_sql_unknown_data_nodes | int > 0 }}"
+- name: Start the SQL nodes that are not running
+  ansible.builtin.include_tasks: start.yml
+  when: inventory_hostname in __ndb_sql_steps.start
 
-- name: Start or restart the SQL nodes as needed
-  ansible.builtin.include_tasks: converge.yml
-  when: not __ndb_sql_steady
+- name: Restart SQL nodes with changed settings, one at a time
+  ansible.builtin.include_tasks:
+    file: restart.yml
+    apply:
+      tags: [ndb, service]
+  loop: "{{ __ndb_sql_steps.restart }}"
+  loop_control:
+    loop_var: __ndb_sql_restarted
 
 - name: Create or update the file system account
   ansible.builtin.import_tasks: account.yml

@@ -31,12 +31,11 @@ __ndb_sql_nodes: "{{ _ndb_common_nodes | selectattr('kind', '==', 'sql') }}"
 __ndb_sql_play_ids: "{{ __ndb_sql_nodes | selectattr('name', 'in', ansible_play_hosts) | map(attribute='id') }}"
 __ndb_sql_data_nodes: "{{ _ndb_common_nodes | selectattr('kind', '==', 'datanode') | length }}"
 __ndb_sql_engine_query: SELECT SUPPORT FROM information_schema.ENGINES WHERE ENGINE = 'ndbcluster'
-__ndb_sql_unknown_data_nodes: >-
-  {{ __ndb_sql_data_nodes | int - __ndb_sql_running.query_result[1][0].Value | int
-     if __ndb_sql_running.query_result is defined else 0 }}
-__ndb_sql_plan: "{{ ansible_play_hosts | lambdafs.cluster._ndb_sql_plan(hostvars) }}"
-# True if all servers run with their settings and report that NDB is available, so that this run has nothing to do
-__ndb_sql_steady: "{{ __ndb_sql_plan.steady }}"
+__ndb_sql_plan: >-
+  {{ ansible_play_hosts
+     | lambdafs.cluster._host_variables(hostvars, {'state': '_ndb_common_server', 'status': '__ndb_sql_running'})
+     | lambdafs.cluster._ndb_sql_plan(__ndb_sql_data_nodes) }}
+__ndb_sql_steps: "{{ __ndb_sql_plan.steps }}"
 
 # A staging directory becomes the data directory when it is complete
 __ndb_sql_staging: "{{ ndb_sql_data_dir | dirname }}/.{{ ndb_sql_data_dir | basename }}"

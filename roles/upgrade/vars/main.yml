@@ -5,7 +5,13 @@ __upgrade_openwhisk:
   release_values: "{{ _eks_openwhisk_release_values | default({}) }}"
   comparison: "{{ _eks_openwhisk_release | default({}) }}"
   git: "{{ _eks_openwhisk_git | default({}) }}"
-__upgrade_plan: "{{ groups | lambdafs.cluster._upgrade_plan(hostvars, __upgrade_openwhisk) }}"
+__upgrade_zookeeper: >-
+  {{ groups['zookeeper'] | default([])
+     | lambdafs.cluster._host_variables(hostvars, {'state': '_zookeeper_server', 'ensemble': '_zookeeper_live'}) }}
+__upgrade_ndb: >-
+  {{ (groups['ndb_mgmd'] | default([]) + groups['ndb_datanode'] | default([]) + groups['ndb_sql'] | default([]))
+     | lambdafs.cluster._host_variables(hostvars, {'state': '_ndb_common_server', 'cluster': '_ndb_sql_cluster'}) }}
+__upgrade_plan: "{{ __upgrade_zookeeper | lambdafs.cluster._upgrade_plan(__upgrade_ndb, __upgrade_openwhisk) }}"
 
 # Helm keeps its own record of an unfinished upgrade of OpenWhisk
 __upgrade_tiers: >-

@@ -3,7 +3,7 @@
   ansible.builtin.command:
     argv: "{{ ['kill'] + _zookeeper_server.foreign_pids }}"
   changed_when: true
-  when: _zookeeper_server.foreign_pids | length > 0
+  when: inventory_hostname in __zookeeper_steps.stop_foreign
 
 - name: Wait for the unmanaged ZooKeeper processes to exit
   ansible.builtin.wait_for:
@@ -11,7 +11,7 @@
     state: absent
     timeout: "{{ zookeeper_stop_timeout }}"
   loop: "{{ _zookeeper_server.foreign_pids }}"
-  when: not ansible_check_mode
+  when: not ansible_check_mode and inventory_hostname in __zookeeper_steps.stop_foreign
 
 - name: Gather ZooKeeper server state
   ansible.builtin.import_tasks: inspect.yml
@@ -20,7 +20,7 @@
   lambdafs.cluster.zookeeper_info:
     servers: "{{ _zookeeper_queries }}"
     must_serve: "{{ ansible_play_hosts }}"
-  register: __zookeeper_live
+  register: _zookeeper_live
   run_once: true
 
 - name: Record whether the server is an existing member and needs a restart
@@ -38,7 +38,7 @@
          else 'restarted' if _zookeeper_server.restart_reasons | length > 0 and not __zookeeper_serves
          else 'started' }}
   when:
-    - not _zookeeper_server.settled or _zookeeper_server.restart_reasons | length > 0 and not __zookeeper_serves
+    - inventory_hostname in __zookeeper_steps.start
     - not ansible_check_mode or _zookeeper_server.unit_loaded
 
 - name: Wait for the existing members to form a quorum
@@ -49,24 +49,24 @@
   vars:
     _zookeeper_condition: quorum
   run_once: true
-  when: not __zookeeper_live.quorum and ansible_play_hosts | map('extract', hostvars, '__zookeeper_is_established') is any
+  when: __zookeeper_steps.form_quorum
 
 - name: Update the addresses of replaced members
   lambdafs.cluster.zookeeper_ensemble:
     host: "localhost:{{ zookeeper_client_port }}"
-    members: "{{ __zookeeper_plan.moved }}"
+    members: "{{ __zookeeper_steps.update_addresses }}"
     super_password_file: "{{ zookeeper_super_password_file }}"
     timeout: "{{ zookeeper_quorum_timeout }}"
   delegate_to: "{{ __zookeeper_plan.member_hosts | first | default(inventory_hostname) }}"
   run_once: true
-  when: __zookeeper_live.quorum and __zookeeper_plan.moved | length > 0
+  when: _zookeeper_live.quorum and __zookeeper_steps.update_addresses | length > 0
 
 - name: Start new ZooKeeper servers
   ansible.builtin.include_tasks:
     file: new_member.yml
     apply:
       tags: [zookeeper, service]
-  when: not __zookeeper_is_established and not __zookeeper_serves
+  when: inventory_hostname in __zookeeper_steps.start_new
 
 - name: Manage the metrics exporter
   ansible.builtin.import_tasks: exporter.yml
@@ -79,7 +79,7 @@
   vars:
     _zookeeper_condition: serving
   run_once: true
-  when: not __zookeeper_live.met
+  when: __zookeeper_steps.wait
 
 - name: Restart the servers whose settings changed
   ansible.builtin.include_tasks:
@@ -87,16 +87,16 @@
     apply:
       tags: [zookeeper, service]
   run_once: true
-  when: __zookeeper_plan.pending | length > 0
+  when: __zookeeper_steps.restart | intersect(__zookeeper_plan.pending) | length > 0
 
 - name: Add new servers to the ensemble
   lambdafs.cluster.zookeeper_ensemble:
     host: "localhost:{{ zookeeper_client_port }}"
-    members: "{{ __zookeeper_plan.joined | rejectattr('id', 'in', __zookeeper_live.member_ids) | map(attribute='line') }}"
+    members: "{{ __zookeeper_plan.joined | rejectattr('id', 'in', _zookeeper_live.member_ids) | map(attribute='line') }}"
     super_password_file: "{{ zookeeper_super_password_file }}"
     timeout: "{{ zookeeper_quorum_timeout }}"
   delegate_to: "{{ __zookeeper_plan.member_hosts | first | default(inventory_hostname) }}"
   run_once: true
   when:
-    - __zookeeper_live.quorum
+    - _zookeeper_live.quorum and __zookeeper_steps.join
     - __zookeeper_plan.joined | lambdafs.cluster.zookeeper_problems | length == 0

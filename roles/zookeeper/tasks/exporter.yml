@@ -6,8 +6,7 @@
     enabled: true
     state: "{{ 'restarted' if _zookeeper_server.exporter_restart_reasons | length > 0 else 'started' }}"
   when:
-    - __zookeeper_use_exporter
-    - not _zookeeper_server.exporter_settled or _zookeeper_server.exporter_restart_reasons | length > 0
+    - inventory_hostname in __zookeeper_steps.start_exporter
     - not ansible_check_mode or _zookeeper_server.exporter_loaded
 
 - name: Stop and disable the metrics exporter if it is not needed
@@ -15,6 +14,4 @@
     name: zookeeper-exporter.service
     enabled: false
     state: stopped
-  when:
-    - not __zookeeper_use_exporter
-    - _zookeeper_server.exporter_loaded
+  when: inventory_hostname in __zookeeper_steps.stop_exporter

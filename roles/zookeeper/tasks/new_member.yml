@@ -7,17 +7,17 @@
   vars:
     __zookeeper_wrong: "{{ __zookeeper_checks | rejectattr('ok') | map(attribute='message') }}"
     __zookeeper_checks:
-      - ok: "{{ __zookeeper_live.quorum or zookeeper_hosts | difference(ansible_play_hosts) | length == 0 }}"
+      - ok: "{{ _zookeeper_live.quorum or zookeeper_hosts | difference(ansible_play_hosts) | length == 0 }}"
         message: >-
           there is no quorum and {{ zookeeper_hosts | difference(ansible_play_hosts) | join(', ') }} are not in this run,
           expected all servers at a first start: run without --limit
-      - ok: "{{ __zookeeper_live.quorum or not __zookeeper_plan.mixed_data }}"
+      - ok: "{{ _zookeeper_live.quorum or not __zookeeper_plan.mixed_data }}"
         message: >-
           there is no quorum and only some of the new servers hold data, expected data on
           all or none: start with one server in zookeeper_hosts that holds data, and add the others afterwards
       - ok: >-
-          {{ not __zookeeper_live.quorum or _zookeeper_server.data.blank or _zookeeper_server.configuration.members | length > 0
-             or _zookeeper_own.id in __zookeeper_live.member_ids }}
+          {{ not _zookeeper_live.quorum or _zookeeper_server.data.blank or _zookeeper_server.configuration.members | length > 0
+             or _zookeeper_own.id in _zookeeper_live.member_ids }}
         message: >-
           {{ zookeeper_data_dir }} holds data of another ensemble, expected none on a server that joins:
           move {{ zookeeper_data_dir }}/version-2 and {{ zookeeper_data_log_dir }}/version-2 away

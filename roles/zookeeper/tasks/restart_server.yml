@@ -5,7 +5,7 @@
     __zookeeper_restarted: "{{ __zookeeper_restarted + [__zookeeper_left | first] }}"
   vars:
     __zookeeper_left: >-
-      {{ __zookeeper_live.restart_order | select('in', __zookeeper_plan.pending | difference(__zookeeper_restarted)) }}
+      {{ _zookeeper_live.restart_order | select('in', __zookeeper_plan.pending | difference(__zookeeper_restarted)) }}
 
 - name: Restart the selected ZooKeeper server
   ansible.builtin.systemd_service:

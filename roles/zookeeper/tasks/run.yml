@@ -13,5 +13,5 @@
     file: health.yml
     apply:
       tags: [zookeeper, health]
-  when: not __zookeeper_steady
+  when: __zookeeper_steps.values() is any
   tags: [zookeeper, health]

@@ -5,13 +5,13 @@
     wait_for: synced
     must_serve: "{{ ansible_play_hosts }}"
     timeout: 0
-  register: __zookeeper_live
+  register: _zookeeper_live
   failed_when: false # converge.yml repairs an ensemble that is not in sync
   run_once: true
 
 - name: End the role if all servers are up to date
   ansible.builtin.meta: end_role
-  when: __zookeeper_steady
+  when: __zookeeper_steps.values() is not any
 
 - name: Start, add or restart servers as needed
   ansible.builtin.include_tasks:

@@ -9,7 +9,7 @@
   vars:
     _zookeeper_condition: quorum
   run_once: true
-  when: not __zookeeper_steady
+  when: __zookeeper_steps.values() is any
   tags: [zookeeper, configure]
 
 - name: Create the znodes of the NameNode deployments
@@ -19,5 +19,5 @@
     prefix: "{{ zookeeper_tree_prefix }}"
     prune: "{{ zookeeper_tree_prune }}"
   run_once: true
-  when: __zookeeper_live.quorum
+  when: _zookeeper_live.quorum
   tags: [zookeeper, configure]

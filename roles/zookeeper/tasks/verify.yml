@@ -4,15 +4,15 @@
     servers: "{{ _zookeeper_queries }}"
     wait_for: synced
     timeout: "{{ zookeeper_quorum_timeout }}"
-  register: __zookeeper_live
+  register: _zookeeper_live
   run_once: true
   tags: [zookeeper, health]
 
 - name: Check that the ensemble members match the inventory
   ansible.builtin.assert:
-    that: __zookeeper_live.member_ids == __zookeeper_wanted_ids
+    that: _zookeeper_live.member_ids == __zookeeper_wanted_ids
     fail_msg: >-
-      the ensemble's members are {{ __zookeeper_live.member_ids | join(', ') }}, expected
+      the ensemble's members are {{ _zookeeper_live.member_ids | join(', ') }}, expected
       {{ __zookeeper_wanted_ids | join(', ') }}:
       run the configure stage to add servers, or remove_member with zookeeper_leaving_ids to remove servers
     quiet: true
@@ -33,7 +33,7 @@
   failed_when: __zookeeper_tree.created is not defined
   changed_when: false
   run_once: true
-  when: __zookeeper_live.quorum
+  when: _zookeeper_live.quorum
   tags: [zookeeper, health]
 
 - name: Check that no znode is missing
@@ -44,7 +44,7 @@
       {{ __zookeeper_tree.created | join(' ') }}, expected none: run the role's entry point tree
     quiet: true
   run_once: true
-  when: __zookeeper_live.quorum and not ansible_check_mode
+  when: _zookeeper_live.quorum and not ansible_check_mode
   tags: [zookeeper, health]
 
 - name: Set the zookeeper_status fact
@@ -52,10 +52,10 @@
     zookeeper_status: "{{ __zookeeper_status }}"
   vars:
     __zookeeper_status:
-      leader: "{{ __zookeeper_live.leader }}"
-      quorum: "{{ __zookeeper_live.quorum }}"
-      servers: "{{ __zookeeper_live.servers }}"
-      members: "{{ __zookeeper_live.members }}"
+      leader: "{{ _zookeeper_live.leader }}"
+      quorum: "{{ _zookeeper_live.quorum }}"
+      servers: "{{ _zookeeper_live.servers }}"
+      members: "{{ _zookeeper_live.members }}"
       deployments: "{{ zookeeper_deployments }}"
       znodes_wanted: "{{ __zookeeper_tree.wanted | default(0) }}"
       znodes_missing: "{{ __zookeeper_tree.created | default([]) }}"

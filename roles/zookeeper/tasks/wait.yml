@@ -5,4 +5,4 @@
     wait_for: "{{ _zookeeper_condition }}"
     must_serve: "{{ ansible_play_hosts }}"
     timeout: "{{ zookeeper_quorum_timeout }}"
-  register: __zookeeper_live
+  register: _zookeeper_live

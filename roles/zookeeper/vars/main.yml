@@ -104,9 +104,12 @@ __zookeeper_settings: >-
   {{ __zookeeper_common_settings
      | combine(__zookeeper_expected.prometheus_settings if _zookeeper_server.prometheus_provider else {}) }}
 
+__zookeeper_hosts: >-
+  {{ ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {
+       'state': '_zookeeper_server', 'config_written': '__zookeeper_configured', 'units_written': '__zookeeper_units',
+       'was_established': '__zookeeper_is_established', 'needs_restart': '__zookeeper_restart_pending'}) }}
 __zookeeper_plan: >-
   {{ __zookeeper_servers
-     | lambdafs.cluster._zookeeper_plan(ansible_play_hosts, hostvars, __zookeeper_live | default({}), zookeeper_metrics | bool) }}
-# True if all servers are members, in sync, and run with the files on disk, so that this run has nothing to do
-__zookeeper_steady: "{{ __zookeeper_plan.steady }}"
+     | lambdafs.cluster._zookeeper_plan(__zookeeper_hosts, _zookeeper_live | default({}), zookeeper_metrics | bool) }}
+__zookeeper_steps: "{{ __zookeeper_plan.steps }}"
 __zookeeper_serves: "{{ inventory_hostname in __zookeeper_plan.serving }}"

@@ -91,14 +91,14 @@ def is_steady(role: str, facts: dict[str, Any], path: str, value: Any, **given: 
 )
 def test_zookeeper(path: str, value: Any, steady: bool) -> None:
     servers = [{"id": number, "name": name, "line": ""} for number, name in enumerate("ab")]
-    given = {"__zookeeper_servers": servers, "__zookeeper_live": ENSEMBLE}
+    given = {"__zookeeper_servers": servers, "_zookeeper_live": ENSEMBLE}
     assert is_steady("zookeeper", ZOOKEEPER, path, value, **given) is steady
 
 
 @pytest.mark.parametrize("change", [{"met": False}, {"member_ids": [0]}])
 def test_an_ensemble_that_lacks_a_member_is_not_steady(change: dict[str, Any]) -> None:
     servers = [{"id": number, "name": name, "line": ""} for number, name in enumerate("ab")]
-    given = {"__zookeeper_servers": servers, "__zookeeper_live": ENSEMBLE | change}
+    given = {"__zookeeper_servers": servers, "_zookeeper_live": ENSEMBLE | change}
     assert not is_steady("zookeeper", ZOOKEEPER, "", None, **given)
 
 

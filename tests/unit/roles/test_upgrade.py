@@ -17,7 +17,7 @@ def zookeeper(name: str, home: str) -> dict[str, Any]:
     """A ZooKeeper server that runs from `home`."""
     server = {"running": True, "command": f"java -cp /etc:{home}/lib/* Main", "classpath": f"{NEW}/lib/*", "home": NEW}
     live = {"servers": [{"version": "3.8.0"}, {"version": "3.8.0"}, {"version": ""}]}
-    return {"inventory_hostname": name, "_zookeeper_server": server, "__zookeeper_live": live}
+    return {"inventory_hostname": name, "_zookeeper_server": server, "_zookeeper_live": live}
 
 
 def ndb(name: str, **units: str) -> dict[str, Any]:
@@ -45,7 +45,7 @@ def role(*vms: dict[str, Any], **given: Any) -> Roles:
 
 
 def test_each_tier_says_from_what_to_what_it_goes() -> None:
-    cluster = {"__ndb_sql_cluster": {"nodes": [{"version": "8.4.7"}, {"version": "8.4.6"}, {"version": ""}]}}
+    cluster = {"_ndb_sql_cluster": {"nodes": [{"version": "8.4.7"}, {"version": "8.4.6"}, {"version": ""}]}}
     vms = [zookeeper("zk0", NEW), ndb("mgm0", ndb_mgmd=NEW, mysqld=OLD) | cluster, ndb("data0", ndbmtd=OLD)]
     assert role(*vms).value("__upgrade_plan.lines") == [
         "ZooKeeper 3.8.0 is unchanged: every server runs /opt/new; set zookeeper_archive to upgrade",
