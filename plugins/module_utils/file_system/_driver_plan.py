@@ -24,8 +24,8 @@ def driver_plan(settings: Mapping[str, Any], found: Mapping[str, Any]) -> dict[s
 
     Returns:
         `archives` and `single_files` to install, `links` (target by symlink) and `checksums` (by path of a single
-        file). After the inspection also `missing_archives`, `missing_files`, `missing_links` (target by symlink, for
-        executables) and `problems`.
+        file). After the inspection also `missing_archives`, `missing_files`, `missing_links` (target by symlink)
+        and `problems`.
     """
     archives = _archives(settings)
     files = _single_files(settings)
@@ -43,7 +43,7 @@ def driver_plan(settings: Mapping[str, Any], found: Mapping[str, Any]) -> dict[s
         **plan,
         "missing_archives": [archive for archive in archives if archive["link"] in found["unlinked"]],
         "missing_files": [file for file in files if file["path"] in found["outdated_files"]],
-        "missing_links": {link: target for link, target in executables.items() if link in found["unlinked"]},
+        "missing_links": {link: target for link, target in plan["links"].items() if link in found["unlinked"]},
         "problems": _problems(settings, found),
     }
 

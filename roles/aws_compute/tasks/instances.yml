@@ -86,13 +86,10 @@
     label: "{{ item.name }}: {{ item.instance_type }}"
 
 - name: Start the stopped VMs
-  amazon.aws.ec2_instance:
-    region: "{{ lambdafs_region }}"
-    instance_ids: "{{ _aws_compute_plan.start }}"
-    state: running
-    wait: false
-  register: __aws_compute_started
-  until: __aws_compute_type_pending not in __aws_compute_started.msg | default('')
-  retries: "{{ __aws_compute_start_retries }}"
-  delay: 5
-  when: _aws_compute_plan.start | length > 0
+  ansible.builtin.import_tasks: set_state.yml
+  vars:
+    __aws_compute_request:
+      name: Start the stopped VMs
+      ids: "{{ _aws_compute_plan.start }}"
+      state: running
+      wait: false

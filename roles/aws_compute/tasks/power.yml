@@ -14,18 +14,12 @@
   delay: 2
 
 - name: Stop or start the VMs
-  amazon.aws.ec2_instance:
-    region: "{{ lambdafs_region }}"
-    instance_ids: "{{ __aws_compute_ids }}"
-    state: "{{ _aws_compute_state }}"
-    wait_timeout: "{{ lambdafs_instance_timeout }}"
+  ansible.builtin.import_tasks: set_state.yml
   vars:
-    __aws_compute_ids: >-
-      {{ __aws_compute_powered.resources.instances | lambdafs.cluster._instances_of(_aws_compute_components)
-         | selectattr('state', 'in', ['stopped'] if _aws_compute_state == 'running' else ['pending', 'running'])
-         | map(attribute='id') }}
-  register: __aws_compute_switched
-  until: __aws_compute_type_pending not in __aws_compute_switched.msg | default('')
-  retries: "{{ __aws_compute_start_retries }}"
-  delay: 5
-  when: __aws_compute_ids | length > 0
+    __aws_compute_request:
+      name: Stop or start the VMs
+      ids: >-
+        {{ __aws_compute_powered.resources.instances | lambdafs.cluster._instances_of(_aws_compute_components)
+           | selectattr('state', 'in', ['stopped'] if _aws_compute_state == 'running' else ['pending', 'running'])
+           | map(attribute='id') }}
+      state: "{{ _aws_compute_state }}"

@@ -12,9 +12,6 @@ _aws_compute_plan: >-
   {{ __lambdafs_vm_tiers
      | lambdafs.cluster.instance_plan(__aws_compute_listed, __aws_compute_subnets,
                                       confirm_shrink | default('') == lambdafs_cluster_name) }}
-# StartInstances fails with this message until a new instance type has propagated. The retries last two minutes
-__aws_compute_type_pending: LaunchPlan instance type does not match
-__aws_compute_start_retries: 24
 __aws_compute_repairs: "{{ __aws_compute_drift.repairs | default([]) }}"
 __aws_compute_resized: "{{ _aws_compute_plan.resize if confirm_resize | default('') == lambdafs_cluster_name else [] }}"
 __aws_compute_data_nodes: >-

@@ -3,26 +3,38 @@
   ansible.builtin.import_tasks: inspect.yml
 
 - name: Install the missing software archives
-  ansible.builtin.include_tasks:
-    file: archive.yml
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.software_archive
+    tasks_from: unpack.yml
     apply:
       tags: [driver, install]
+  vars:
+    _software_archive_source: "{{ __driver_vm_item.source }}"
+    _software_archive_checksum: "{{ __driver_vm_item.checksum }}"
+    _software_archive_dest: "{{ __driver_vm_item.directory }}"
   loop: "{{ _driver_vm_plan.missing_archives }}"
   loop_control:
     loop_var: __driver_vm_item
     label: "{{ __driver_vm_item.source | basename }}"
 
 - name: Install the basic test and kubectl if they are missing
-  ansible.builtin.include_tasks:
-    file: single_file.yml
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.software_archive
+    tasks_from: transfer.yml
     apply:
       tags: [driver, install]
+  vars:
+    _software_archive_source: "{{ __driver_vm_item.source }}"
+    _software_archive_checksum: "{{ __driver_vm_item.checksum }}"
+    _software_archive_dest: "{{ __driver_vm_item.path }}"
+    _software_archive_mode: "{{ __driver_vm_item.mode }}"
   loop: "{{ _driver_vm_plan.missing_files }}"
   loop_control:
     loop_var: __driver_vm_item
     label: "{{ __driver_vm_item.path }}"
 
-- name: Link helm into the PATH
+# A link is switched only after its target is complete
+- name: Link to the installed versions, and link helm into the PATH
   ansible.builtin.file:
     src: "{{ item.value }}"
     dest: "{{ item.key }}"

@@ -12,10 +12,15 @@
     quiet: true
 
 - name: Verify the local software files that will be copied to the host
-  ansible.builtin.include_tasks:
-    file: check_source.yml
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.software_archive
+    tasks_from: verify.yml
     apply:
       tags: [driver, preflight, install]
+  vars:
+    _software_archive_source: "{{ __driver_vm_item.source }}"
+    _software_archive_checksum: "{{ __driver_vm_item.checksum }}"
+    _software_archive_setting: "{{ __driver_vm_item.setting }}"
   loop: "{{ _driver_vm_plan.missing_archives + _driver_vm_plan.missing_files }}"
   loop_control:
     loop_var: __driver_vm_item

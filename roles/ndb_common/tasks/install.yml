@@ -25,7 +25,15 @@
   when: not _ndb_common_server.user_exists
 
 - name: Install NDB from the archive
-  ansible.builtin.include_tasks: archive.yml
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.software_archive
+    rolespec_validate: false
+  vars:
+    _software_archive_source: "{{ ndb_common_archive }}"
+    _software_archive_checksum: sha256:{{ ndb_common_archive_checksum }}
+    _software_archive_setting: ndb_common_archive
+    _software_archive_top_dir: "{{ _ndb_common_archive_name }}"
+    _software_archive_dest: "{{ __ndb_common_archive_home }}"
   when:
     - _ndb_common_server.method == 'archive'
     - _ndb_common_server.missing | length > 0

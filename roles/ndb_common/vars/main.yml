@@ -25,9 +25,6 @@ _ndb_common_owner_group: >-
 # The archive unpacks into a directory of the same name
 _ndb_common_archive_name: "{{ ndb_common_archive | basename | regex_replace('\\.tar\\.gz$', '') }}"
 __ndb_common_archive_home: "{{ ndb_common_archive_dir }}/{{ _ndb_common_archive_name }}"
-__ndb_common_archive_file: "{{ ndb_common_archive_dir }}/{{ ndb_common_archive | basename }}"
-__ndb_common_archive_staging: "{{ ndb_common_archive_dir }}/.{{ _ndb_common_archive_name }}"
-__ndb_common_archive_is_url: "{{ ndb_common_archive is match('https?://') }}"
 
 # The package that provides each binary
 __ndb_common_package_of:

@@ -33,10 +33,17 @@
   when: __zookeeper_make_user
 
 - name: Install ZooKeeper from the Apache archive
-  ansible.builtin.include_tasks:
-    file: archive.yml
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.software_archive
+    rolespec_validate: false
     apply:
       tags: [zookeeper, install]
+  vars:
+    _software_archive_source: "{{ zookeeper_archive }}"
+    _software_archive_checksum: sha512:{{ zookeeper_archive_checksum }}
+    _software_archive_setting: zookeeper_archive
+    _software_archive_top_dir: "{{ __zookeeper_archive_name }}"
+    _software_archive_dest: "{{ __zookeeper_archive_home }}"
   when:
     - _zookeeper_server.method == 'archive'
     - not _zookeeper_server.installed

@@ -20,9 +20,6 @@ __zookeeper_method: "{{ 'archive' if zookeeper_install_method == 'auto' and zook
 # The archive unpacks into a directory of the same name
 __zookeeper_archive_name: "{{ zookeeper_archive | basename | regex_replace('\\.tar\\.gz$', '') }}"
 __zookeeper_archive_home: "{{ zookeeper_archive_dir }}/{{ __zookeeper_archive_name }}"
-__zookeeper_archive_file: "{{ zookeeper_archive_dir }}/{{ zookeeper_archive | basename }}"
-__zookeeper_archive_staging: "{{ zookeeper_archive_dir }}/.{{ __zookeeper_archive_name }}"
-__zookeeper_archive_is_url: "{{ zookeeper_archive is match('https?://') }}"
 
 # Only missing packages are installed; none is upgraded
 __zookeeper_missing_packages: >-

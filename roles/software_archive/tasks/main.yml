@@ -1,0 +1,7 @@
+---
+- name: Verify a local archive
+  ansible.builtin.import_tasks: verify.yml
+  when: not __software_archive_is_url
+
+- name: Transfer and unpack the archive
+  ansible.builtin.import_tasks: unpack.yml

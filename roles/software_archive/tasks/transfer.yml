@@ -1,0 +1,24 @@
+---
+# Installs a single file as _software_archive_dest, or the archive for unpack.yml
+- name: Copy the software to the host
+  ansible.builtin.copy:
+    src: "{{ _software_archive_source }}"
+    dest: "{{ __software_archive_path | default(_software_archive_dest) }}"
+    owner: root
+    group: root
+    mode: "{{ _software_archive_mode | default('0644') }}"
+  when: not __software_archive_is_url
+
+- name: Download the software
+  ansible.builtin.get_url:
+    url: "{{ _software_archive_source }}"
+    dest: "{{ __software_archive_path | default(_software_archive_dest) }}"
+    checksum: "{{ _software_archive_checksum }}"
+    owner: root
+    group: root
+    mode: "{{ _software_archive_mode | default('0644') }}"
+  register: __software_archive_download
+  retries: 3
+  delay: 5
+  until: __software_archive_download is succeeded
+  when: __software_archive_is_url

@@ -1,0 +1,41 @@
+---
+# The directory gets its final name only when it is complete
+- name: Transfer the archive
+  ansible.builtin.import_tasks: transfer.yml
+  vars:
+    __software_archive_path: "{{ __software_archive_file }}"
+
+- name: Create a staging directory for the archive
+  ansible.builtin.file:
+    path: "{{ __software_archive_staging }}"
+    state: directory
+    owner: root
+    group: root
+    mode: "0755"
+
+- name: Unpack the archive
+  ansible.builtin.unarchive:
+    src: "{{ __software_archive_file }}"
+    dest: "{{ __software_archive_staging }}"
+    remote_src: true
+    owner: root
+    group: root
+    extra_opts: "{{ [] if _software_archive_top_dir is defined else ['--strip-components=1'] }}"
+  when: not ansible_check_mode
+
+- name: Move the unpacked archive to the installation directory
+  ansible.builtin.command:
+    argv:
+      - mv
+      - --no-target-directory
+      - "{{ __software_archive_staging ~ ('/' ~ _software_archive_top_dir if _software_archive_top_dir is defined else '') }}"
+      - "{{ _software_archive_dest }}"
+    creates: "{{ _software_archive_dest }}"
+
+- name: Remove the archive and the staging directory
+  ansible.builtin.file:
+    path: "{{ item }}"
+    state: absent
+  loop:
+    - "{{ __software_archive_staging }}"
+    - "{{ __software_archive_file }}"
