@@ -11,7 +11,7 @@
     __aws_compute_instances.instances | selectattr('state.name', 'in', ['pending', 'stopped', 'stopping']) | length == 0
   retries: "{{ (lambdafs_instance_timeout | int) // 2 }}"
   delay: 2
-  when: not ansible_check_mode and not __aws_compute_all_run
+  when: not ansible_check_mode and not __aws_compute_all_running
 
 - name: Check that all VMs are running
   ansible.builtin.assert:
@@ -22,4 +22,4 @@
          | map(attribute='state_reason.message', default='no reason') | unique | join('; ') or 'no reason' }}.
       Expected all VMs to be running: fix the cause and run again.
     quiet: true
-  when: not ansible_check_mode and not __aws_compute_all_run
+  when: not ansible_check_mode and not __aws_compute_all_running

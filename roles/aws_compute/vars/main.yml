@@ -34,10 +34,10 @@ __aws_compute_names: >-
   {{ _aws_compute_plan.keep + (_aws_compute_plan.create | map(attribute='name') | list) }}
 # Whether all VMs are running and match the settings
 _aws_compute_settled: >-
-  {{ __aws_compute_all_run and __aws_compute_repairs | length == 0
+  {{ __aws_compute_all_running and __aws_compute_repairs | length == 0
      and ['stale', 'down', 'leaving', 'create', 'start', 'retag'] | map('extract', _aws_compute_plan)
          | select | length == 0 }}
-__aws_compute_all_run: >-
+__aws_compute_all_running: >-
   {{ __aws_compute_names
      | difference(__lambdafs_listed.instances | selectattr('state', 'eq', 'running') | map(attribute='name'))
      | length == 0 }}

@@ -5,7 +5,7 @@
       - path: "{{ lambdafs_kubeconfig | dirname }}"
         state: directory
         mode: "0700"
-      - path: "{{ __aws_eks_token_program }}"
+      - path: "{{ __aws_eks_token_helper }}"
         content: "{{ lookup('ansible.builtin.template', 'eks_token.sh.j2') }}"
         mode: "0700"
       - path: "{{ lambdafs_kubeconfig }}"

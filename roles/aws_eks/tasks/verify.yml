@@ -62,4 +62,4 @@
 
     - name: Test volume provisioning if it has not been tested yet
       ansible.builtin.include_tasks: volume_check.yml
-      when: not ansible_check_mode and __aws_eks_volume_proof is not defined
+      when: not ansible_check_mode and __aws_eks_volume_check is not defined

@@ -45,7 +45,7 @@
         wait_condition:
           type: Ready
           status: "True"
-      register: __aws_eks_volume_proof
+      register: __aws_eks_volume_check
   rescue:
     - name: Read the Kubernetes events of the test claim and pod
       kubernetes.core.k8s_info:

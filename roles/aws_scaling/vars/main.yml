@@ -35,14 +35,14 @@ __aws_scaling_tiers:
 
 # In check mode, the ID of a resource that does not exist yet
 __aws_scaling_placeholder_id: unmade
-__aws_scaling_places: "{{ __aws_scaling_found if 'subnets' in __aws_scaling_found else __lambdafs_listed }}"
+__aws_scaling_resources: "{{ __aws_scaling_found if 'subnets' in __aws_scaling_found else __lambdafs_listed }}"
 __aws_scaling_network:
   subnets: >-
-    {{ __aws_scaling_places.subnets | selectattr('cidr_block', 'in', __lambdafs_public_subnet_cidrs)
+    {{ __aws_scaling_resources.subnets | selectattr('cidr_block', 'in', __lambdafs_public_subnet_cidrs)
        | map(attribute='id')
        | default([__aws_scaling_placeholder_id], true) }}
   security_group: >-
-    {{ (__aws_scaling_places.security_groups
+    {{ (__aws_scaling_resources.security_groups
         | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name)).id
        | default(__aws_scaling_placeholder_id) }}
   key_name: "{{ lambdafs_key_name }}"

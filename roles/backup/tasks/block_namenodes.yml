@@ -21,7 +21,7 @@
 - name: Stop and disable the NameNodes of HopsFS
   ansible.builtin.include_tasks: hopsfs_namenodes.yml
   vars:
-    __backup_namenodes_run: false
+    __backup_namenodes_running: false
   when: groups['namenode_hopsfs'] | default([]) | length > 0
 
 - name: Stop OpenWhisk's invokers, which start the NameNodes of λFS

@@ -12,4 +12,4 @@
     ndb: "{{ __backup_ndb | default({}) }}"
     parts: "{{ __backup_stored.results | default([]) | map(attribute='part', default={}) }}"
     accepts_collapse: "{{ backup_accept_collapse }}"
-  register: __backup_sealed
+  register: __backup_encrypted

@@ -2,8 +2,8 @@
 - name: Start or stop the NameNodes of HopsFS
   ansible.builtin.systemd_service:
     name: hopsfs-namenode.service
-    state: "{{ __backup_namenodes_run | ternary('started', 'stopped') }}"
-    enabled: "{{ __backup_namenodes_run }}"
+    state: "{{ __backup_namenodes_running | ternary('started', 'stopped') }}"
+    enabled: "{{ __backup_namenodes_running }}"
   connection: ssh
   delegate_to: "{{ item }}"
   become: true

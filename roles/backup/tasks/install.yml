@@ -10,7 +10,7 @@
 
 - name: Record the path of ndb_restore
   ansible.builtin.set_fact:
-    __backup_program: "{{ _ndb_common_paths.ndb_restore }}"
+    __backup_program: "{{ _ndb_common_server.paths.ndb_restore }}"
 
 - name: Record that the data node has ndb_restore
   lambdafs.cluster.guard:

@@ -40,7 +40,7 @@
 
 - name: Report the backup
   ansible.builtin.debug:
-    msg: "{{ [__backup_sealed.summary] + ([] if backup_passphrase else [__backup_passphrase_hint]) }}"
+    msg: "{{ [__backup_encrypted.summary] + ([] if backup_passphrase else [__backup_passphrase_hint]) }}"
   when: not ansible_check_mode
 
 - name: Remove expired backups

@@ -54,5 +54,5 @@
 
 - name: Report the safety backup
   ansible.builtin.debug:
-    msg: "The replaced data is in {{ __backup_sealed.summary }}. It stays until you remove it."
-  when: __backup_sealed.summary is defined
+    msg: "The replaced data is in {{ __backup_encrypted.summary }}. It stays until you remove it."
+  when: __backup_encrypted.summary is defined

@@ -23,21 +23,21 @@
             annotations:
               lambdafs.cluster/replicas-before-restore: null
           spec:
-            replicas: "{{ __backup_former_replicas | int }}"
+            replicas: "{{ __backup_previous_replicas | int }}"
         # Does not wait if they were not ready before the restore, for example after stop.yml
         wait: "{{ __backup_invokers.resources[0].status.readyReplicas | default(0) > 0 }}"
         wait_sleep: 2
         wait_timeout: 600
       vars:
-        __backup_former_replicas: >-
+        __backup_previous_replicas: >-
           {{ __backup_stopped_invokers.resources[0].metadata.annotations['lambdafs.cluster/replicas-before-restore']
              | default(0) }}
-      when: __backup_former_replicas | int > 0
+      when: __backup_previous_replicas | int > 0
 
 - name: Enable and start the NameNodes of HopsFS
   ansible.builtin.include_tasks: hopsfs_namenodes.yml
   vars:
-    __backup_namenodes_run: true
+    __backup_namenodes_running: true
   when: groups['namenode_hopsfs'] | default([]) | length > 0
 
 - name: Record that the restore has ended

@@ -74,14 +74,14 @@ __backup_phase: >-
   {{ 'dropped' if __backup_target.restoring or _backup_is_dropped | default(false)
      else 'blocked' if __backup_is_blocked | default(false) else 'live' }}
 # The variables that select the safety backup, of this run or of the interrupted one
-__backup_way_back: >-
+__backup_rollback_hint: >-
   {{ {'backup_name': __backup_started.new.name, 'backup_location': backup_location, 'backup_cluster': lambdafs_cluster_name}
-     if __backup_sealed.summary is defined
-     else __backup_noted if __backup_noted.backup_name | default('') is match('before-restore-') else {} }}
-__backup_noted: "{{ __backup_target.note | default('{}', true) | from_json }}"
+     if __backup_encrypted.summary is defined
+     else __backup_recorded if __backup_recorded.backup_name | default('') is match('before-restore-') else {} }}
+__backup_recorded: "{{ __backup_target.note | default('{}', true) | from_json }}"
 # The variables that finish this restore if it is interrupted, which the marker in NDB holds
 __backup_note: >-
-  {{ __backup_way_back
+  {{ __backup_rollback_hint
      or {'backup_name': _backup_source.name, 'backup_location': backup_location, 'backup_cluster': backup_cluster} }}
 __backup_command: >-
   {{ 'restore' | lambdafs.cluster._playbook_command(__backup_note | combine({'confirm_restore': lambdafs_cluster_name})) }}
@@ -93,5 +93,5 @@ __backup_advice:
       {{ 'restore' | lambdafs.cluster._playbook_command({}) }} --tags namenodes
   dropped: |-
     The NameNodes stay blocked until a restore has finished.
-    {{ 'To recover the data from before the restore' if __backup_way_back else 'To finish the restore' }}, run:
+    {{ 'To recover the data from before the restore' if __backup_rollback_hint else 'To finish the restore' }}, run:
       {{ __backup_command }}

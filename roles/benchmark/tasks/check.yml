@@ -23,9 +23,9 @@
 
 - name: Check that every VM is reachable
   ansible.builtin.assert:
-    that: __benchmark_unreached | length == 0
+    that: __benchmark_unreachable | length == 0
     fail_msg: >-
-      {{ __benchmark_unreached | join(', ') }} cannot be reached over SSH, expected the leader and all followers to answer;
+      {{ __benchmark_unreachable | join(', ') }} cannot be reached over SSH, expected the leader and all followers to answer;
       fix them, or remove them from benchmark_followers
     quiet: true
 
@@ -41,9 +41,9 @@
 
 - name: Check that the benchmark utility is installed
   ansible.builtin.assert:
-    that: __benchmark_lacking | length == 0
+    that: __benchmark_missing | length == 0
     fail_msg: >-
-      {{ benchmark_dir }}/{{ benchmark_jar }} is not on {{ __benchmark_lacking | join(', ') }}, expected the benchmark
+      {{ benchmark_dir }}/{{ benchmark_jar }} is not on {{ __benchmark_missing | join(', ') }}, expected the benchmark
       utility; set lambdafs_software or driver_vm_benchmark_archive, and run site.yml --tags driver
     quiet: true
 
@@ -92,4 +92,4 @@
 # Before the run, so that an unreadable setting does not waste it
 - name: Record the settings for the manifest
   ansible.builtin.set_fact:
-    __benchmark_noted: "{{ dict(__benchmark_setting_names | zip(query('ansible.builtin.vars', *__benchmark_setting_names))) }}"
+    __benchmark_recorded: "{{ dict(__benchmark_setting_names | zip(query('ansible.builtin.vars', *__benchmark_setting_names))) }}"

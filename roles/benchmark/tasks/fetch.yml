@@ -80,7 +80,7 @@
                                         | map('ansible.utils.keep_keys', target=__benchmark_vm_facts))) }}
       tiers: "{{ __benchmark_tiers }}"
       node_groups: "{{ __benchmark_node_groups if lambdafs_eks | bool else {} }}"
-      settings: "{{ __benchmark_noted }}"
+      settings: "{{ __benchmark_recorded }}"
 
 - name: Remove the run directory
   ansible.builtin.file:

@@ -114,10 +114,10 @@ __benchmark_plan: >-
      | combine({'argv': __benchmark_leader_argv, 'directory': benchmark_dir, 'port': benchmark_port | int,
                 'hdfs_site': benchmark_conf_dir ~ '/hdfs-site.xml', 'ca_file': benchmark_openwhisk_ca,
                 'followers': benchmark_followers | length, 'follower_seconds': benchmark_follower_timeout | int}) }}
-__benchmark_unreached: >-
+__benchmark_unreachable: >-
   {{ __benchmark_pings.results | selectattr('unreachable', 'defined') | selectattr('unreachable')
      | map(attribute='item') }}
-__benchmark_lacking: >-
+__benchmark_missing: >-
   {{ __benchmark_jars.results | rejectattr('stat.exists') | map(attribute='item') }}
 __benchmark_running: "{{ __benchmark_found.results | subelements('units') | selectattr('1.state', 'eq', 'running') }}"
 __benchmark_busy: >-

@@ -4,11 +4,11 @@
 
 - name: Validate the driver and client settings
   ansible.builtin.assert:
-    that: __driver_vm_wrong | length == 0
-    fail_msg: "{{ inventory_hostname }}: {{ __driver_vm_wrong | join('; ') }}"
+    that: __driver_vm_failed_checks | length == 0
+    fail_msg: "{{ inventory_hostname }}: {{ __driver_vm_failed_checks | join('; ') }}"
     quiet: true
   vars:
-    __driver_vm_wrong: "{{ __driver_vm_checks | rejectattr('ok') | map(attribute='message') }}"
+    __driver_vm_failed_checks: "{{ __driver_vm_checks | rejectattr('ok') | map(attribute='message') }}"
     __driver_vm_checks:
       - ok: "{{ driver_vm_system in ['lambdafs', 'hopsfs'] }}"
         message: "driver_vm_system is '{{ driver_vm_system }}', expected lambdafs or hopsfs"

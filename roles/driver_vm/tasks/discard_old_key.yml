@@ -2,13 +2,13 @@
 - name: Revoke the old SSH key
   ansible.posix.authorized_key:
     user: "{{ lambdafs_ssh_user }}"
-    key: "{{ __driver_vm_earlier_key }}"
+    key: "{{ __driver_vm_old_key }}"
     state: absent
   when: _driver_vm_key_renewing
 
 - name: Remove the old private key from the drivers
   ansible.builtin.file:
-    path: "{{ __driver_vm_earlier_identity }}"
+    path: "{{ __driver_vm_old_identity }}"
     state: absent
   when: __driver_vm_is_driver
 
@@ -16,7 +16,7 @@
 - name: Mark the SSH key rotation as finished
   ansible.builtin.copy:
     content: "finished\n"
-    dest: "{{ __driver_vm_earlier_key_file }}"
+    dest: "{{ __driver_vm_old_key_file }}"
     mode: "0600"
   connection: local
   delegate_to: localhost

@@ -7,4 +7,4 @@
       tags: [always]
   when: >-
     not (_driver_vm_complete | default(false))
-    or _driver_vm_found.asked | combine(__driver_vm_question) != _driver_vm_found.asked
+    or _driver_vm_found.asked | combine(__driver_vm_query) != _driver_vm_found.asked

@@ -4,15 +4,15 @@
 
 - name: Inspect the Hadoop and Java installation
   lambdafs.cluster.hadoop_vm_info:
-    method: "{{ __driver_vm_question.method }}"
-    preinstalled_home: "{{ __driver_vm_question.preinstalled_home }}"
-    archive_home: "{{ __driver_vm_question.archive_home }}"
-    jdk: "{{ __driver_vm_question.jdk }}"
-    jdk_preinstalled_home: "{{ __driver_vm_question.jdk_preinstalled_home }}"
-    jdk_archive_home: "{{ __driver_vm_question.jdk_archive_home }}"
-    jdk_package: "{{ __driver_vm_question.jdk_package }}"
-    links: "{{ __driver_vm_question.links }}"
-    files: "{{ __driver_vm_question.files }}"
-    packages: "{{ __driver_vm_question.packages }}"
+    method: "{{ __driver_vm_query.method }}"
+    preinstalled_home: "{{ __driver_vm_query.preinstalled_home }}"
+    archive_home: "{{ __driver_vm_query.archive_home }}"
+    jdk: "{{ __driver_vm_query.jdk }}"
+    jdk_preinstalled_home: "{{ __driver_vm_query.jdk_preinstalled_home }}"
+    jdk_archive_home: "{{ __driver_vm_query.jdk_archive_home }}"
+    jdk_package: "{{ __driver_vm_query.jdk_package }}"
+    links: "{{ __driver_vm_query.links }}"
+    files: "{{ __driver_vm_query.files }}"
+    packages: "{{ __driver_vm_query.packages }}"
     units: {chrony.service: []}
   register: _driver_vm_found

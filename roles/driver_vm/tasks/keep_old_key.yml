@@ -9,7 +9,7 @@
 - name: Keep a copy of the old SSH key until the rotation ends
   ansible.builtin.copy:
     src: "{{ driver_vm_ssh_identity }}"
-    dest: "{{ __driver_vm_earlier_identity }}"
+    dest: "{{ __driver_vm_old_identity }}"
     remote_src: true
     owner: "{{ lambdafs_ssh_user }}"
     group: "{{ lambdafs_ssh_user }}"

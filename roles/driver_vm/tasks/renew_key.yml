@@ -7,10 +7,10 @@
 - name: Save the old SSH public key so that it can be revoked
   ansible.builtin.copy:
     content: "{{ __driver_vm_public_key.stdout }}\n"
-    dest: "{{ __driver_vm_earlier_key_file }}"
+    dest: "{{ __driver_vm_old_key_file }}"
     mode: "0600"
 
 - name: Generate a new SSH key pair
   ansible.builtin.import_tasks: create_key.yml
   vars:
-    __driver_vm_another_key: true
+    __driver_vm_regenerate_key: true

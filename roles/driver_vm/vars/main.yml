@@ -9,14 +9,14 @@ driver_vm_benchmark_dir: >-
 driver_vm_database: "{{ driver_vm_databases[driver_vm_system] }}"
 driver_vm_home: "/home/{{ lambdafs_ssh_user }}"
 driver_vm_ssh_identity: "{{ driver_vm_home }}/.ssh/id_lambdafs"
-__driver_vm_earlier_identity: "{{ driver_vm_ssh_identity }}.earlier"
+__driver_vm_old_identity: "{{ driver_vm_ssh_identity }}.earlier"
 # The old public key, which hosts still accept during a rotation
-__driver_vm_earlier_key_file: "{{ driver_vm_ssh_key }}.earlier"
-__driver_vm_earlier_key: >-
-  {{ lookup('ansible.builtin.file', __driver_vm_earlier_key_file) if __driver_vm_earlier_key_file is file else '' }}
+__driver_vm_old_key_file: "{{ driver_vm_ssh_key }}.earlier"
+__driver_vm_old_key: >-
+  {{ lookup('ansible.builtin.file', __driver_vm_old_key_file) if __driver_vm_old_key_file is file else '' }}
 _driver_vm_key_renewing: >-
-  {{ __driver_vm_earlier_key is match('ssh-') and (driver_vm_ssh_key ~ '.pub') is file
-     and __driver_vm_earlier_key.split()[1] not in lookup('ansible.builtin.file', driver_vm_ssh_key ~ '.pub') }}
+  {{ __driver_vm_old_key is match('ssh-') and (driver_vm_ssh_key ~ '.pub') is file
+     and __driver_vm_old_key.split()[1] not in lookup('ansible.builtin.file', driver_vm_ssh_key ~ '.pub') }}
 
 # Symlinks to the unpacked archives, whose directories are named after their checksums
 __driver_vm_links:
@@ -27,7 +27,7 @@ __driver_vm_links:
   helm: "{{ driver_vm_archive_dir }}/helm-lambdafs"
 # Each component comes from its own setting, or from the bundle that bundle.yml has read
 __driver_vm_has_bundle: "{{ lambdafs_software | default('', true) | trim | length > 0 }}"
-__driver_vm_given:
+__driver_vm_sources:
   lambdafs: {source: "{{ driver_vm_lambdafs_archive }}", checksum: "{{ driver_vm_lambdafs_archive_checksum }}"}
   hopsfs: {source: "{{ driver_vm_hopsfs_archive }}", checksum: "{{ driver_vm_hopsfs_archive_checksum }}"}
   jdk: {source: "{{ driver_vm_jdk_archive }}", checksum: "{{ driver_vm_jdk_archive_checksum }}"}
@@ -35,7 +35,7 @@ __driver_vm_given:
   benchmark: {source: "{{ driver_vm_benchmark_archive }}", checksum: "{{ driver_vm_benchmark_archive_checksum }}"}
   basic_test: {source: "{{ driver_vm_basic_test_archive }}", checksum: "{{ driver_vm_basic_test_archive_checksum }}"}
 _driver_vm_software: >-
-  {{ __driver_vm_given
+  {{ __driver_vm_sources
      | lambdafs.cluster.software_sources(__driver_vm_bundle if __driver_vm_has_bundle else {}, driver_vm_system) }}
 # A bundle takes precedence over the image
 __driver_vm_method: >-
@@ -45,14 +45,14 @@ __driver_vm_homes:
   archive: ["{{ __driver_vm_links.hadoop }}"]
   preinstalled: ["{{ driver_vm_preinstalled_homes[driver_vm_system] }}"]
 __driver_vm_is_driver: "{{ inventory_hostname in driver_vm_drivers }}"
-__driver_vm_is_operators: "{{ __driver_vm_is_driver and driver_vm_system == 'lambdafs' }}"
+__driver_vm_is_operator_host: "{{ __driver_vm_is_driver and driver_vm_system == 'lambdafs' }}"
 _driver_vm_plan: "{{ __driver_vm_installation | lambdafs.cluster._driver_plan(_driver_vm_found | default({})) }}"
 __driver_vm_installation:
   system: "{{ driver_vm_system }}"
   software: "{{ _driver_vm_software }}"
   links: "{{ __driver_vm_links }}"
   runs_benchmarks: "{{ inventory_hostname in driver_vm_drivers + driver_vm_clients }}"
-  has_tools: "{{ __driver_vm_is_operators }}"
+  has_tools: "{{ __driver_vm_is_operator_host }}"
   helm: {source: "{{ driver_vm_helm }}", checksum: "{{ driver_vm_helm_checksum }}"}
   kubectl: {source: "{{ driver_vm_kubectl }}", checksum: "{{ driver_vm_kubectl_checksum }}"}
   basic_test_jar: "{{ driver_vm_basic_test_jar }}"
@@ -62,8 +62,8 @@ __driver_vm_installation:
 __driver_vm_packages: "{{ ['python3-kazoo', 'python3-pymysql'] if __driver_vm_is_driver else [] }}"
 __driver_vm_missing_packages: >-
   {{ _driver_vm_found.missing_packages
-     + (['chrony'] if __driver_vm_keeps_clock and _driver_vm_found.time_service | length == 0 else []) }}
-__driver_vm_question:
+     + (['chrony'] if __driver_vm_syncs_time and _driver_vm_found.time_service | length == 0 else []) }}
+__driver_vm_query:
   method: "{{ __driver_vm_method }}"
   preinstalled_home: "{{ driver_vm_preinstalled_homes[driver_vm_system] }}"
   archive_home: "{{ __driver_vm_links.hadoop }}"
@@ -86,7 +86,7 @@ __driver_vm_steps:
     {{ __driver_vm_drift is none or __driver_vm_drift is not subset(__driver_vm_ssh_paths + [__driver_vm_time_file.path]) }}
   ssh: "{{ __driver_vm_drift is none or __driver_vm_drift | intersect(__driver_vm_ssh_paths) | length > 0 }}"
   time: "{{ __driver_vm_drift is none or __driver_vm_time_file.path in __driver_vm_drift }}"
-  kubeconfig: "{{ driver_vm_kubeconfig | bool and __driver_vm_is_operators }}"
+  kubeconfig: "{{ driver_vm_kubeconfig | bool and __driver_vm_is_operator_host }}"
 # Whether this run has neither installed software on the host nor changed Hadoop's configuration
 __driver_vm_is_unchanged: >-
   {{ _driver_vm_state_is_current | default(false)
@@ -182,16 +182,16 @@ __driver_vm_ssh_files:
   driver: "{{ __driver_vm_ssh | lambdafs.cluster._driver_ssh_files }}"
 
 # Time synchronization: a time service that is already running is left unchanged
-__driver_vm_keeps_clock: "{{ driver_vm_time_sync | bool and _driver_vm_found.own_clock }}"
-__driver_vm_runs_chrony: "{{ __driver_vm_keeps_clock and _driver_vm_found.time_service in ['', 'chrony.service'] }}"
+__driver_vm_syncs_time: "{{ driver_vm_time_sync | bool and _driver_vm_found.own_clock }}"
+__driver_vm_runs_chrony: "{{ __driver_vm_syncs_time and _driver_vm_found.time_service in ['', 'chrony.service'] }}"
 __driver_vm_time_file:
   path: /etc/chrony/sources.d/lambdafs.sources
   content: "{{ driver_vm_time_servers | map('regex_replace', '^(.*)$', 'server \\1 iburst\n') | join }}"
   mode: "0644"
 
 # Everything that run.yml writes, except the operator's key and kubeconfig: a driver that needs those runs every task
-__driver_vm_has_operators_files: >-
-  {{ driver_vm_copy_operator_key | bool and __driver_vm_is_driver or driver_vm_kubeconfig | bool and __driver_vm_is_operators }}
+__driver_vm_has_operator_files: >-
+  {{ driver_vm_copy_operator_key | bool and __driver_vm_is_driver or driver_vm_kubeconfig | bool and __driver_vm_is_operator_host }}
 __driver_vm_key_line:
   path: "~{{ lambdafs_ssh_user }}/.ssh/authorized_keys"
   line: "{{ __driver_vm_public_key.stdout.split()[:2] | join(' ') }} lambdafs {{ lambdafs_cluster_name }}"

@@ -31,7 +31,7 @@
 
 - name: Write the tables and figures
   lambdafs.cluster.experiment_report:
-    folders: "{{ [__experiment.folder] + __experiment_beside_folders }}"
+    folders: "{{ [__experiment.folder] + __experiment_other_result_dirs }}"
     path: "{{ __experiment.folder }}"
     prices: "{{ aws_prices_found }}"
   register: __experiment_report

@@ -31,9 +31,9 @@
 
 - name: Check that enough NameNode deployments exist
   ansible.builtin.assert:
-    that: __experiment_most_deployments | int <= lambdafs_namenode_deployments | int
+    that: __experiment_max_deployments | int <= lambdafs_namenode_deployments | int
     fail_msg: >-
-      namenode_deployments asks for {{ __experiment_most_deployments }}, expected no more than the
+      namenode_deployments asks for {{ __experiment_max_deployments }}, expected no more than the
       {{ lambdafs_namenode_deployments }} of the deployment: raise lambdafs_namenode_deployments and run site.yml, or remove
       that number
     quiet: true
@@ -74,7 +74,7 @@
     msg: >-
       {{ __experiment.definition.name }}: {{ __experiment.plan.left }} of {{ __experiment.plan.total }} runs are left,
       plus {{ __experiment.plan.warmups }} warm-ups and {{ __experiment.plan.preparations }} preparations;
-      about {{ __experiment_minutes }} minutes{{ __experiment_guess }};
+      about {{ __experiment_minutes }} minutes{{ __experiment_estimate }};
       about ${{ __experiment_cost }}, including the ${{ '%.2f' | format(__experiment_hourly | float) }} an hour that the
       deployment costs anyway
 

@@ -51,15 +51,15 @@ __experiment_client_prices: >-
 __experiment_hourly: >-
   {{ (__experiment_listed.resources | lambdafs.cluster.aws_costs(lambdafs_region, aws_prices_found)).per_hour }}
 __experiment_minutes: "{{ (__experiment.estimate.seconds / 60) | round(0, 'ceil') | int }}"
-__experiment_guess: "{{ '' if __experiment.estimate.measured else ' (a guess until the first runs have finished)' }}"
+__experiment_estimate: "{{ '' if __experiment.estimate.measured else ' (a guess until the first runs have finished)' }}"
 __experiment_cost: >-
   {{ '%.2f' | format(__experiment_hourly * __experiment.estimate.seconds / 3600 + __experiment.estimate.client_usd) }}
 
 _experiment_wanted: "{{ __experiment.plan.systems | dict2items | selectattr('value.sizes') | map(attribute='key') }}"
-__experiment_beside_folders: >-
+__experiment_other_result_dirs: >-
   {{ [experiment_dir ~ '/'] | product(experiment_beside | lambdafs.cluster.as_list) | map('join') }}
 
-__experiment_most_deployments: "{{ ([0] + __experiment.definition.namenode_deployments) | max }}"
+__experiment_max_deployments: "{{ ([0] + __experiment.definition.namenode_deployments) | max }}"
 __experiment_namenode_limits: "{{ __experiment.definition.axis.eks_openwhisk_concurrent_invocations | default([]) }}"
 # The remaining points of λFS that change the deployment
 __experiment_lambdafs_changes: >-

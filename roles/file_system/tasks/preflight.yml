@@ -2,11 +2,11 @@
 # Runs on the control node; changes nothing
 - name: Validate confirm_format and the basic test settings
   ansible.builtin.assert:
-    that: __file_system_wrong | length == 0
-    fail_msg: "{{ __file_system_wrong | join('; ') }}"
+    that: __file_system_failed_checks | length == 0
+    fail_msg: "{{ __file_system_failed_checks | join('; ') }}"
     quiet: true
   vars:
-    __file_system_wrong: "{{ __file_system_checks | rejectattr('ok') | map(attribute='message') }}"
+    __file_system_failed_checks: "{{ __file_system_checks | rejectattr('ok') | map(attribute='message') }}"
     __file_system_checks:
       - ok: "{{ file_system_confirm_format in ['', lambdafs_cluster_name] }}"
         message: >-

@@ -1,11 +1,11 @@
 ---
 - name: Validate the NameNode settings
   ansible.builtin.assert:
-    that: __hopsfs_namenode_wrong | length == 0
-    fail_msg: "{{ inventory_hostname }}: {{ __hopsfs_namenode_wrong | join('; ') }}"
+    that: __hopsfs_namenode_failed_checks | length == 0
+    fail_msg: "{{ inventory_hostname }}: {{ __hopsfs_namenode_failed_checks | join('; ') }}"
     quiet: true
   vars:
-    __hopsfs_namenode_wrong: "{{ __hopsfs_namenode_checks | rejectattr('ok') | map(attribute='message') }}"
+    __hopsfs_namenode_failed_checks: "{{ __hopsfs_namenode_checks | rejectattr('ok') | map(attribute='message') }}"
     __hopsfs_namenode_checks:
       - ok: "{{ inventory_hostname in hopsfs_namenode_hosts }}"
         message: >-

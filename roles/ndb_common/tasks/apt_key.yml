@@ -4,7 +4,7 @@
   when:
     - not ansible_check_mode
     - _ndb_common_server.apt_key | length > 0 or __ndb_common_new_repository | default(false)
-    - _ndb_common_server.apt_key is not search(__ndb_common_good_key, multiline=true)
+    - _ndb_common_server.apt_key is not search(__ndb_common_valid_key, multiline=true)
   block:
     - name: Download the MySQL repository key
       ansible.builtin.get_url:
@@ -40,7 +40,7 @@
 
     - name: Check that the repository key is not expired or revoked
       ansible.builtin.assert:
-        that: __ndb_common_downloaded.stdout is search(__ndb_common_good_key, multiline=true)
+        that: __ndb_common_downloaded.stdout is search(__ndb_common_valid_key, multiline=true)
         fail_msg: >-
           {{ ndb_common_apt_key }} has expired or is revoked, expected the key that MySQL uses now:
           set ndb_common_apt_key to its URL at {{ ndb_common_apt_repository | dirname }}

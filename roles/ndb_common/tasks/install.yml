@@ -40,7 +40,7 @@
 
 - name: Replace an expired MySQL repository key
   ansible.builtin.include_tasks: apt_key.yml
-  when: not __ndb_common_key_holds
+  when: not __ndb_common_key_is_valid
 
 - &hold
   name: Pin the MySQL packages to the cluster's version
@@ -48,7 +48,7 @@
     src: preferences.j2
     dest: /etc/apt/preferences.d/lambdafs-ndb
     mode: "0644"
-  when: not __ndb_common_is_held and __ndb_common_wanted_version | length > 0
+  when: not __ndb_common_is_pinned and __ndb_common_wanted_version | length > 0
 
 - name: Install NDB from the MySQL APT repository
   ansible.builtin.include_tasks: package.yml
@@ -69,14 +69,14 @@
 
 - name: Check that the NDB binaries can run
   ansible.builtin.assert:
-    that: __ndb_common_obstacles | length == 0
+    that: __ndb_common_binary_problems | length == 0
     fail_msg: >-
-      {{ inventory_hostname }}: {{ __ndb_common_obstacles | join('; ') }}, expected binaries in {{ __ndb_common_bin_dir }}
+      {{ inventory_hostname }}: {{ __ndb_common_binary_problems | join('; ') }}, expected binaries in {{ __ndb_common_bin_dir }}
       that run on {{ _ndb_common_server.distribution }} {{ _ndb_common_server.codename }}: choose an archive that is built
       for it, or install what is missing
     quiet: true
   vars:
-    __ndb_common_obstacles: >-
+    __ndb_common_binary_problems: >-
       {{ _ndb_common_server.unfit + _ndb_common_server.missing_libraries | map('regex_replace', '$', ' is missing') }}
 
 - name: Install PyMySQL

@@ -4,10 +4,10 @@
     update_cache: true
     cache_valid_time: 3600
     lock_timeout: 300
-  register: __ndb_common_lists
+  register: __ndb_common_apt_update
   retries: 3
   delay: 10
-  until: __ndb_common_lists is succeeded
+  until: __ndb_common_apt_update is succeeded
   changed_when: false
 
 - name: Find the packages that provide the missing libraries

@@ -8,11 +8,11 @@
 
 - name: Validate the NDB installation settings
   ansible.builtin.assert:
-    that: __ndb_common_wrong | length == 0
-    fail_msg: "{{ __ndb_common_wrong | join('; ') }}"
+    that: __ndb_common_failed_checks | length == 0
+    fail_msg: "{{ __ndb_common_failed_checks | join('; ') }}"
     quiet: true
   vars:
-    __ndb_common_wrong: "{{ __ndb_common_checks | rejectattr('ok') | map(attribute='message') }}"
+    __ndb_common_failed_checks: "{{ __ndb_common_checks | rejectattr('ok') | map(attribute='message') }}"
     __ndb_common_checks:
       - ok: "{{ ndb_common_install_method != 'archive' or ndb_common_archive is match('.+\\.tar\\.gz$') }}"
         message: >-
@@ -30,11 +30,11 @@
 
 - name: Check that the host supports the installation method
   ansible.builtin.assert:
-    that: __ndb_common_wrong | length == 0
-    fail_msg: "{{ inventory_hostname }}: {{ __ndb_common_wrong | join('; ') }}"
+    that: __ndb_common_failed_checks | length == 0
+    fail_msg: "{{ inventory_hostname }}: {{ __ndb_common_failed_checks | join('; ') }}"
     quiet: true
   vars:
-    __ndb_common_wrong: "{{ __ndb_common_checks | rejectattr('ok') | map(attribute='message') }}"
+    __ndb_common_failed_checks: "{{ __ndb_common_checks | rejectattr('ok') | map(attribute='message') }}"
     __ndb_common_checks:
       - ok: "{{ _ndb_common_server.method != 'preinstalled' or _ndb_common_server.missing | length == 0 }}"
         message: >-

@@ -10,11 +10,7 @@ _ndb_common_own: "{{ _ndb_common_nodes | selectattr('name', '==', inventory_host
 __ndb_common_problems: >-
   {{ _ndb_common_nodes | lambdafs.cluster.ndb_problems(ndb_common_replicas | int, ndb_common_shared_arbitrator | bool) }}
 
-# Paths of the binaries, also before they are installed
-_ndb_common_paths: "{{ _ndb_common_server.paths }}"
 __ndb_common_bin_dir: "{{ _ndb_common_server.bin_dir }}"
-_ndb_common_base_dir: "{{ _ndb_common_server.base_dir }}"
-_ndb_common_plugin_dir: "{{ _ndb_common_server.plugin_dir }}"
 
 # In check mode, the user does not exist yet on a new host
 _ndb_common_owner: >-
@@ -35,16 +31,16 @@ __ndb_common_package_of:
   ndb_restore: mysql-cluster-community-client
 __ndb_common_keyring: /etc/apt/keyrings/mysql.asc
 # GnuPG's record of a key that is neither expired nor revoked, followed by its fingerprint
-__ndb_common_good_key: "^pub:[^er]?:[^\\n]*\\nfpr:+{{ ndb_common_apt_key_fingerprint }}:"
+__ndb_common_valid_key: "^pub:[^er]?:[^\\n]*\\nfpr:+{{ ndb_common_apt_key_fingerprint }}:"
 # An expired key prevents APT from updating its cache
-__ndb_common_key_holds: >-
+__ndb_common_key_is_valid: >-
   {{ _ndb_common_server.apt_key | length == 0
-     or _ndb_common_server.apt_key is search(__ndb_common_good_key, multiline=true) }}
+     or _ndb_common_server.apt_key is search(__ndb_common_valid_key, multiline=true) }}
 __ndb_common_wanted_version: >-
   {{ ndb_common_package_version | string or _ndb_common_server.package_version
      or (ndb_common_mgmd_hosts + ndb_common_datanode_hosts) | map('extract', hostvars)
         | map(attribute='_ndb_common_server.package_version', default='') | select | first | default('') }}
-__ndb_common_is_held: >-
+__ndb_common_is_pinned: >-
   {{ _ndb_common_server.method != 'package' or _ndb_common_server.held_version == __ndb_common_wanted_version }}
 __ndb_common_release_url: >-
   {{ ndb_common_apt_repository }}/{{ _ndb_common_server.distribution }}/dists/{{ _ndb_common_server.codename }}/InRelease
@@ -52,8 +48,8 @@ __ndb_common_release_url: >-
 # Whether there is nothing to install
 _ndb_common_complete: >-
   {{ _ndb_common_server.missing | length == 0 and _ndb_common_server.missing_libraries | length == 0
-     and _ndb_common_server.unfit | length == 0 and _ndb_common_server.user_exists and __ndb_common_key_holds
-     and __ndb_common_is_held
+     and _ndb_common_server.unfit | length == 0 and _ndb_common_server.user_exists and __ndb_common_key_is_valid
+     and __ndb_common_is_pinned
      and ('mysqld' not in ndb_common_programs or _ndb_common_server.pymysql) }}
 
 # Directory of the scripts that the units run, and the management client that they share

@@ -5,7 +5,7 @@
     file: inspect_vm.yml
     apply:
       tags: [ndb, configure, service, health]
-  when: not __ndb_datanode_seen
+  when: not __ndb_datanode_is_inspected
   tags: [ndb, configure, service, health]
 
 - name: Gather the cluster state

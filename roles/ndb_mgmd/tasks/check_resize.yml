@@ -8,7 +8,7 @@
 - name: Gather the state of the management server
   ansible.builtin.import_tasks: inspect.yml
   vars:
-    __ndb_mgmd_ask: false # the new type gives memory and CPUs
+    __ndb_mgmd_queries_resources: false # the new type gives memory and CPUs
 
 - name: Check that configuration and data fit the new instance type
   ansible.builtin.import_tasks: config.yml

@@ -5,9 +5,9 @@
     programs: [ndbmtd]
   register: __ndb_mgmd_inspected
   delegate_to: "{{ item }}"
-  loop: "{{ ndb_common_datanode_hosts | difference(__ndb_mgmd_seen) }}"
+  loop: "{{ ndb_common_datanode_hosts | difference(__ndb_mgmd_inspected_hosts) }}"
   run_once: true
-  when: __ndb_mgmd_ask
+  when: __ndb_mgmd_queries_resources
 
 - name: Check the data nodes for data if the management server is down
   ansible.builtin.include_tasks:

@@ -3,5 +3,5 @@
 - name: Compute the memory that a data node needs
   ansible.builtin.set_fact:
     ndb_mgmd_needed_memory_mb: >-
-      {{ __ndb_mgmd_given | combine(ndb_mgmd_extra_parameters)
+      {{ __ndb_mgmd_parameters | combine(ndb_mgmd_extra_parameters)
          | lambdafs.cluster.ndb_needed_memory(ndb_mgmd_deployments | int) }}

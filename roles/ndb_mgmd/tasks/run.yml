@@ -5,7 +5,7 @@
     file: inspect.yml
     apply:
       tags: [ndb, configure, service, health]
-  when: not __ndb_mgmd_known
+  when: not __ndb_mgmd_is_inspected
   tags: [ndb, configure, service, health]
 
 - name: Configure the management servers

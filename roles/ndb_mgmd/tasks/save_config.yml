@@ -6,11 +6,11 @@
       - path: "{{ lambdafs_state_dir }}"
         state: directory
         mode: "0700"
-      - path: "{{ __ndb_mgmd_kept_file }}"
+      - path: "{{ __ndb_mgmd_saved_config_file }}"
         content: "{{ __ndb_mgmd_content }}"
         mode: "0600"
   connection: local
   delegate_to: localhost
   become: false
   run_once: true
-  when: __ndb_mgmd_content not in ['', __ndb_mgmd_kept]
+  when: __ndb_mgmd_content not in ['', __ndb_mgmd_saved_config]

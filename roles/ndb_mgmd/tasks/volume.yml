@@ -5,7 +5,7 @@
   when: lambdafs_ndb_datanode_data_volume_gib | int > 0
   vars:
     __ndb_mgmd_disk: >-
-      {{ __ndb_mgmd_given | combine(ndb_mgmd_extra_parameters)
+      {{ __ndb_mgmd_parameters | combine(ndb_mgmd_extra_parameters)
          | lambdafs.cluster.ndb_needed_disk(ndb_mgmd_datanode_memory_mb | int or _ndb_mgmd_vm.memory_mib,
                                             ndb_mgmd_datanode_cpus | int or _ndb_mgmd_vm.vcpus,
                                             ndb_mgmd_deployments | int, ndb_common_replicas | int) }}

@@ -35,11 +35,11 @@ __ndb_mgmd_units:
   ndb-mgmd.service: ["{{ __ndb_mgmd_unit }}"]
   ndb-mgmd-shutdown.service: []
 # Whether the host state that this run gathered earlier is still current
-__ndb_mgmd_known: >-
-  {{ _ndb_common_state_is_current | default(false) and 'ndb-mgmd.service' in _ndb_common_server.units }}
+__ndb_mgmd_is_inspected: >-
+  {{ _ndb_mgmd_state_is_current | default(false) and 'ndb-mgmd.service' in _ndb_common_server.units }}
 __ndb_mgmd_steps: >-
   {{ (ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {
-        'state': '_ndb_common_server', 'state_is_current': '_ndb_common_state_is_current',
+        'state': '_ndb_common_server', 'state_is_current': '_ndb_mgmd_state_is_current',
         'configuration': '__ndb_mgmd_configuration', 'units_written': '__ndb_mgmd_written'})
       | lambdafs.cluster._ndb_mgmd_plan).steps }}
 # True while the configuration is only validated, which is not reported as a change
@@ -48,22 +48,22 @@ __ndb_mgmd_service: "{{ _ndb_common_server.units['ndb-mgmd.service'] }}"
 __ndb_mgmd_new_nodes: "{{ (__ndb_mgmd_configuration | default({})).newcomers | default([]) }}"
 
 # Memory and CPUs of the data node hosts, reusing what this run has already gathered
-__ndb_mgmd_ask: "{{ ndb_mgmd_datanode_memory_mb | int == 0 or ndb_mgmd_datanode_cpus | int == 0 }}"
-__ndb_mgmd_seen: >-
+__ndb_mgmd_queries_resources: "{{ ndb_mgmd_datanode_memory_mb | int == 0 or ndb_mgmd_datanode_cpus | int == 0 }}"
+__ndb_mgmd_inspected_hosts: >-
   {{ ndb_common_datanode_hosts | map('extract', hostvars) | selectattr('_ndb_common_server', 'defined')
      | map(attribute='inventory_hostname') }}
 __ndb_mgmd_vms: >-
-  {{ (__ndb_mgmd_seen | map('extract', hostvars, '_ndb_common_server'))
+  {{ (__ndb_mgmd_inspected_hosts | map('extract', hostvars, '_ndb_common_server'))
      + (__ndb_mgmd_inspected.results | default([]) | rejectattr('skipped', 'defined')) }}
 __ndb_mgmd_memory_mb: >-
   {{ ndb_mgmd_datanode_memory_mb | int or (__ndb_mgmd_vms | map(attribute='memory_mb') | min) }}
 __ndb_mgmd_cpus: "{{ ndb_mgmd_datanode_cpus | int or (__ndb_mgmd_vms | map(attribute='cpus') | min) }}"
 
 # The control node's copy of the configuration, written by tasks/save_config.yml
-__ndb_mgmd_kept_file: "{{ lambdafs_state_dir }}/ndb_config.ini"
+__ndb_mgmd_saved_config_file: "{{ lambdafs_state_dir }}/ndb_config.ini"
 __ndb_mgmd_content: "{{ __ndb_mgmd_configuration.content | default('') }}"
-__ndb_mgmd_kept: >-
-  {{ lookup('ansible.builtin.file', __ndb_mgmd_kept_file, rstrip=false) if __ndb_mgmd_kept_file is file else '' }}
+__ndb_mgmd_saved_config: >-
+  {{ lookup('ansible.builtin.file', __ndb_mgmd_saved_config_file, rstrip=false) if __ndb_mgmd_saved_config_file is file else '' }}
 # Data nodes that have data on disk. They are checked only if the management server is not running
 __ndb_mgmd_data_node_ids: >-
   {{ __ndb_mgmd_data.results | default([]) | selectattr('has_data', 'defined') | selectattr('has_data')
@@ -74,7 +74,7 @@ __ndb_mgmd_version: >-
      | regex_search('\d+\.\d+(\.\d+)?') | default('', true) }}
 
 # Data node parameters; the module computes the empty ones
-__ndb_mgmd_given:
+__ndb_mgmd_parameters:
   DataMemory: "{{ ndb_mgmd_data_memory }}"
   SharedGlobalMemory: "{{ ndb_mgmd_shared_global_memory }}"
   TransactionMemory: "{{ ndb_mgmd_transaction_memory }}"

@@ -7,7 +7,7 @@
     name: "{{ ndb_sql_user }}"
     password: "{{ ndb_sql_password }}"
     salt: "{{ __ndb_sql_account_salt }}"
-  register: __ndb_sql_given_password
+  register: __ndb_sql_password_update
   throttle: 1
   when: __ndb_sql_serves and ndb_sql_password | length > 0
 

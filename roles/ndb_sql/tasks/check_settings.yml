@@ -1,11 +1,11 @@
 ---
 - name: Validate the SQL node settings
   ansible.builtin.assert:
-    that: __ndb_sql_wrong | length == 0
-    fail_msg: "{{ __ndb_sql_wrong | join('; ') }}"
+    that: __ndb_sql_failed_checks | length == 0
+    fail_msg: "{{ __ndb_sql_failed_checks | join('; ') }}"
     quiet: true
   vars:
-    __ndb_sql_wrong: "{{ __ndb_sql_checks | rejectattr('ok') | map(attribute='message') }}"
+    __ndb_sql_failed_checks: "{{ __ndb_sql_checks | rejectattr('ok') | map(attribute='message') }}"
     __ndb_sql_checks:
       - ok: "{{ __ndb_sql_reserved_settings | length == 0 }}"
         message: >-

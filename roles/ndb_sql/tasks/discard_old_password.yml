@@ -2,7 +2,7 @@
 # Runs once, because all SQL nodes share the account. Skipped if this run found the account with a single password
 - name: Remove the old password from the file system account
   run_once: true
-  when: __ndb_sql_given_password.old_valid | default(true) or __ndb_sql_given_password is changed
+  when: __ndb_sql_password_update.old_valid | default(true) or __ndb_sql_password_update is changed
   block:
     - name: Gather the SQL node state
       ansible.builtin.include_tasks: inspect.yml

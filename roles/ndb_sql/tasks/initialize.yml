@@ -8,11 +8,11 @@
 - name: Initialize a MySQL data directory in a staging directory
   ansible.builtin.command:
     argv:
-      - "{{ _ndb_common_paths.mysqld }}"
+      - "{{ _ndb_common_server.paths.mysqld }}"
       - --no-defaults
       - --initialize-insecure
       - --user={{ ndb_common_user }}
-      - --basedir={{ _ndb_common_base_dir }}
+      - --basedir={{ _ndb_common_server.base_dir }}
       - --datadir={{ __ndb_sql_staging }}
     creates: "{{ ndb_sql_data_dir }}"
 

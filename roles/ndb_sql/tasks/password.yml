@@ -6,12 +6,12 @@
   connection: ssh
   delegate_to: "{{ item }}"
   loop: "{{ __lambdafs_ndb_managers + __lambdafs_ndb_sql_vms }}"
-  register: __ndb_sql_earlier_units
+  register: __ndb_sql_existing_units
   when: confirm_new_password | default('') != lambdafs_cluster_name
 
 - name: Check that the database has no password yet
   ansible.builtin.assert:
-    that: __ndb_sql_earlier_units.results | map(attribute='stat.exists', default=true) | select | length == 0
+    that: __ndb_sql_existing_units.results | map(attribute='stat.exists', default=true) | select | length == 0
     fail_msg: >-
       The database of {{ lambdafs_cluster_name }} is already set up, but {{ __lambdafs_ndb_password_file }} is missing and
       lambdafs_ndb_password is empty; expected its password. Copy {{ lambdafs_state_dir }} from the control node that created
@@ -19,7 +19,7 @@
       playbooks/restore.yml --tags state. To replace the password instead, add
       -e confirm_new_password={{ lambdafs_cluster_name }}.
     quiet: true
-  when: __ndb_sql_earlier_units is not skipped
+  when: __ndb_sql_existing_units is not skipped
 
 - name: Create the state directory
   ansible.builtin.file:

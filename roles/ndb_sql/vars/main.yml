@@ -46,8 +46,8 @@ __ndb_sql_tls_settings: >-
 # The role depends on these, so ndb_sql_extra_settings must not override them
 __ndb_sql_fixed_settings:
   user: "{{ ndb_common_user }}"
-  basedir: "{{ _ndb_common_base_dir }}"
-  plugin_dir: "{{ _ndb_common_plugin_dir }}"
+  basedir: "{{ _ndb_common_server.base_dir }}"
+  plugin_dir: "{{ _ndb_common_server.plugin_dir }}"
   datadir: "{{ ndb_sql_data_dir }}"
   socket: "{{ ndb_sql_socket }}"
   pid_file: "{{ ndb_sql_socket | dirname }}/mysqld.pid"

@@ -21,7 +21,7 @@
 - name: Record which secrets to rotate
   ansible.builtin.set_fact:
     renew_due: "{{ __renew_plan.resume + __renew_plan.generate }}"
-    __renew_makes: "{{ __renew_plan.generate }}"
+    __renew_generates: "{{ __renew_plan.generate }}"
 
 - name: Report the state of each secret
   ansible.builtin.debug:
@@ -37,13 +37,13 @@
   ansible.builtin.include_role:
     name: lambdafs.cluster.eks_openwhisk
     tasks_from: renew_certificate.yml
-  when: "'certificate' in __renew_makes"
+  when: "'certificate' in __renew_generates"
 
 - name: Generate a new SSH key pair
   ansible.builtin.include_role:
     name: lambdafs.cluster.driver_vm
     tasks_from: renew_key.yml
-  when: "'ssh_key' in __renew_makes"
+  when: "'ssh_key' in __renew_generates"
 
 - name: Record that the password rotation has started
   ansible.builtin.import_role:
@@ -53,7 +53,7 @@
   vars:
     _state_started:
       rotation: [ndb_password]
-  when: "'ndb_password' in __renew_makes"
+  when: "'ndb_password' in __renew_generates"
 
 # NDB receives it later in the run. Until then, clients keep using the old one
 - name: Generate a new database password
@@ -63,10 +63,10 @@
     mode: "0600"
   no_log: true
   diff: false
-  when: "'ndb_password' in __renew_makes"
+  when: "'ndb_password' in __renew_generates"
 
 - name: Save the new secrets to the shared state before they are used
   ansible.builtin.include_role:
     name: lambdafs.cluster.state
     tasks_from: save.yml
-  when: __renew_makes | length > 0
+  when: __renew_generates | length > 0

@@ -3,18 +3,18 @@
 __renew_account: >-
   {{ groups['all'] | map('extract', hostvars) | map(attribute='_ndb_sql_account', default={}) | select | first
      | default({'exists': false}) }}
-__renew_ends: "{{ (_eks_openwhisk_certificate_info | default({})).not_after | default('') }}"
+__renew_not_after: "{{ (_eks_openwhisk_certificate_info | default({})).not_after | default('') }}"
 __renew_soon: "{{ '%Y%m%d%H%M%SZ' | strftime(now().timestamp() + renew_certificate_days | int * 86400, utc=true) }}"
 
 # `interrupted` means that a new secret was generated, but not all of its users have it yet
 __renew_found:
   certificate:
-    exists: "{{ __renew_ends | length > 0 }}"
+    exists: "{{ __renew_not_after | length > 0 }}"
     user_supplied: "{{ _eks_openwhisk_own_certificate | default(false) }}"
     interrupted: "{{ _eks_openwhisk_renewing | default(false) }}"
-    due: "{{ __renew_ends < __renew_soon }}"
+    due: "{{ __renew_not_after < __renew_soon }}"
     state: >-
-      OpenWhisk API certificate expires on {{ [__renew_ends[:4], __renew_ends[4:6], __renew_ends[6:8]] | join('-') }}
+      OpenWhisk API certificate expires on {{ [__renew_not_after[:4], __renew_not_after[4:6], __renew_not_after[6:8]] | join('-') }}
     setting: eks_openwhisk_tls_certificate_file
   ndb_password:
     exists: "{{ __renew_account.exists }}"

@@ -3,7 +3,7 @@
   ansible.builtin.set_fact:
     restart_asked: >-
       {{ restart_asked | default({})
-         | combine({restart_tier: __restart_kept | int if __restart_goes_on else now().timestamp() | int}) }}
+         | combine({restart_tier: __restart_saved | int if __restart_resumes else now().timestamp() | int}) }}
   run_once: true
 
 - name: Report that an interrupted restart is resumed
@@ -13,7 +13,7 @@
       {{ '%Y-%m-%d %H:%M:%S' | strftime(restart_asked[restart_tier], utc=true) }} UTC; to restart all members
       again, add -e restart_anew=true
   run_once: true
-  when: __restart_goes_on
+  when: __restart_resumes
 
 - name: Save the request time so that an interrupted restart can resume
   ansible.builtin.copy:

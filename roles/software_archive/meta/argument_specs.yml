@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    version_added: 0.3.0
+    version_added: 0.2.0
     short_description: Verify, transfer and unpack a software archive (internal)
     description:
       - This role is internal to the collection's roles and may change in any release.

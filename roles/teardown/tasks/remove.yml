@@ -21,15 +21,15 @@
         cluster_name: "{{ lambdafs_cluster_name }}"
         project: "{{ lambdafs_project }}"
         eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
-      register: __teardown_rest
+      register: __teardown_remaining
       when: not ansible_check_mode
 
     - name: Check that no resources remain
       ansible.builtin.assert:
-        that: __teardown_rest.total == 0
+        that: __teardown_remaining.total == 0
         fail_msg: >-
-          {{ __teardown_rest.total }} resources of {{ __teardown_where }} are left, expected none:
-          {{ __teardown_rest_ids }}. Remove whatever still uses them and run teardown.yml again.
+          {{ __teardown_remaining.total }} resources of {{ __teardown_location }} are left, expected none:
+          {{ __teardown_remaining_ids }}. Remove whatever still uses them and run teardown.yml again.
           {{ __teardown_reasons }}
-        success_msg: "No resources have the tags of {{ __teardown_where }} any more"
+        success_msg: "No resources have the tags of {{ __teardown_location }} any more"
       when: not ansible_check_mode

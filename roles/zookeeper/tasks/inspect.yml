@@ -10,6 +10,6 @@
     exporter: "{{ __zookeeper_exporter }}"
     user: "{{ zookeeper_user }}"
     files: "{{ ([__lambdafs_needrestart, __zookeeper_unit] + __zookeeper_exporter_files) | map(attribute='path') }}"
-    expected: "{{ __zookeeper_expected if __zookeeper_compares | default(false) else omit }}"
+    expected: "{{ __zookeeper_expected if __zookeeper_compares_config | default(false) else omit }}"
     restart_asked_ago: "{{ now().timestamp() - zookeeper_restart_asked | int if zookeeper_restart_asked | int else 0 }}"
   register: _zookeeper_server

@@ -21,7 +21,7 @@
   ansible.builtin.group:
     name: "{{ zookeeper_group }}"
     system: true
-  when: __zookeeper_make_user
+  when: __zookeeper_needs_user
 
 - name: Create the ZooKeeper user
   ansible.builtin.user:
@@ -30,7 +30,7 @@
     system: true
     create_home: false
     shell: /usr/sbin/nologin
-  when: __zookeeper_make_user
+  when: __zookeeper_needs_user
 
 - name: Install ZooKeeper from the Apache archive
   ansible.builtin.include_role:

@@ -1,11 +1,11 @@
 ---
 - name: Check that the new server can start safely
   ansible.builtin.assert:
-    that: __zookeeper_wrong | length == 0
-    fail_msg: "{{ inventory_hostname }}: {{ __zookeeper_wrong | join('; ') }}"
+    that: __zookeeper_failed_checks | length == 0
+    fail_msg: "{{ inventory_hostname }}: {{ __zookeeper_failed_checks | join('; ') }}"
     quiet: true
   vars:
-    __zookeeper_wrong: "{{ __zookeeper_checks | rejectattr('ok') | map(attribute='message') }}"
+    __zookeeper_failed_checks: "{{ __zookeeper_checks | rejectattr('ok') | map(attribute='message') }}"
     __zookeeper_checks:
       - ok: "{{ _zookeeper_live.quorum or zookeeper_hosts | difference(ansible_play_hosts) | length == 0 }}"
         message: >-
@@ -32,12 +32,12 @@
     owner: "{{ __zookeeper_owner }}"
     group: "{{ __zookeeper_owner_group }}"
     members: "{{ __zookeeper_plan.initial_members[inventory_hostname] }}"
-  register: __zookeeper_first_list
+  register: __zookeeper_initial_members
 
 - name: Start the new ZooKeeper server
   ansible.builtin.systemd_service:
     name: zookeeper.service
     state: >-
       {{ 'restarted' if _zookeeper_server.running
-         and (__zookeeper_first_list is changed or _zookeeper_server.restart_reasons | length > 0) else 'started' }}
+         and (__zookeeper_initial_members is changed or _zookeeper_server.restart_reasons | length > 0) else 'started' }}
   when: not ansible_check_mode or _zookeeper_server.unit_loaded

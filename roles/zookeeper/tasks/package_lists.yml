@@ -3,10 +3,10 @@
   ansible.builtin.apt:
     update_cache: true
     lock_timeout: 300
-  register: __zookeeper_lists
+  register: __zookeeper_apt_update
   retries: 3
   delay: 10
-  until: __zookeeper_lists is succeeded
+  until: __zookeeper_apt_update is succeeded
   changed_when: false
 
 - name: Gather the version of the ZooKeeper package

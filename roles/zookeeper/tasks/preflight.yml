@@ -8,11 +8,11 @@
 
 - name: Validate the ZooKeeper settings
   ansible.builtin.assert:
-    that: __zookeeper_wrong | length == 0
-    fail_msg: "{{ __zookeeper_wrong | join('; ') }}"
+    that: __zookeeper_failed_checks | length == 0
+    fail_msg: "{{ __zookeeper_failed_checks | join('; ') }}"
     quiet: true
   vars:
-    __zookeeper_wrong: "{{ __zookeeper_checks | rejectattr('ok') | map(attribute='message') }}"
+    __zookeeper_failed_checks: "{{ __zookeeper_checks | rejectattr('ok') | map(attribute='message') }}"
     __zookeeper_checks:
       - ok: "{{ __zookeeper_method != 'archive' or zookeeper_archive is match('.+-bin\\.tar\\.gz$') }}"
         message: >-
@@ -33,7 +33,7 @@
 - name: Gather ZooKeeper server state
   ansible.builtin.import_tasks: inspect.yml
   vars:
-    __zookeeper_compares: true
+    __zookeeper_compares_config: true
 
 - name: Determine the version of the distribution's ZooKeeper package
   ansible.builtin.include_tasks: package_lists.yml
@@ -41,11 +41,11 @@
 
 - name: Check that the host can run ZooKeeper
   ansible.builtin.assert:
-    that: __zookeeper_wrong | length == 0
-    fail_msg: "{{ inventory_hostname }}: {{ __zookeeper_wrong | join('; ') }}"
+    that: __zookeeper_failed_checks | length == 0
+    fail_msg: "{{ inventory_hostname }}: {{ __zookeeper_failed_checks | join('; ') }}"
     quiet: true
   vars:
-    __zookeeper_wrong: "{{ __zookeeper_checks | rejectattr('ok') | map(attribute='message') }}"
+    __zookeeper_failed_checks: "{{ __zookeeper_checks | rejectattr('ok') | map(attribute='message') }}"
     __zookeeper_checks:
       - ok: "{{ __zookeeper_missing_packages | length == 0 or _zookeeper_server.apt }}"
         message: >-

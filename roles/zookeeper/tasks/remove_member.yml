@@ -12,10 +12,10 @@
 
 - name: Check that the remaining hosts form a valid ensemble
   ansible.builtin.assert:
-    that: __zookeeper_staying | lambdafs.cluster.zookeeper_problems | length == 0
+    that: __zookeeper_remaining | lambdafs.cluster.zookeeper_problems | length == 0
     fail_msg: >-
       without {{ zookeeper_leaving_hosts | join(', ') }}:
-      {{ __zookeeper_staying | lambdafs.cluster.zookeeper_problems | join('; ') }}
+      {{ __zookeeper_remaining | lambdafs.cluster.zookeeper_problems | join('; ') }}
     quiet: true
   run_once: true
   tags: [zookeeper, preflight, service]
@@ -24,9 +24,9 @@
   lambdafs.cluster.zookeeper_info:
     servers: "{{ _zookeeper_queries }}"
     wait_for: serving
-    must_serve: "{{ __zookeeper_staying | map(attribute='name') }}"
+    must_serve: "{{ __zookeeper_remaining | map(attribute='name') }}"
     timeout: "{{ zookeeper_quorum_timeout }}"
-  delegate_to: "{{ __zookeeper_staying | map(attribute='name') | first }}"
+  delegate_to: "{{ __zookeeper_remaining | map(attribute='name') | first }}"
   run_once: true
   tags: [zookeeper, preflight, service]
 
@@ -39,7 +39,7 @@
     state: absent
     super_password_file: "{{ zookeeper_super_password_file }}"
     timeout: "{{ zookeeper_quorum_timeout }}"
-  delegate_to: "{{ __zookeeper_staying | map(attribute='name') | first }}"
+  delegate_to: "{{ __zookeeper_remaining | map(attribute='name') | first }}"
   run_once: true
   tags: [zookeeper, service]
 
@@ -57,6 +57,6 @@
     servers: "{{ _zookeeper_queries | rejectattr('name', 'in', zookeeper_leaving_hosts) }}"
     wait_for: synced
     timeout: "{{ zookeeper_quorum_timeout }}"
-  delegate_to: "{{ __zookeeper_staying | map(attribute='name') | first }}"
+  delegate_to: "{{ __zookeeper_remaining | map(attribute='name') | first }}"
   run_once: true
   tags: [zookeeper, health]

@@ -2,9 +2,9 @@
 # The leader is looked up before each restart: it may have changed since the last one
 - name: Select the next server to restart
   ansible.builtin.set_fact:
-    __zookeeper_restarted: "{{ __zookeeper_restarted + [__zookeeper_left | first] }}"
+    __zookeeper_restarted: "{{ __zookeeper_restarted + [__zookeeper_not_restarted | first] }}"
   vars:
-    __zookeeper_left: >-
+    __zookeeper_not_restarted: >-
       {{ _zookeeper_live.restart_order | select('in', __zookeeper_plan.pending | difference(__zookeeper_restarted)) }}
 
 - name: Restart the selected ZooKeeper server

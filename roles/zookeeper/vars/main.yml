@@ -8,7 +8,7 @@ __zookeeper_servers: >-
 _zookeeper_queries: >-
   {{ __zookeeper_servers | map('dict2items') | map('selectattr', 'key', 'in', ['name', 'host', 'port']) | map('items2dict') }}
 # The servers that remain after zookeeper_leaving_hosts are removed
-__zookeeper_staying: "{{ __zookeeper_servers | rejectattr('name', 'in', zookeeper_leaving_hosts) }}"
+__zookeeper_remaining: "{{ __zookeeper_servers | rejectattr('name', 'in', zookeeper_leaving_hosts) }}"
 _zookeeper_own: "{{ __zookeeper_servers | selectattr('name', '==', inventory_hostname) | first }}"
 __zookeeper_owner: >-
   {{ 'root' if ansible_check_mode and not _zookeeper_server.user_exists else zookeeper_user }}
@@ -37,13 +37,13 @@ __zookeeper_package_unknown: >-
      and _zookeeper_server.version | length == 0 and _zookeeper_server.apt }}
 
 # Debian's package creates the user zookeeper
-__zookeeper_make_user: >-
+__zookeeper_needs_user: >-
   {{ not _zookeeper_server.user_exists
      and (_zookeeper_server.method != 'package' or zookeeper_user != 'zookeeper') }}
 
 # Whether there is nothing to install
 _zookeeper_complete: >-
-  {{ _zookeeper_server.installed and __zookeeper_missing_packages | length == 0 and not __zookeeper_make_user }}
+  {{ _zookeeper_server.installed and __zookeeper_missing_packages | length == 0 and not __zookeeper_needs_user }}
 
 __zookeeper_java: "{{ _zookeeper_server.java or '/usr/bin/java' }}"
 __zookeeper_heap_mb: >-

@@ -230,7 +230,7 @@ def test_hadoop_s_own_programs_get_class_path_and_libraries() -> None:
 def test_a_vm_that_has_all_is_looked_at_again_for_other_settings(given: dict[str, str], looks: bool) -> None:
     made = roles(driver_vm_lambdafs_archive="/a.tar.gz", driver_vm_lambdafs_archive_checksum=CHECKSUM)
     has_all = {"installed": True, "java_installed": True, "missing_packages": []}
-    asked = {**made.value("__driver_vm_question"), "units": {}}
+    asked = {**made.value("__driver_vm_query"), "units": {}}
     made.variables["_driver_vm_found"] = {**FOUND, **has_all, "time_service": "ntp.service", "asked": asked}
     made.variables |= given
     (task,) = yaml.safe_load((ROOT / "roles/driver_vm/tasks/inspect.yml").read_text(encoding="utf-8"))
@@ -256,7 +256,7 @@ def test_no_client_lists_all_others(tmp_path: Path, host: str, lists: bool) -> N
 def test_a_bundle_takes_precedence_over_the_image(given: dict[str, Any], method: str) -> None:
     bundle = {"hadoop-lambdafs.tar.gz": {"source": "/b/hadoop-lambdafs.tar.gz", "checksum": CHECKSUM}}
     made = roles(**{"lambdafs_software": "/b", "__driver_vm_bundle": bundle, **given})
-    assert made.value("__driver_vm_question.method") == method
+    assert made.value("__driver_vm_query.method") == method
 
 
 @pytest.mark.parametrize(

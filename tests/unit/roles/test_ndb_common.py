@@ -35,7 +35,7 @@ Description: x
 )
 def test_a_key_is_good_until_it_expires(listed: str, good: bool) -> None:
     found = Roles("settings", "ndb_common", listed=listed)
-    assert found.value("listed is search(__ndb_common_good_key, multiline=true)") is good
+    assert found.value("listed is search(__ndb_common_valid_key, multiline=true)") is good
 
 
 @pytest.mark.parametrize(

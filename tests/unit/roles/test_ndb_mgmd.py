@@ -56,9 +56,9 @@ def test_data_nodes_with_data_are_those_that_said_so() -> None:
 
 def test_the_kept_configuration_is_read_where_there_is_one(tmp_path: Path) -> None:
     kept = role(lambdafs_state_dir=str(tmp_path))
-    assert kept.value("__ndb_mgmd_kept") == ""
+    assert kept.value("__ndb_mgmd_saved_config") == ""
     (tmp_path / "ndb_config.ini").write_text("[ndbd default]\nNoOfReplicas=2\n", encoding="utf-8")
-    assert kept.value("__ndb_mgmd_kept") == "[ndbd default]\nNoOfReplicas=2\n"
+    assert kept.value("__ndb_mgmd_saved_config") == "[ndbd default]\nNoOfReplicas=2\n"
 
 
 def test_the_server_is_kept_by_a_unit_that_stops_before_it() -> None:

@@ -1,0 +1,14 @@
+---
+results:
+  _eks_openwhisk_capacity: the result of the capacity check, with the pool memory and the size of a NameNode
+  _eks_openwhisk_certificate_info: the properties of the TLS certificate; defined after inspect_certificate.yml
+  _eks_openwhisk_found_host: the host of the OpenWhisk API, from the Kubernetes Service
+  _eks_openwhisk_git: the result of the chart's checkout
+  _eks_openwhisk_jar_is_url: whether eks_openwhisk_namenode_jar is a URL
+  _eks_openwhisk_listed_releases: the result of helm list
+  _eks_openwhisk_own_certificate: whether the user supplies the TLS certificate
+  _eks_openwhisk_registered: the NameNode deployments that OpenWhisk has as actions
+  _eks_openwhisk_release: the comparison of the Helm release with the settings
+  _eks_openwhisk_release_values: the result of helm get values
+  _eks_openwhisk_renewing: whether a rotation of the certificate is unfinished
+  _eks_openwhisk_status_nodes: the Kubernetes nodes; defined after status.yml

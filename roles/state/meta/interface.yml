@@ -1,0 +1,11 @@
+---
+inputs:
+  _state_checkpoint: first or second, in a playbook that checks for unfinished operations twice
+  _state_finished: the operations that operation.yml records as finished
+  _state_note: further values that operation.yml stores with a started operation
+  _state_sizing_pending: the sizing values that sizing.yml does not record yet
+  _state_sizing_stage: the stage whose sizing is recorded
+  _state_started: the operations that operation.yml records as started
+results:
+  _state_deployment: the identity of the deployment; defined after identity.yml
+  _state_unfinished: the unfinished operations, and what this run does about them

@@ -1,0 +1,9 @@
+---
+inputs:
+  _zookeeper_condition: quorum, serving or synced, for wait.yml
+results:
+  _zookeeper_complete: whether there is nothing to install
+  _zookeeper_live: the latest result of zookeeper_info
+  _zookeeper_own: this host's server according to the inventory
+  _zookeeper_queries: all servers, as zookeeper_info accepts them
+  _zookeeper_server: the result of zookeeper_server_info; defined after inspect.yml
