@@ -57,7 +57,9 @@ def _ndb(hosts: Mapping[str, Mapping[str, Any]]) -> _Tier | None:
     states = {name: host["state"] for name, host in hosts.items() if host["state"]}
     if not states:
         return None
-    versions = {node["version"] for name in states if hosts[name]["cluster"] for node in hosts[name]["cluster"]["nodes"]}
+    versions = {
+        node["version"] for name in states if hosts[name]["cluster"] for node in hosts[name]["cluster"]["nodes"]
+    }
     processes = [
         (f"{host} ({PurePath(name).stem})", any(path in unit["command"] for path in state["paths"].values()))
         for host, state in states.items()

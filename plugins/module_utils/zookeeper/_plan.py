@@ -94,7 +94,9 @@ def zookeeper_plan(
             "wait": not live.get("met"),
             "join": member_ids != [server["id"] for server in servers],
         },
-        "established": [one["name"] for one in in_play if _is_established(one["id"], hosts[one["name"]]["state"], live)],
+        "established": [
+            one["name"] for one in in_play if _is_established(one["id"], hosts[one["name"]]["state"], live)
+        ],
         "serving": serving,
         "member_hosts": member_hosts,
         "joined": [server for server in servers if server["name"] in hosts or server["id"] in member_ids],

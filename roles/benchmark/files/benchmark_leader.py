@@ -1,5 +1,5 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Runs the benchmark utility's leader and works its menu: one benchmark, then the end.
+"""Runs the benchmark utility's leader and drives its menu: it runs one benchmark and exits.
 
 The utility asks on its standard output and reads a line for each question. Answers that are sent ahead would be taken
 for others: while it waits for followers it asks every minute whether to stop waiting. So each question is answered
@@ -30,9 +30,9 @@ from benchmark_namenodes import NameNodeCounter, NameNodeKiller, terminate
 MENU = "What would you like to do?"
 IMPATIENCE = "Stop waiting early?"
 LEAVE = "0"
-# Taken by the utility for a wish to return to its menu, or for no number, with the same effect
+# The utility reads this as a request to return to its menu, or as an invalid number, with the same effect
 ABORT = "abort"
-# What the utility prints when it gives a benchmark up; its exit code does not tell
+# What the utility prints when it aborts a benchmark; its exit code is 0 regardless
 FAILURES = re.compile(
     r"Exception encountered:|ERROR: |Local result is null|Invalid (?:argument|option) specified|Could not find file"
     r"|Aborting workload|Expected \d+ response|is NOT supported|Lost connection to follower"
@@ -57,7 +57,7 @@ _PERCENTILES = (50, 95, 99)
 
 
 class Dialogue:
-    """What is answered to the leader's output, as it comes."""
+    """Computes the answers to the leader's output as it arrives."""
 
     def __init__(
         self,
@@ -97,7 +97,7 @@ class Dialogue:
         self._in_menu = False
 
     def feed(self, text: str) -> list[str]:
-        """Take further output; returns the lines to answer."""
+        """Process more output; returns the lines to answer."""
         answers = []
         for piece in text.splitlines(keepends=True):
             self._line += piece
@@ -109,7 +109,7 @@ class Dialogue:
         return answers
 
     def choose(self) -> str:
-        """The answer to the menu, once the followers are there."""
+        """The answer to the menu, once the followers are connected."""
         self.waiting = False
         self.chosen = True
         return self._next_entry()
@@ -155,7 +155,7 @@ class Dialogue:
         return [LEAVE]
 
     def _end_line(self) -> None:
-        # An answer is not echoed: what is printed next stands behind the prompt
+        # An answer is not echoed: the next output follows the prompt on the same line
         text = _PROMPT.sub("", self._line, count=1).strip() if self._asked else self._line.strip()
         self._line, self._asked = "", False
         if not text:
@@ -166,7 +166,7 @@ class Dialogue:
         if _DEATH.match(text):
             self.dead = True
             self._problem(text)
-        # The menu's prompt is printed apart from its question: a line of the log may stand between them
+        # The menu's prompt is printed apart from its question: a log line may appear between them
         self._in_menu = self._in_menu or MENU in text
         if self.chosen and not self.leaving:
             if FAILURES.search(text):
@@ -234,9 +234,9 @@ def latencies(texts: Iterable[str]) -> dict[str, float]:
 
 
 def read_latencies(directory: Path, name: str) -> dict[str, float]:
-    """What `latencies` tells of the files that the utility wrote by this name; they are large, and removed."""
+    """The `latencies` of the files that the utility wrote under this name. They are large, so they are removed."""
     files = sorted(directory.glob(f"{name}*.dat"))
-    # Its branch for HopsFS writes one file, that for λFS also one for each way to a NameNode
+    # Its branch for HopsFS writes one file, that for λFS also one for each connection type
     merged = [file for file in files if file.stem in (name, f"{name}-merged")]
     told: dict[str, float] = {}
     if merged:
@@ -277,7 +277,7 @@ class Outcome:
     values: dict[str, Any] = field(default_factory=dict)
 
     def write(self, phase: str, **values: Any) -> None:
-        """Put the file in place, as a whole."""
+        """Write the file atomically."""
         self.values.update(values, phase=phase)
         draft = self.file.with_suffix(".new")
         draft.write_text(json.dumps(self.values, indent=2) + "\n", encoding="utf-8")
@@ -295,13 +295,13 @@ class Leader:
         self._stdin, self._stdout = self._process.stdin, self._process.stdout
 
     def read(self, seconds: float) -> bytes | None:
-        """Output that comes within some seconds: empty when none does, None at its end."""
+        """The output that arrives within the timeout: empty if there is none, None at the end of the stream."""
         if not select.select([self._stdout], [], [], seconds)[0]:
             return b""
         return os.read(self._stdout.fileno(), 65536) or None
 
     def say(self, line: str) -> None:
-        """Answer. A leader that has ended does not listen; its end is found by `read`."""
+        """Send an answer. If the leader has exited, `read` detects that."""
         try:
             self._stdin.write(f"{line}\n".encode())
             self._stdin.flush()
@@ -309,7 +309,7 @@ class Leader:
             print("the leader does not read its standard input any more", flush=True)
 
     def end(self) -> int:
-        """End it, if it still runs; returns its exit code, negative for a signal."""
+        """Terminate the process if it still runs; returns its exit code, negative for a signal."""
         if self._process.poll() is None:
             self._process.terminate()
         try:
@@ -333,7 +333,7 @@ def run(plan: Mapping[str, Any], outcome: Outcome) -> int:
         plan: argv and directory of the leader; number, answers, done, saving and warmup of the benchmark; followers,
             the number of connections to wait for at `port`, for `follower_seconds`; hdfs_site, the client's file;
             kill_interval, the seconds between kills of NameNodes, and ca_file, OpenWhisk's certificate.
-        outcome: where to tell how it goes.
+        outcome: receives the progress and the result.
 
     Returns:
         0 when the benchmark has a result and nothing went wrong.
@@ -366,7 +366,7 @@ def run(plan: Mapping[str, Any], outcome: Outcome) -> int:
                 settled = None
             elif settled is None:
                 settled = monotonic() + (_SETTLE_SECONDS if found else 0)
-            # The leader knows a follower a moment after the connection stands. Of its versions, not all may tell
+            # The leader registers a follower shortly after it connects. Some versions may not log that
             known = dialogue.connected >= plan["followers"] and not output
             if settled is not None and (known or monotonic() >= settled):
                 leader.say(dialogue.choose())
@@ -399,7 +399,7 @@ def run(plan: Mapping[str, Any], outcome: Outcome) -> int:
                 lost = True  # the leader would wait for their results for ever
                 break
         if dialogue.dead and not output:
-            break  # its other threads would keep it going
+            break  # its other threads would keep it alive
     stopped_here = forced or dialogue.waiting or dialogue.dead or lost
     exit_code = leader.end() if stopped_here else leader.exit_code()
     if not dialogue.waiting and not lost:
@@ -423,7 +423,7 @@ def run(plan: Mapping[str, Any], outcome: Outcome) -> int:
 
 
 def main() -> int:
-    """Read the plan, run, and tell the outcome."""
+    """Read the plan, run, and write the outcome."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("plan", type=Path, help="JSON file, see run()")
     parser.add_argument("outcome", type=Path, help="JSON file to write")

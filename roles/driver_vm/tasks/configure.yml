@@ -7,7 +7,10 @@
   when: __driver_vm_steps.hadoop and not (_driver_vm_found.installed and _driver_vm_found.java_installed)
 
 - name: Configure Hadoop
-  ansible.builtin.import_tasks: hadoop.yml
+  ansible.builtin.include_tasks:
+    file: hadoop.yml
+    apply:
+      tags: [driver, configure]
   when: __driver_vm_steps.hadoop
 
 - name: Configure SSH access from the drivers to the other hosts

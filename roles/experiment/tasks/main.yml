@@ -74,7 +74,7 @@
     msg: >-
       {{ __experiment.definition.name }}: {{ __experiment.plan.left }} of {{ __experiment.plan.total }} runs are left,
       plus {{ __experiment.plan.warmups }} warm-ups and {{ __experiment.plan.preparations }} preparations;
-      about {{ __experiment_minutes }} minutes{{ __experiment_estimate }};
+      about {{ __experiment_minutes }} minutes{{ __experiment_estimate_note }};
       about ${{ __experiment_cost }}, including the ${{ '%.2f' | format(__experiment_hourly | float) }} an hour that the
       deployment costs anyway
 

@@ -51,7 +51,7 @@ __experiment_client_prices: >-
 __experiment_hourly: >-
   {{ (__experiment_listed.resources | lambdafs.cluster.aws_costs(lambdafs_region, aws_prices_found)).per_hour }}
 __experiment_minutes: "{{ (__experiment.estimate.seconds / 60) | round(0, 'ceil') | int }}"
-__experiment_estimate: "{{ '' if __experiment.estimate.measured else ' (a guess until the first runs have finished)' }}"
+__experiment_estimate_note: "{{ '' if __experiment.estimate.measured else ' (a guess until the first runs have finished)' }}"
 __experiment_cost: >-
   {{ '%.2f' | format(__experiment_hourly * __experiment.estimate.seconds / 3600 + __experiment.estimate.client_usd) }}
 

@@ -1,10 +1,10 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Stops this VM's data node through the management server; the unit's ExecStop.
 
-Data nodes that are ended all at once by a signal lose what was committed last. So the management server is asked to
-stop this node; where its node group has no other node, it stops all data nodes together, after a checkpoint. Without
+Data nodes that a signal terminates at the same time lose their last commits. So the management server is asked to
+stop this node; if its node group has no other node, it stops all data nodes together, after a checkpoint. Without
 a management server, and while the node does not take part in the cluster, nothing is done here: systemd sends
-SIGTERM next. Needs Python 3.8 and its standard library; ndb_management.py lies beside this file.
+SIGTERM next. Needs Python 3.8 and its standard library; ndb_management.py is in the same directory.
 """
 
 from __future__ import annotations
@@ -40,7 +40,7 @@ class Process:
 
 
 def own_node(addresses: Sequence[Address], node_id: int) -> tuple[Address, Node] | None:
-    """The best management server and what it says of the node; None when none answers."""
+    """The best management server and its status of the node; None if none responds."""
     view = best(look_at_all(addresses, _ANSWER_SECONDS))
     if view is None:
         return None
@@ -56,7 +56,7 @@ def stop(process: Process, addresses: Sequence[Address], node_id: int, manager_s
         addresses: the management servers.
         node_id: the node's id.
         manager_seconds: how long to look for a management server that has contact with the node.
-        seconds: how long to try in all.
+        seconds: the total timeout.
 
     Returns:
         What happened, in one sentence.
@@ -65,7 +65,7 @@ def stop(process: Process, addresses: Sequence[Address], node_id: int, manager_s
     last = begin
     while monotonic() - begin < seconds:
         seen = own_node(addresses, node_id)
-        # A management server that has just started has no contact yet with a node that takes part all the same
+        # A management server that has just started has no contact yet with a node that is in the cluster
         if seen is None or not seen[1].connected:
             if monotonic() - last > manager_seconds:
                 lack = "answers" if seen is None else f"has contact with node {node_id}"
@@ -83,7 +83,7 @@ def stop(process: Process, addresses: Sequence[Address], node_id: int, manager_s
 
 
 def ask(address: Address, node_id: int, seconds: float) -> None:
-    """Ask a management server to stop the node; a refusal is told, and asked again later."""
+    """Request the node's stop from a management server. A refusal is logged, and the caller retries."""
     try:
         with Management(address, seconds) as server:
             server.stop_nodes([node_id], force=True)
@@ -92,7 +92,7 @@ def ask(address: Address, node_id: int, seconds: float) -> None:
 
 
 def main() -> None:
-    """Stop, and say on standard error what happened."""
+    """Stop, and report the outcome on standard error."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--connectstring", required=True)
     parser.add_argument("--node-id", type=int, required=True)

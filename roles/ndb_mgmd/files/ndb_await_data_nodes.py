@@ -1,10 +1,10 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Keeps this VM's management server running until the data nodes have stopped; the ExecStop of a unit after it.
 
-Data nodes stop through a management server, which has them write a checkpoint first. Where all VMs are shut down
-together, one that ended at once would leave them to a signal, which loses what was committed last. Where data nodes go
-on, as when this VM alone is shut down, they are not waited for. Needs Python 3.8 and its standard library;
-ndb_management.py lies beside this file.
+Data nodes stop through a management server, which has them write a checkpoint first. If all VMs are shut down
+together and the server exited at once, a signal would end them and lose the last commits. Data nodes that keep
+running, as when only this VM is shut down, are not waited for. Needs Python 3.8 and its standard library;
+ndb_management.py is in the same directory.
 """
 
 from __future__ import annotations
@@ -25,39 +25,39 @@ _STOPPING = "shutting_down"
 
 
 def committing(address: Address) -> Mapping[int, str] | None:
-    """The data nodes that take part in the cluster, with their state by id; None where the server does not tell."""
+    """The data nodes that take part in the cluster, with their state by id; None if the server does not respond."""
     try:
         with Management(address, _ANSWER_SECONDS) as server:
             nodes = server.status()
     except ConnectionRefusedError:
-        return {}  # it does not run
+        return {}  # the server is not running
     except (OSError, ManagementError, ValueError):
         return None
     found = [node for node in nodes if node.kind == "datanode" and node.connected]
     return {node.id: node.state for node in found if node.state not in _IDLE_STATES}
 
 
-def wait(look: Callable[[], Mapping[int, str] | None], calm_seconds: float, seconds: float) -> str:
-    """Wait until the data nodes have stopped, or go on.
+def wait(poll: Callable[[], Mapping[int, str] | None], grace_seconds: float, seconds: float) -> str:
+    """Wait until the data nodes have stopped, unless they keep running.
 
     Args:
-        look: returns what `committing` does.
-        calm_seconds: data nodes of which none stops within this time go on.
-        seconds: how long to wait in all.
+        poll: returns what `committing` does.
+        grace_seconds: if no data node starts to stop within this time, they keep running.
+        seconds: the total timeout.
 
     Returns:
         What happened, in one sentence.
     """
     begin = changed = monotonic()
-    before = look()
+    before = poll()
     while before != {}:
         Event().wait(_BETWEEN_LOOKS)
-        now, found = monotonic(), look()
+        now, found = monotonic(), poll()
         if found != before or (found and _STOPPING in found.values()):
             changed = now
         before = found
         said = f"data nodes {', '.join(map(str, sorted(found)))}" if found else "the management server does not answer"
-        if now - changed >= calm_seconds:
+        if now - changed >= grace_seconds:
             return f"{said} go on" if found else said
         if now - begin >= seconds:
             return f"{said} have not stopped within {seconds:g} s" if found else said
@@ -65,14 +65,14 @@ def wait(look: Callable[[], Mapping[int, str] | None], calm_seconds: float, seco
 
 
 def main() -> None:
-    """Wait, and say on standard error what happened."""
+    """Wait, and report the outcome on standard error."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--manager", required=True, help="HOST:PORT of this VM's management server")
     parser.add_argument("--calm-seconds", type=float, default=30)
     parser.add_argument("--seconds", type=float, required=True)
     arguments = parser.parse_args()
     address = parse_connectstring(arguments.manager)[0]
-    print(wait(lambda: committing(address), arguments.calm_seconds, arguments.seconds), file=sys.stderr, flush=True)
+    print(wait(lambda: committing(address), arguments.grace_seconds, arguments.seconds), file=sys.stderr, flush=True)
 
 
 if __name__ == "__main__":

@@ -1,6 +1,6 @@
 ---
 - name: Verify a local archive
-  ansible.builtin.import_tasks: verify.yml
+  ansible.builtin.include_tasks: verify.yml
   when: not __software_archive_is_url
 
 - name: Transfer and unpack the archive

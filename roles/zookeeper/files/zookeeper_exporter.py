@@ -1,5 +1,5 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Prometheus metrics of a ZooKeeper server without a metrics provider of its own, made of its answer to `mntr`.
+"""Prometheus metrics of a ZooKeeper server without a metrics provider of its own, built from its response to `mntr`.
 
 Names are those of ZooKeeper's own provider: `znode_count`, not `zk_znode_count`.
 """
@@ -18,7 +18,7 @@ LABELS = {"server_state": "state", "peer_state": "state", "version": "version"}
 
 
 def ask(host: str, port: int) -> str:
-    """The server's answer to `mntr`; raises OSError when there is none in time."""
+    """The server's response to `mntr`; raises OSError on a timeout."""
     with socket.create_connection((host, port), timeout=ANSWER_TIMEOUT) as connection:
         connection.sendall(b"mntr")
         return b"".join(iter(lambda: connection.recv(65536), b"")).decode("utf-8", "replace")
@@ -40,13 +40,13 @@ def metric(name: str, value: str) -> str:
 
 
 def metrics(answer: str) -> str:
-    """All metrics of an answer; empty when the server serves nobody."""
+    """All metrics of a response; empty if the server is not serving requests."""
     pairs = (line.partition("\t") for line in answer.splitlines() if line.startswith("zk_"))
     return "".join(metric(name[len("zk_") :], value.strip()) for name, _tab, value in pairs)
 
 
 def handler(host: str, port: int) -> type[BaseHTTPRequestHandler]:
-    """A request handler that asks this ZooKeeper server."""
+    """A request handler that queries this ZooKeeper server."""
 
     class Handler(BaseHTTPRequestHandler):
         """Answers GET /metrics."""

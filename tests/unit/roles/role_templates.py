@@ -1,4 +1,4 @@
-"""Templates and variables of roles, as Ansible fills them in."""
+"""Templates and variables of roles, as Ansible renders them."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.repository import ROOT
 
 
 class Roles:
-    """The defaults and variables of roles, with what a play adds to them."""
+    """The defaults and variables of roles, plus those of a play."""
 
     def __init__(self, *names: str, **given: Any) -> None:
         self._loader = DataLoader()
@@ -24,7 +24,7 @@ class Roles:
         self.variables |= {"ansible_managed": "Ansible managed", "ansible_check_mode": False, **given}
 
     def value(self, expression: str) -> Any:
-        """What an expression comes to."""
+        """Evaluate an expression."""
         return Templar(loader=self._loader, variables=self.variables).template(
             trust_as_template("{{ " + expression + " }}")
         )

@@ -12,7 +12,7 @@ from tests.repository import ROOT
 from tests.unit.roles.role_templates import Roles
 
 
-def test_the_policy_that_preflight_asks_for_is_of_the_project() -> None:
+def test_the_policy_that_preflight_requires_is_limited_to_the_project() -> None:
     role = Roles("settings", "preflight", role_path=str(ROOT / "roles" / "preflight"), lambdafs_project="Mine")
     policy = role.value("__preflight_policy")
     (roles,) = (statement for statement in policy["Statement"] if statement["Action"] == "iam:PassRole")
@@ -21,7 +21,7 @@ def test_the_policy_that_preflight_asks_for_is_of_the_project() -> None:
     assert role.value("__preflight_policy") == {}
 
 
-def test_tiers_name_the_published_images_beside_the_user_s() -> None:
+def test_tiers_list_published_and_custom_images() -> None:
     role = Roles("settings", "preflight", groups={}, lambdafs_region="us-east-1", lambdafs_zookeeper_ami="ubuntu")
     zookeeper, manager, data_node, *_ = role.value("_preflight_tiers")
     assert (zookeeper["image_id"], zookeeper["published_image_id"]) == ("ubuntu", "ami-0700bf4465e5fd16d")
@@ -67,7 +67,7 @@ GROUP = {
         ({"ip_permissions": [*GROUP["ip_permissions"], EVERYWHERE], "ip_permissions_egress": []}, False),
     ],
 )
-def test_a_security_group_that_is_right_is_left_alone(change: dict[str, Any], guarded: bool) -> None:
+def test_a_current_security_group_is_unchanged(change: dict[str, Any], guarded: bool) -> None:
     cluster = {"resources_vpc_config": {"cluster_security_group_id": "sg-2"}}
     found = NO_NETWORK | {"security_groups": [GROUP | change], "eks_clusters": [cluster]}
     role = Roles(
@@ -94,10 +94,10 @@ def test_an_empty_account_needs_the_whole_network() -> None:
     )
     plan = role.value("__aws_network_plan")
     assert (plan["vpc"]["id"], plan["private"]["routes"]) == (role.value("__aws_network_placeholder_id"), [])
-    assert role.value("_aws_network_steady") is False
+    assert role.value("_aws_network_steps.values() is any") is True
 
 
-def test_what_this_run_has_listed_is_not_asked_for_again() -> None:
+def test_listed_resources_are_not_queried_again() -> None:
     subnets = [{"id": f"subnet-{number}", "cidr_block": f"10.0.{number}.0/24"} for number in (1, 2)]
     group = {"id": "sg-1", "group_name": "ours"}
     cluster = {"name": "eks", "version": "1.34", "tags": {"Cluster": "ours"}}
@@ -134,7 +134,7 @@ def test_what_this_run_has_listed_is_not_asked_for_again() -> None:
         ({"changed": False, "skipped": True}, False),
     ],
 )
-def test_a_cluster_that_was_active_and_left_alone_is_not_waited_for(asked: dict[str, Any], known: bool) -> None:
+def test_an_active_unchanged_cluster_is_not_waited_for(asked: dict[str, Any], known: bool) -> None:
     role = Roles("settings", "values", "aws_eks", _aws_eks_requested=asked)
     assert bool(role.value("__aws_eks_live")) is known
     role.variables["__aws_eks_state"] = {"clusters": [{"status": "DELETING"}]}
@@ -153,7 +153,7 @@ def test_a_cluster_that_was_active_and_left_alone_is_not_waited_for(asked: dict[
         ({"tags": {"Cluster": "ours"}}, True),
     ],
 )
-def test_a_role_that_is_right_is_left_alone(change: dict[str, Any], differs: bool) -> None:
+def test_a_current_iam_role_is_unchanged(change: dict[str, Any], differs: bool) -> None:
     role = Roles("settings", "values", "aws_eks", lambdafs_cluster_name="ours", lambdafs_region="us-east-1")
     wanted = role.value("__aws_eks_roles.node")
     found = wanted | {
@@ -168,7 +168,7 @@ def test_a_role_that_is_right_is_left_alone(change: dict[str, Any], differs: boo
     assert role.value(plan) == [wanted | {"boundary": ""}] * differs
 
 
-STEADY_NETWORK = {
+CURRENT_NETWORK = {
     "__aws_network_plan": {"is_current": True},
     "__aws_network_subnet_plan": [],
     "__aws_network_group_plan": {"is_current": True},
@@ -176,7 +176,7 @@ STEADY_NETWORK = {
 
 
 @pytest.mark.parametrize(
-    ("change", "steady"),
+    ("change", "is_current"),
     [
         ({}, True),
         ({"__aws_network_plan": {"is_current": False}}, False),
@@ -184,11 +184,12 @@ STEADY_NETWORK = {
         ({"__aws_network_group_plan": {"is_current": False}}, False),
     ],
 )
-def test_a_network_is_left_alone_where_all_its_parts_are_right(change: dict[str, Any], steady: bool) -> None:
-    assert Roles("settings", "aws_network", **STEADY_NETWORK | change).value("_aws_network_steady") is steady
+def test_a_network_has_no_pending_step_if_all_its_parts_are_current(change: dict[str, Any], is_current: bool) -> None:
+    role = Roles("settings", "aws_network", **CURRENT_NETWORK | change)
+    assert role.value("_aws_network_steps.values() is not any") is is_current
 
 
-def test_scaling_groups_take_the_network_that_this_run_has_listed() -> None:
+def test_scaling_groups_reuse_the_listed_network() -> None:
     seen = {"subnets": [{"id": "a", "cidr_block": "10.0.1.0/24"}], "security_groups": [{"id": "g", "group_name": "sg"}]}
     given = {"lambdafs_public_subnet_cidrs": ["10.0.1.0/24"], "lambdafs_security_group_name": "sg"}
     given["lambdafs_private_subnet_cidrs"] = []

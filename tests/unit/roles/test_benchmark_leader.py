@@ -1,4 +1,4 @@
-"""The program that works the menu of the benchmark utility's leader."""
+"""The program that drives the menu of the benchmark utility's leader."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ leader = load_program(PROGRAM)
 
 
 def run(tmp_path: Path, mode: str = "lambdafs", port: int = 0, **plan: Any) -> tuple[int, dict[str, Any]]:
-    """Let the program run the utility; returns its exit code and the outcome that it wrote."""
+    """Run the utility through the program; returns its exit code and the outcome that it wrote."""
     (tmp_path / "plan.json").write_text(json.dumps(plan_of(mode, port, **plan)), encoding="utf-8")
     files = [str(tmp_path / "plan.json"), str(tmp_path / "outcome.json")]
     code = subprocess.run([sys.executable, str(ROOT / PROGRAM), *files], check=False, timeout=60).returncode
@@ -69,7 +69,7 @@ def test_every_question_is_answered_and_the_throughput_is_read(tmp_path: Path, s
     assert found["started"] <= found["ended"]
 
 
-def test_latencies_are_asked_for_and_told_by_percentiles(tmp_path: Path) -> None:
+def test_latencies_are_requested_and_reported_as_percentiles(tmp_path: Path) -> None:
     code, found = run(tmp_path, saving=["-12", "all"], directory=str(tmp_path))
     assert (code, found["problems"], len(found["throughput"])) == (0, [], 3)
     assert found["latency_ms"] == {"count": 100, "mean": 50.5, "p50": 50.0, "p95": 95.0, "p99": 99.0}
@@ -101,13 +101,13 @@ def test_an_exception_is_a_failure_though_the_exit_code_is_0(tmp_path: Path) -> 
     assert "the leader printed no 'THROUGHPUT', expected a result" in found["problems"]
 
 
-def test_a_question_too_many_is_a_failure(tmp_path: Path) -> None:
+def test_an_unexpected_question_is_a_failure(tmp_path: Path) -> None:
     code, found = run(tmp_path, answers=["2"])
     assert code == 1
     assert found["problems"][0] == "the leader asks 'How many trials?', expected no further question"
 
 
-def test_a_leader_that_dies_is_told(tmp_path: Path) -> None:
+def test_a_leader_that_dies_is_reported(tmp_path: Path) -> None:
     code, found = run(tmp_path, "dies")
     assert (code, found["exit_code"]) == (1, 3)
     assert found["problems"] == [
@@ -139,7 +139,7 @@ def test_the_benchmark_begins_when_every_follower_is_connected(tmp_path: Path, p
     assert outcome(tmp_path)["throughput"] == [100.5, 200.5, 300.5]
 
 
-def test_followers_that_do_not_come_are_a_failure(tmp_path: Path, port: int) -> None:
+def test_followers_that_do_not_connect_are_a_failure(tmp_path: Path, port: int) -> None:
     code, found = run(tmp_path, port=port, followers=1, follower_seconds=1)
     assert (code, found["phase"]) == (1, "ended")
     assert found["problems"] == ["0 of 1 followers connected within 1 s, expected all of them"]
@@ -161,7 +161,7 @@ def test_a_lost_follower_is_a_failure(tmp_path: Path, port: int) -> None:
     assert found["problems"][0].endswith("Lost connection to follower at 10.0.0.2")
 
 
-def test_a_leader_that_waits_for_followers_that_are_gone_is_ended(tmp_path: Path, port: int) -> None:
+def test_a_leader_that_waits_for_lost_followers_is_terminated(tmp_path: Path, port: int) -> None:
     (tmp_path / "plan.json").write_text(json.dumps(plan_of("waits", port, followers=2)), encoding="utf-8")
     files = [str(tmp_path / "plan.json"), str(tmp_path / "outcome.json")]
     process = subprocess.Popen([sys.executable, str(ROOT / PROGRAM), *files])
@@ -179,7 +179,7 @@ def test_a_leader_that_waits_for_followers_that_are_gone_is_ended(tmp_path: Path
     ]
 
 
-def test_followers_that_the_leader_tells_of_are_counted() -> None:
+def test_followers_that_the_leader_reports_are_counted() -> None:
     dialogue = leader.Dialogue(17, [], "")
     dialogue.feed(
         "What would you like to do?\n> 00:11  INFO: [kryonet] FollowerConnection[null] connected: /10.0.0.9\n"
@@ -189,7 +189,7 @@ def test_followers_that_the_leader_tells_of_are_counted() -> None:
     assert (dialogue.waiting, dialogue.connected) == (True, 2)
 
 
-def test_output_may_come_in_any_pieces() -> None:
+def test_output_may_arrive_in_any_chunks() -> None:
     dialogue = leader.Dialogue(8, ["/"], "")
     assert dialogue.feed("What would you like to do?\n> ") == []
     assert dialogue.waiting
@@ -198,7 +198,7 @@ def test_output_may_come_in_any_pieces() -> None:
     assert [dialogue.feed(piece) for piece in pieces] == [[], [], [], ["/"], [], ["abort"]]
 
 
-def test_a_line_of_the_log_amid_the_menu_is_no_question() -> None:
+def test_a_log_line_inside_the_menu_is_not_a_question() -> None:
     dialogue = leader.Dialogue(17, ["2"], "")
     assert dialogue.feed("What would you like to do?\nDEBUG [Server] We now have 2 Followers connected.\n> ") == []
     assert (dialogue.waiting, dialogue.choose()) == (True, "17")
@@ -207,7 +207,7 @@ def test_a_line_of_the_log_amid_the_menu_is_no_question() -> None:
     assert (dialogue.leaving, dialogue.problems) == (True, [])
 
 
-def test_connections_are_counted_at_the_port_alone() -> None:
+def test_only_connections_to_the_port_are_counted() -> None:
     table = (
         "  sl  local_address rem_address   st\n"
         "   0: 0100007F:1F40 0100007F:C001 01 0\n"

@@ -13,7 +13,7 @@ from ansible.template import Templar, trust_as_template
 from tests.repository import ROOT
 
 ROLE = ROOT / "roles/benchmark"
-# What the inventory, the settings and the role driver_vm give
+# Variables from the inventory, the settings and the role driver_vm
 AROUND = {
     "inventory_hostname": "lambda-fs-client-driver",
     "private_ip_address": "10.0.0.1",
@@ -33,7 +33,7 @@ AROUND = {
 
 
 def trusted(value: Any) -> Any:
-    """A value of a file of the role; its texts are templates."""
+    """A value from a file of the role, with its strings trusted as templates."""
     if isinstance(value, dict):
         return {key: trusted(entry) for key, entry in value.items()}
     if isinstance(value, list):

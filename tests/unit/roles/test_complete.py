@@ -1,4 +1,4 @@
-"""A VM takes part in the installation as long as it lacks anything."""
+"""The installation skips a VM only if nothing is missing on it."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def test_ndb(programs: list[str], lacking: dict[str, Any], complete: bool) -> No
     assert role.value("_ndb_common_complete") is complete
 
 
-def test_a_new_vm_of_ndb_gets_the_version_of_the_cluster() -> None:
+def test_a_new_ndb_vm_gets_the_version_of_the_cluster() -> None:
     hostvars = {"new": {}, "manager": {"_ndb_common_server": NDB}}
     hosts = {"ndb_common_mgmd_hosts": ["manager"], "ndb_common_datanode_hosts": ["new"], "hostvars": hostvars}
     role = Roles("settings", "ndb_common", _ndb_common_server=NDB | {"package_version": ""}, **hosts)

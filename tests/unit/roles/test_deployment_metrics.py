@@ -1,4 +1,4 @@
-"""What Prometheus is told to ask, and that alerts and dashboard speak of what is asked."""
+"""Prometheus' scrape targets. Alerts and the dashboard use only metrics that are scraped."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def alerts(**given: Any) -> dict[str, str]:
     return {rule["alert"]: rule["expr"] for rule in group["rules"]}
 
 
-def test_every_server_is_asked() -> None:
+def test_every_server_is_scraped() -> None:
     jobs = {job["job_name"]: job["static_configs"] for job in rendered("prometheus.yml")["scrape_configs"]}
     assert {name: [entry["targets"] for entry in entries] for name, entries in jobs.items()} == {
         "vms": [["10.0.0.1:9100"], ["10.0.0.2:9100"], ["10.0.0.3:9100"]],
@@ -47,7 +47,7 @@ def test_a_deployment_without_a_database_has_no_job_for_it() -> None:
     assert [job["job_name"] for job in config["scrape_configs"]] == ["vms", "zookeeper"]
 
 
-def test_alerts_and_dashboard_name_metrics_that_the_database_is_asked_for() -> None:
+def test_alerts_and_dashboard_use_metrics_that_the_sql_exporter_queries() -> None:
     (job,) = rendered("sql-exporter.yml")["jobs"]
     asked = {f"sql_{query['name']}": {*query.get("labels", []), *query["values"]} for query in job["queries"]}
     panels = json.loads((ROOT / "roles" / ROLE / "files/dashboard.json").read_text(encoding="utf-8"))["panels"]
@@ -66,6 +66,6 @@ def test_alerts_and_dashboard_name_metrics_that_the_database_is_asked_for() -> N
         ({"lambdafs_ndb_replicas": 1}, "NodeGroupWithOneNode"),
     ],
 )
-def test_alerts_that_nobody_could_heed_are_left_out(given: dict[str, Any], absent: str) -> None:
+def test_alerts_that_cannot_apply_are_omitted(given: dict[str, Any], absent: str) -> None:
     assert absent not in alerts(**given)
     assert absent in alerts(deployment_metrics_backup_hours=24, lambdafs_ndb_replicas=2)

@@ -86,7 +86,7 @@ def test_a_login_shell_finds_hadoop_and_java(tmp_path: Path) -> None:
     assert classes.split(":")[:3] == [conf, f"{home}/share/hadoop/common/lib/*", f"{home}/share/hadoop/common/*"]
 
 
-def test_ssh_reaches_the_other_vms_by_the_deployments_key(tmp_path: Path) -> None:
+def test_ssh_uses_the_deployment_key_for_the_other_vms(tmp_path: Path) -> None:
     path = tmp_path / "config"
     path.write_text(roles().render("driver_vm", "ssh_config.j2"), encoding="utf-8")
     shown = {
@@ -121,7 +121,7 @@ def test_an_address_that_is_not_known_gives_no_endpoint() -> None:
     assert roles(driver_vm_openwhisk_api_host="").value("_driver_vm_facts.endpoint") == ""
 
 
-def test_an_archive_has_a_directory_by_its_checksum() -> None:
+def test_an_archive_directory_is_named_after_its_checksum() -> None:
     made = roles(driver_vm_lambdafs_archive="/a.tar.gz", driver_vm_lambdafs_archive_checksum=CHECKSUM)
     assert made.value("_driver_vm_plan.links") == {"/opt/hadoop-lambdafs": "/opt/hadoop-lambdafs-0123456789ab"}
     assert made.value("_driver_vm_plan.missing_archives") == []
@@ -138,7 +138,7 @@ def test_an_archive_has_a_directory_by_its_checksum() -> None:
         ("driver", "hopsfs", []),
     ],
 )
-def test_programs_go_where_they_are_used(host: str, system: str, programs: list[str]) -> None:
+def test_binaries_are_installed_only_where_they_are_used(host: str, system: str, programs: list[str]) -> None:
     made = roles(host, system, driver_vm_kubectl="/kubectl", driver_vm_basic_test_archive="/BasicTest.jar")
     assert [item["setting"] for item in made.value("_driver_vm_plan.single_files")] == programs
 
@@ -147,7 +147,7 @@ def test_programs_go_where_they_are_used(host: str, system: str, programs: list[
     ("service", "own_clock", "runs"),
     [("", True, True), ("chrony.service", True, True), ("ntp.service", True, False), ("", False, False)],
 )
-def test_a_time_service_that_runs_is_left_alone(service: str, own_clock: bool, runs: bool) -> None:
+def test_a_running_time_service_is_unchanged(service: str, own_clock: bool, runs: bool) -> None:
     made = roles(_driver_vm_found={**FOUND, "time_service": service, "own_clock": own_clock})
     assert made.value("__driver_vm_runs_chrony") is runs
 
@@ -187,7 +187,7 @@ def test_a_namenode_runs_in_the_foreground_of_its_unit() -> None:
     assert settings["RuntimeDirectoryMode"] == ["0700"]
 
 
-def test_a_namenodes_unit_has_javas_options_and_tells_its_versions() -> None:
+def test_a_namenode_unit_has_the_jvm_options_and_records_its_versions() -> None:
     settings = unit(
         hopsfs_namenode_heap_mb=4096,
         hopsfs_namenode_jvm_options=["-XX:+UseG1GC"],
@@ -198,14 +198,14 @@ def test_a_namenodes_unit_has_javas_options_and_tells_its_versions() -> None:
     assert settings["X-Versions"] == ["/opt/hadoop-hopsfs-0123456789ab"]
 
 
-def test_options_of_the_jvm_reach_it_as_they_were_written() -> None:
+def test_jvm_options_are_passed_verbatim() -> None:
     given = '-XX:OnError="gcore %p" -Dpath=C:\\tmp'
     settings = unit(hopsfs_namenode_jvm_options=[given])
     [found] = [value for value in settings["Environment"] if "HDFS_NAMENODE_OPTS" in value]
     assert found == '"HDFS_NAMENODE_OPTS=-XX:MaxRAMFraction=2 -XX:OnError=\\"gcore %%p\\" -Dpath=C:\\\\tmp"'
 
 
-def test_hadoop_s_own_programs_get_class_path_and_libraries() -> None:
+def test_hadoop_scripts_get_the_class_path_and_library_path() -> None:
     given = unit(
         driver_vm_class_path=["/srv/ndb/*"],
         driver_vm_library_path=["/srv/native"],
@@ -227,7 +227,7 @@ def test_hadoop_s_own_programs_get_class_path_and_libraries() -> None:
         ({"driver_vm_system": "hopsfs"}, True),
     ],
 )
-def test_a_vm_that_has_all_is_looked_at_again_for_other_settings(given: dict[str, str], looks: bool) -> None:
+def test_a_fully_installed_vm_is_inspected_again_if_settings_change(given: dict[str, str], looks: bool) -> None:
     made = roles(driver_vm_lambdafs_archive="/a.tar.gz", driver_vm_lambdafs_archive_checksum=CHECKSUM)
     has_all = {"installed": True, "java_installed": True, "missing_packages": []}
     asked = {**made.value("__driver_vm_query"), "units": {}}
@@ -239,7 +239,7 @@ def test_a_vm_that_has_all_is_looked_at_again_for_other_settings(given: dict[str
 
 @pytest.mark.parametrize(("host", "lists"), [("driver", True), ("client", False)])
 def test_no_client_lists_all_others(tmp_path: Path, host: str, lists: bool) -> None:
-    """With 200 clients that would be 40,000 looks at a host's variables."""
+    """With 200 clients that would be 40,000 lookups in hostvars."""
     peers = trust_as_template("{{ lookup('ansible.builtin.pipe', 'touch " + f"{tmp_path}/listed" + "') or [] }}")
     roles(host, __driver_vm_peers=peers).value("__driver_vm_all_files | length")
     assert (tmp_path / "listed").exists() is lists

@@ -1,4 +1,4 @@
-"""What the role file_system makes of inventory and settings."""
+"""The values that the role file_system derives from the inventory and the settings."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def test_a_database_is_shared_when_both_systems_exist_or_are_about_to(
     assert role(groups, **given).value("__file_system_shared_with") == other
 
 
-def test_namenodes_are_told_the_addresses_of_the_inventory() -> None:
+def test_namenodes_get_the_addresses_from_the_inventory() -> None:
     facts = role().value("__file_system_facts")
     assert facts["zookeeper"] == ["10.0.4.113:2181", "10.0.8.233:2181"]
     assert facts["endpoint"] == "https://elb.example/api/v1/web/whisk.system/default/namenode"
@@ -61,7 +61,7 @@ def test_namenodes_are_told_the_addresses_of_the_inventory() -> None:
     assert (facts["deployments"], facts["own_address"]) == (20, "10.0.1.1")
 
 
-def test_the_endpoint_is_left_alone_while_the_api_is_unknown() -> None:
+def test_the_endpoint_is_unchanged_while_the_api_is_unknown() -> None:
     assert role(hostvars={**HOSTS, "localhost": {}}).value("__file_system_facts.endpoint") == ""
 
 
@@ -82,7 +82,7 @@ def test_the_namenodes_of_hopsfs_are_those_of_the_scaling_group() -> None:
     ("given", "databases"),
     [({}, ["vanilla_hopsfs"]), ({"lambdafs_hopsfs_database": "hopsfs"}, ["vanilla_hopsfs", "hopsfs"])],
 )
-def test_each_database_is_made_once_and_the_account_may_use_it(given: dict[str, Any], databases: list[str]) -> None:
+def test_each_database_is_created_once_and_the_account_may_use_it(given: dict[str, Any], databases: list[str]) -> None:
     sql = Roles("settings", "ndb_sql", lambdafs_cluster_name="c", **given)
     assert sql.value("_ndb_sql_databases") == databases
     privileges = sql.value("__ndb_sql_account_privileges")

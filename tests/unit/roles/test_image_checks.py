@@ -1,4 +1,4 @@
-"""AMIs that cannot have the packages are refused before VMs are made of them."""
+"""AMIs without the required packages are rejected before instances are launched from them."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def passes(role: str, **images: dict[str, str]) -> bool:
         ("zookeeper of the company", True),
     ],
 )
-def test_ubuntu_2204_has_no_zookeeper_that_serves(name: str, passed: bool) -> None:
+def test_the_zookeeper_of_ubuntu_2204_is_too_old(name: str, passed: bool) -> None:
     assert passes("zookeeper", zookeeper={"name": name, "architecture": "amd64"}) is passed
 
 

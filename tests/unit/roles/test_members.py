@@ -58,7 +58,7 @@ FILE_SYSTEMS = {"driver_lambdafs": ["driver"], "client_hopsfs": ["client"], "nam
         ),
     ],
 )
-def test_plays_leave_out_what_has_no_part_in_the_deployment(
+def test_plays_skip_hosts_that_are_not_part_of_the_deployment(
     settings: dict[str, Any], left_out: list[str], without_sql_node: list[str]
 ) -> None:
     indexes = {name: {"lambdafs_index": name[-1]} for names in VMS.values() for name in names}

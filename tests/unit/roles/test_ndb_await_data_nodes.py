@@ -1,4 +1,4 @@
-"""What keeps the management server while data nodes stop: how it tells a stop of all from one of its VM alone."""
+"""The script that delays a management server's stop distinguishes a full shutdown from that of its own VM."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ BOTH = {3: "started", 4: "started"}
 
 @pytest.fixture
 def program(monkeypatch: pytest.MonkeyPatch) -> ModuleType:
-    """The program, which finds its library beside itself on a VM."""
+    """The script, which on a VM imports its library from its own directory."""
     monkeypatch.setitem(sys.modules, "ndb_management", ndb_management)
     return load_program("roles/ndb_mgmd/files/ndb_await_data_nodes.py")
 
@@ -26,7 +26,7 @@ def program(monkeypatch: pytest.MonkeyPatch) -> ModuleType:
     [
         ([{}], "no data node takes part in the cluster any more", 1),
         ([BOTH, BOTH, {3: "shutting_down", 4: "started"}, {4: "started"}, {}], "no data node takes part", 5),
-        # A checkpoint takes its time
+        # A checkpoint is slow
         ([BOTH, *[{3: "shutting_down", 4: "shutting_down"}] * 8, {}], "no data node takes part", 10),
         ([BOTH] * 9, "data nodes 3, 4 go on", 4),
         # Of two groups' nodes one stops with this VM
@@ -43,21 +43,21 @@ def test_it_waits_for_data_nodes_that_stop(
     said: str,
     looks: int,
 ) -> None:
-    """Ten seconds pass between two looks."""
+    """Ten seconds pass between two polls."""
     told = iter(seen)
     clock = iter(range(0, 1000, 10))
     count = 0
 
-    def look() -> Mapping[int, str] | None:
+    def poll() -> Mapping[int, str] | None:
         nonlocal count
         count += 1
         return next(told)
 
     monkeypatch.setattr(program, "monotonic", lambda: next(clock))
     monkeypatch.setattr(program, "_BETWEEN_LOOKS", 0)
-    assert program.wait(look, 30, 200).startswith(said)
+    assert program.wait(poll, 30, 200).startswith(said)
     assert count == looks
 
 
-def test_nobody_is_waited_for_without_a_management_server(program: ModuleType) -> None:
+def test_it_does_not_wait_without_a_management_server(program: ModuleType) -> None:
     assert program.committing(ndb_management.Address("127.0.0.1", 1)) == {}

@@ -1,4 +1,4 @@
-"""What ndb_common reads of MySQL's repository: its key, as GnuPG lists it, and its release file."""
+"""How ndb_common parses MySQL's repository: its key, as GnuPG lists it, and its release file."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ Description: x
     ],
     ids=["valid", "unknown trust", "expired", "revoked", "another", "no key"],
 )
-def test_a_key_is_good_until_it_expires(listed: str, good: bool) -> None:
+def test_a_key_is_valid_until_it_expires(listed: str, good: bool) -> None:
     found = Roles("settings", "ndb_common", listed=listed)
     assert found.value("listed is search(__ndb_common_valid_key, multiline=true)") is good
 
@@ -42,7 +42,9 @@ def test_a_key_is_good_until_it_expires(listed: str, good: bool) -> None:
     ("architecture", "content", "missing"),
     [("amd64", RELEASE, []), ("arm64", RELEASE, ["arm64"]), ("amd64", "Not found", ["amd64", "mysql-cluster-8.4-lts"])],
 )
-def test_the_release_file_tells_what_there_is(architecture: str, content: str, missing: list[str]) -> None:
+def test_the_release_file_lists_architectures_and_components(
+    architecture: str, content: str, missing: list[str]
+) -> None:
     tasks = DataLoader().load_from_file(str(ROOT / "roles/ndb_common/tasks/repository.yml"), trusted_as_template=True)
     seen = {"_ndb_common_server": {"architecture": architecture}, "__ndb_common_release": {"content": content}}
     found = Roles("settings", "ndb_common", **seen, **tasks[1]["vars"])

@@ -1,4 +1,4 @@
-"""What the role ndb_mgmd makes of its servers and settings."""
+"""The values that the role ndb_mgmd derives from its servers and settings."""
 
 from __future__ import annotations
 
@@ -12,8 +12,13 @@ from tests.unit.roles.role_templates import Roles
 
 def server(**unit: Any) -> dict[str, Any]:
     """The state of a management server's host."""
-    found = {"loaded": True, "running": True, "restart_reasons": [], **unit}
-    return {"_ndb_common_server": {"method": "archive", "units": {"ndb-mgmd.service": found}}}
+    found = {"loaded": True, "running": True, "settled": True, "restart_reasons": [], **unit}
+    return {
+        "_ndb_common_server": {
+            "method": "archive",
+            "units": {"ndb-mgmd.service": found, "ndb-mgmd-shutdown.service": found},
+        }
+    }
 
 
 def role(**given: Any) -> Roles:
@@ -24,7 +29,7 @@ def test_servers_with_a_changed_unit_are_restarted_in_their_order() -> None:
     changed = {"restart_reasons": ["ndb-mgmd.service changed"]}
     hosts = {"m0": server(**changed), "m1": server(), "m2": server(**changed)}
     found = role(hostvars=hosts, ansible_play_hosts=["m0", "m1", "m2"])
-    assert found.value("__ndb_mgmd_plan.pending") == ["m0", "m2"]
+    assert found.value("__ndb_mgmd_steps.restart") == ["m0", "m2"]
 
 
 @pytest.mark.parametrize(
@@ -48,20 +53,20 @@ def test_the_inventory_alone_decides_which_binaries_the_host_needs(sql_hosts: li
     assert role(groups=groups, hostvars=hostvars, inventory_hostname="m0").value("__ndb_mgmd_programs") == programs
 
 
-def test_data_nodes_with_data_are_those_that_said_so() -> None:
+def test_only_data_nodes_that_reported_data_count_as_having_data() -> None:
     assert role().value("__ndb_mgmd_data_node_ids") == []
     answers = [{"item": {"id": 3}, "has_data": True}, {"item": {"id": 4}, "has_data": False}, {"item": {"id": 5}}]
     assert role(__ndb_mgmd_data={"results": answers}).value("__ndb_mgmd_data_node_ids") == [3]
 
 
-def test_the_kept_configuration_is_read_where_there_is_one(tmp_path: Path) -> None:
+def test_the_saved_configuration_is_read_if_it_exists(tmp_path: Path) -> None:
     kept = role(lambdafs_state_dir=str(tmp_path))
     assert kept.value("__ndb_mgmd_saved_config") == ""
     (tmp_path / "ndb_config.ini").write_text("[ndbd default]\nNoOfReplicas=2\n", encoding="utf-8")
     assert kept.value("__ndb_mgmd_saved_config") == "[ndbd default]\nNoOfReplicas=2\n"
 
 
-def test_the_server_is_kept_by_a_unit_that_stops_before_it() -> None:
+def test_the_shutdown_unit_stops_before_the_server() -> None:
     text = role(__ndb_mgmd_own_address="10.0.6.227:1186").render("ndb_mgmd", "ndb-mgmd-shutdown.service.j2")
     assert "\nAfter=network-online.target ndb-mgmd.service\n" in text
     assert "/usr/local/lib/lambdafs/ndb_await_data_nodes.py --manager=10.0.6.227:1186 --seconds=150\n" in text

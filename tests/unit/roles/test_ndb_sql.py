@@ -17,7 +17,7 @@ def test_the_server_may_use_its_directories() -> None:
     ]
 
 
-def test_paths_of_further_settings_are_allowed() -> None:
+def test_paths_of_extra_settings_are_allowed() -> None:
     tls = {f"ndb_sql_tls_{name}": f"/etc/ssl/{name}.pem" for name in ("ca", "certificate", "key")}
     found = rules(ndb_sql_extra_settings={"log_error": "/data/log/mysql.err", "port": 3307, "sql_mode": "ANSI"}, **tls)
     assert found[3:] == [

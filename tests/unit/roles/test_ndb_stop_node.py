@@ -1,4 +1,4 @@
-"""The ExecStop of a data node: what it makes of the management servers' words."""
+"""The ExecStop of a data node: how it reacts to the management servers' responses."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ MANAGER = ndb_management.Address("10.0.6.227")
 
 @pytest.fixture
 def stopper(monkeypatch: pytest.MonkeyPatch) -> ModuleType:
-    """The program, which finds its library beside itself on a VM."""
+    """The script, which on a VM imports its library from its own directory."""
     monkeypatch.setitem(sys.modules, "ndb_management", ndb_management)
     return load_program("roles/ndb_datanode/files/ndb_stop_node.py")
 
 
 class Process:
-    """Ends when the node was asked to stop."""
+    """Exits once the node's stop was requested."""
 
     def __init__(self) -> None:
         self.asked = 0
@@ -35,7 +35,7 @@ class Process:
 def stop(
     stopper: ModuleType, monkeypatch: pytest.MonkeyPatch, states: Sequence[str], seconds: Sequence[float]
 ) -> tuple[str, int]:
-    """Stop node 3, whose state a management server tells in turn ("" when none answers); `seconds` is the clock."""
+    """Stop node 3, with a sequence of reported states ("" if no management server responds); `seconds` is the clock."""
     process = Process()
     told: Iterator[str] = iter(states)
     clock = iter(seconds)
@@ -53,22 +53,20 @@ def stop(
     return stopper.stop(process, [MANAGER], 3, 15, 300), process.asked
 
 
-def test_a_node_without_contact_is_asked_for_again(stopper: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_node_without_contact_is_queried_again(stopper: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
     found = stop(stopper, monkeypatch, ["no_contact", "", "unknown", "started"], [0, 0, 1, 2, 3, 4, 5, 6, 7])
     assert found == ("node 3 has stopped", 1)
 
 
-def test_a_node_without_contact_is_given_up_after_the_managers_time(
-    stopper: ModuleType, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_waiting_for_a_node_without_contact_times_out(stopper: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
     found = stop(stopper, monkeypatch, ["no_contact", "no_contact"], [0, 0, 1, 1, 16])
     assert found == ("no management server has contact with node 3 within 15 s", 0)
 
 
-def test_silence_is_given_up_after_the_managers_time(stopper: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_waiting_for_a_management_server_times_out(stopper: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
     assert stop(stopper, monkeypatch, [""], [0, 0, 16]) == ("no management server answers within 15 s", 0)
 
 
-def test_a_node_that_starts_holds_nothing(stopper: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_starting_node_is_left_to_systemd(stopper: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
     text, asked = stop(stopper, monkeypatch, ["starting"], [0, 0, 1])
     assert (text, asked) == ("node 3 is starting and holds nothing that a signal could lose", 0)

@@ -10,7 +10,7 @@ from tests.repository import ROOT
 
 SETTINGS = ROOT / "roles/settings/files/needrestart/lambdafs.conf"
 UNITS = sorted(path.name.removesuffix(".j2") for path in ROOT.glob("roles/*/templates/*.service.j2"))
-# Nobody misses these while they restart
+# A restart of these causes no downtime
 UNIMPORTANT = ["zookeeper-exporter.service"]
 
 

@@ -1,4 +1,4 @@
-"""The policy for operators names every call that the collection makes, and nothing that nobody needs."""
+"""The policy for operators names every call that the collection makes, and no others."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ LONGEST = policies(
 )
 SERVICES = ("autoscaling", "ec2", "eks", "elb", "freetier", "iam", "kms", "logs", "pricing", "service-quotas", "ssm")
 OWN = ("aws", "eks", "scaling", "state")
-# What AWS asks for besides the call itself: to tag what is made, and to act in the caller's name
+# Permissions that AWS requires besides the call: tagging new resources, and acting on the caller's behalf
 IN_PASSING = {
     "autoscaling:CreateOrUpdateTags",
     "iam:CreateServiceLinkedRole",
@@ -94,7 +94,7 @@ def test_every_call_of_the_collection_is_in_the_policy() -> None:
     assert missing == ONLY_TO_PURGE_TAGS
 
 
-def test_every_right_is_of_a_call_that_somebody_makes() -> None:
+def test_every_permission_belongs_to_a_call_that_is_made() -> None:
     amazon = files("ansible_collections.amazon.aws.plugins")
     theirs = [path for folder in ("modules", "module_utils") for path in (amazon / folder).iterdir()]
     called = words([*own_sources(), *(path for path in theirs if path.name.endswith(".py"))])
@@ -117,7 +117,7 @@ def test_the_shipped_files_are_those_of_the_default_settings(name: str, file: st
 @pytest.mark.parametrize(
     "action", ["iam:CreateUser", "iam:PutRolePolicy", "ec2:RebootInstances", "eks:CreateFargateProfile"]
 )
-def test_what_is_not_needed_is_not_given(action: str) -> None:
+def test_unneeded_permissions_are_not_granted(action: str) -> None:
     assert not is_allowed(action)
 
 
@@ -264,6 +264,6 @@ def test_a_backup_bucket_as_people_type_it(location: str, objects: str) -> None:
         ({"backup_location": "s3://bucket/*"}, "backup_location"),
     ],
 )
-def test_a_value_that_would_widen_the_policy_is_refused(given: dict[str, str], setting: str) -> None:
+def test_a_value_that_would_widen_the_policy_is_rejected(given: dict[str, str], setting: str) -> None:
     with pytest.raises(ValueError, match=f"{setting} is"):
         policies(SETTINGS | given)

@@ -1,4 +1,4 @@
-"""What the role renew finds due."""
+"""Which secrets the role renew rotates."""
 
 from __future__ import annotations
 
@@ -64,13 +64,13 @@ def found(roles: Roles) -> tuple[list[str], list[str]]:
         ({"ends_in": 1, "_eks_openwhisk_certificate_info": {"skipped": True}}, [], []),
     ],
 )
-def test_what_is_due_and_not_the_operators_own_is_made_once(
+def test_a_due_secret_is_generated_once_unless_the_user_supplied_it(
     tmp_path: Path, given: dict[str, Any], begun: list[str], made: list[str]
 ) -> None:
     assert found(role(tmp_path, **given)) == (begun, made)
 
 
-def test_a_certificate_and_a_key_that_not_all_have_yet_are_given_and_not_made_again(tmp_path: Path) -> None:
+def test_a_partly_distributed_certificate_or_key_is_not_generated_again(tmp_path: Path) -> None:
     (tmp_path / "openwhisk").mkdir()
     certificate, earlier = tmp_path / "openwhisk/tls.crt", tmp_path / "openwhisk/tls.crt.earlier"
     public, earlier_public = tmp_path / "vm_ssh_key.pub", tmp_path / "vm_ssh_key.earlier"
@@ -88,7 +88,7 @@ def test_a_certificate_and_a_key_that_not_all_have_yet_are_given_and_not_made_ag
     assert found(role(tmp_path)) == ([], [])
 
 
-def test_a_line_for_each_says_how_it_is(tmp_path: Path) -> None:
+def test_the_report_has_a_line_for_each_secret(tmp_path: Path) -> None:
     roles = role(tmp_path, account={"age_days": 400}, lambdafs_ndb_password="x")  # noqa: S106 - of a test
     lines = roles.value("__renew_plan.lines")
     assert lines[0].startswith("OpenWhisk API certificate expires on 20")
@@ -120,12 +120,12 @@ def test_only_existing_generated_secrets_are_rotated(tmp_path: Path, given: dict
     assert problem in reported
 
 
-def run_part(folder: Path, role: str, name: str, *options: str) -> str:
-    """What Ansible prints when a certificate or a key is made, or renewed, in a folder."""
-    (folder / "play.yml").write_text(PLAYBOOK, encoding="utf-8")
-    given = {"lambdafs_state_dir": str(folder), "eks_openwhisk_iam_certificate": False, "role": role, "part": name}
+def run_part(directory: Path, role: str, name: str, *options: str) -> str:
+    """Ansible's output when a certificate or key is generated or rotated in a directory."""
+    (directory / "play.yml").write_text(PLAYBOOK, encoding="utf-8")
+    given = {"lambdafs_state_dir": str(directory), "eks_openwhisk_iam_certificate": False, "role": role, "part": name}
     done = subprocess.run(
-        ["ansible-playbook", "-i", "other,", folder / "play.yml", "-e", json.dumps(given), *options],
+        ["ansible-playbook", "-i", "other,", directory / "play.yml", "-e", json.dumps(given), *options],
         cwd=ROOT,
         env={**os.environ, "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg")},
         check=False,
@@ -136,22 +136,22 @@ def run_part(folder: Path, role: str, name: str, *options: str) -> str:
     return done.stdout
 
 
-def test_clients_take_either_certificate_during_a_renewal(tmp_path: Path) -> None:
-    folder = tmp_path / "openwhisk"
-    folder.mkdir()
+def test_clients_trust_both_certificates_during_a_rotation(tmp_path: Path) -> None:
+    directory = tmp_path / "openwhisk"
+    directory.mkdir()
     run_part(tmp_path, "eks_openwhisk", "certificate.yml")
-    shutil.copy(folder / "tls.key", folder / "old.key")
+    shutil.copy(directory / "tls.key", directory / "old.key")
     run_part(tmp_path, "eks_openwhisk", "renew_certificate.yml")
     assert "changed=0" in run_part(tmp_path, "eks_openwhisk", "certificate.yml")
     pairs = [("tls.crt", "tls.key"), ("tls.crt.earlier", "old.key")]
-    both = "".join((folder / certificate).read_text(encoding="ascii") for certificate, _key in pairs)
+    both = "".join((directory / certificate).read_text(encoding="ascii") for certificate, _key in pairs)
     for certificate, key in pairs:
         server = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        server.load_cert_chain(folder / certificate, folder / key)
+        server.load_cert_chain(directory / certificate, directory / key)
         shake_hands(server, client_context(cadata=both), "owdev-nginx")
 
 
-def test_one_key_pair_is_made_once_and_replaced_by_a_renewal_alone(tmp_path: Path) -> None:
+def test_the_key_pair_is_generated_once_and_replaced_only_by_a_rotation(tmp_path: Path) -> None:
     state = tmp_path / "state"
     assert "failed=0" in run_part(
         state.parent, "driver_vm", "create_key.yml", "--check", "-e", f"lambdafs_state_dir={state}"

@@ -1,4 +1,4 @@
-"""The sizes of a deployment: what settings have that nobody set, and that each one that is set wins."""
+"""The size of a deployment provides defaults, and explicit settings take precedence."""
 
 from __future__ import annotations
 
@@ -44,16 +44,16 @@ def costs(region: str = "us-east-1", **given: Any) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("name", FOLLOWS)
-def test_what_follows_the_size(name: str) -> None:
+def test_defaults_follow_the_size(name: str) -> None:
     assert (settings().value(name), settings(lambdafs_size="trial").value(name)) == FOLLOWS[name]
 
 
 @pytest.mark.parametrize("name", FOLLOWS)
-def test_a_setting_of_its_own_wins(name: str) -> None:
+def test_an_explicit_setting_takes_precedence(name: str) -> None:
     assert settings(**{"lambdafs_size": "trial", name: 7}).value(name) == 7
 
 
-def test_a_setting_of_upstream_wins() -> None:
+def test_an_upstream_setting_takes_precedence() -> None:
     given = {theirs: 7 for theirs, ours in UPSTREAM.items() if ours in FOLLOWS}
     assert len(given) == 4
     found = settings(lambdafs_size="trial", **given)
@@ -74,7 +74,7 @@ def test_costs_follow_the_settings() -> None:
     assert clients == pytest.approx(2 * (1.008 + 0.005 + 64 * 0.08 / 730), abs=0.001)
 
 
-def test_a_scaling_group_without_a_number_keeps_what_it_has() -> None:
+def test_a_scaling_group_without_a_count_keeps_its_size() -> None:
     def clients(count: object) -> int:
         roles = Roles("settings", "preflight", preflight_images={}, groups={"client_lambdafs": ["a", "b"]})
         roles.variables["lambdafs_client_count"] = count

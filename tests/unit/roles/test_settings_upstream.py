@@ -1,4 +1,4 @@
-"""Upstream's config_aws.yaml and config_eks.yaml are understood name by name, whoever saved them."""
+"""Upstream's config_aws.yaml and config_eks.yaml are mapped name by name, in any encoding of the file."""
 
 from __future__ import annotations
 
@@ -82,7 +82,7 @@ def as_sample(values: dict[str, Any]) -> bytes:
 
 
 def as_saved_on_windows(values: dict[str, Any]) -> bytes:
-    """The same with a mark, line ends of Windows, tabs, and each value as text."""
+    """The same with a byte order mark, CRLF line endings, tabs, and each value as a string."""
     return "".join(f'{name}:\t"{value}"\t\r\n' for name, value in values.items()).encode("utf-8-sig")
 
 
@@ -131,7 +131,7 @@ def test_our_own_settings_win_and_names_without_one_are_listed_once(tmp_path: Pa
     assert sorted(listed) == sorted(WITHOUT_SETTING)
 
 
-def test_a_driver_that_is_not_to_be_made_stays_where_it_is_there() -> None:
+def test_an_existing_driver_stays_if_its_creation_is_disabled() -> None:
     """Upstream's files say so from the second run on; a count of 0 terminates VMs."""
     settings = Roles(
         "settings", create_hops_fs_client_vm="False", groups={"driver_hopsfs": ["hops-fs-client-driver-0"]}
@@ -140,7 +140,7 @@ def test_a_driver_that_is_not_to_be_made_stays_where_it_is_there() -> None:
 
 
 @pytest.mark.parametrize(("given", "shrink"), [({}, "free"), ({"create_hops_fs_client_vm": False}, "confirmed")])
-def test_a_stopped_driver_goes_only_where_that_is_confirmed(given: dict[str, Any], shrink: str) -> None:
+def test_a_stopped_driver_is_terminated_only_with_confirmation(given: dict[str, Any], shrink: str) -> None:
     compute = Roles("settings", "aws_compute", groups={}, **given)
     assert compute.value("(__lambdafs_vm_tiers | last).shrink") == shrink
 

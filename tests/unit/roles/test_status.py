@@ -53,11 +53,11 @@ def test_a_relative_path_begins_at_the_working_directory(folder: Path, path: str
     assert folder.stat().st_mode & 0o777 == 0o755
 
 
-def test_a_directory_is_refused_by_name(folder: Path) -> None:
+def test_a_directory_is_rejected_by_name(folder: Path) -> None:
     assert ". is a directory, expected a file" in " ".join(write(folder, ".", succeeds=False).split())
 
 
-def test_servers_are_asked_although_not_all_host_keys_were_learnt(tmp_path: Path) -> None:
+def test_servers_are_queried_although_some_host_keys_are_unknown(tmp_path: Path) -> None:
     inventory = tmp_path / "hosts"
     no_way = "ansible_ssh_common_args='-o ProxyCommand=false'"
     inventory.write_text(f"[zookeeper]\nserver {no_way}\n", encoding="ascii")

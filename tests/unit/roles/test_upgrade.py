@@ -1,4 +1,4 @@
-"""What the role upgrade makes of the programs that run."""
+"""The report that the role upgrade derives from the running binaries."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def zookeeper(name: str, home: str) -> dict[str, Any]:
 
 
 def ndb(name: str, **units: str) -> dict[str, Any]:
-    """A VM of NDB with programs that run from these directories."""
+    """An NDB VM with binaries that run from these directories."""
     server = {
         "base_dir": NEW,
         "paths": {program: f"{NEW}/bin/{program}" for program in units},
@@ -44,7 +44,7 @@ def role(*vms: dict[str, Any], **given: Any) -> Roles:
     return Roles("upgrade", groups=groups, hostvars=found, **given)
 
 
-def test_each_tier_says_from_what_to_what_it_goes() -> None:
+def test_each_tier_reports_its_current_and_target_version() -> None:
     cluster = {"_ndb_sql_cluster": {"nodes": [{"version": "8.4.7"}, {"version": "8.4.6"}, {"version": ""}]}}
     vms = [zookeeper("zk0", NEW), ndb("mgm0", ndb_mgmd=NEW, mysqld=OLD) | cluster, ndb("data0", ndbmtd=OLD)]
     assert role(*vms).value("__upgrade_plan.lines") == [
@@ -115,11 +115,11 @@ RESUMING = "; resuming an interrupted upgrade"
         ),
     ],
 )
-def test_openwhisk_says_from_which_chart_to_which_it_goes(found: dict[str, Any], line: str) -> None:
+def test_openwhisk_reports_its_current_and_target_chart(found: dict[str, Any], line: str) -> None:
     roles = role(**found)
     assert roles.value("__upgrade_plan.lines") == [line]
     assert roles.value("__upgrade_plan.starting") == []
 
 
-def test_a_tier_that_was_left_out_is_not_spoken_of() -> None:
+def test_a_skipped_tier_is_not_reported() -> None:
     assert role({"inventory_hostname": "zk0"}, {"inventory_hostname": "data0"}).value("__upgrade_plan.lines") == []

@@ -1,6 +1,6 @@
-"""Behaves at its menu as the benchmark utility's leader does, line by line; a program of its own.
+"""A standalone fake of the menu of the benchmark utility's leader.
 
-It says nothing after a question until it is answered, echoes no answer, returns to the menu after an exception, and
+It prints nothing after a question until it is answered, echoes no answer, returns to the menu after an exception, and
 waits for a follower as long as its first argument says, asking whether to stop waiting. That may also be the name of a
 system: the utility has a branch for each.
 """

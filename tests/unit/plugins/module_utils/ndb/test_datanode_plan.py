@@ -9,9 +9,9 @@ IDS = [3, 4, 5, 6]
 NODES = [{"id": number, "name": name} for number, name in zip(IDS, "abcd", strict=True)]
 
 
-def host(has_data=True, known=IDS, **facts):
-    units = {"ndb-datanode.service": {"settled": True, "restart_reasons": []}}
-    return {"_ndb_common_server": {"units": units, "data_node": {"has_data": has_data, "known_ids": known}}, **facts}
+def host(has_data=True, known=IDS, restart_reasons=()):
+    units = {"ndb-datanode.service": {"settled": True, "restart_reasons": restart_reasons}}
+    return {"state": {"units": units, "data_node": {"has_data": has_data, "known_ids": known}}, "unit_written": None}
 
 
 def plan(hosts, started=(), recorded=IDS, outdated=(), replicas=2):
@@ -19,9 +19,8 @@ def plan(hosts, started=(), recorded=IDS, outdated=(), replicas=2):
         "nodes": [{"id": number, "kind": "datanode", "state": "started"} for number in started],
         "outdated_ids": outdated,
         "newcomer_ids": [],
-        "node_groups": {"0": [3, 4], "1": [5, 6]},
     }
-    return datanode_plan(NODES, list(hosts), hosts, cluster, [{"known_ids": recorded}], replicas, "/data")
+    return datanode_plan(NODES, hosts, cluster, [{"known_ids": recorded}], replicas, "/data")
 
 
 def test_a_first_start_has_no_new_nodes_and_depends_on_every_host():
@@ -53,11 +52,10 @@ def test_a_host_outside_the_play_may_hold_the_only_copy():
 
 
 def test_there_is_no_plan_for_a_host_that_was_not_inspected():
-    with pytest.raises(KeyError):
-        plan({"a": host(), "b": {}})
+    with pytest.raises(TypeError):
+        plan({"a": host(), "b": {"state": None, "unit_written": None}})
 
 
-def test_changed_and_outdated_nodes_of_the_play_restart_one_per_node_group():
-    hosts = {name: host(__ndb_datanode_restart_pending=name != "b") for name in "abc"}
-    assert plan(hosts, IDS, outdated=[4, 6])["rounds"] == [[3, 5], [4]]
-    assert "rounds" not in plan({**hosts, "d": host()}, IDS)
+def test_changed_and_outdated_nodes_of_the_play_are_restarted():
+    hosts = {"a": host(restart_reasons=["the unit"]), "b": host(), "c": host()}
+    assert plan(hosts, IDS, outdated=[4, 6])["steps"]["restart"] == [3, 4]

@@ -10,8 +10,16 @@ LINES = [server["line"] for server in SERVERS]
 
 
 def host(blank=False, member_ids=(0, 1, 2), **facts):
-    state = {"installed": True, "settled": False, "data": {"blank": blank}, "configuration": {"member_ids": member_ids}}
-    return {"_zookeeper_server": state, **facts}
+    state = {
+        "data": {"blank": blank},
+        "configuration": {"member_ids": member_ids},
+        **dict.fromkeys(("installed", "prometheus_provider"), True),
+        **dict.fromkeys(("settled", "exporter_loaded"), False),
+        "restart_reasons": [],
+        "foreign_pids": [],
+    }
+    unset = dict.fromkeys(("config_written", "units_written", "was_established", "needs_restart"))
+    return {"state": state, **unset, **facts}
 
 
 def ensemble(serving, members=LINES):
@@ -28,12 +36,12 @@ def ensemble(serving, members=LINES):
 
 
 def plan(live, **hosts):
-    return zookeeper_plan(SERVERS, list(hosts), hosts, live, metrics=True)
+    return zookeeper_plan(SERVERS, hosts, live, metrics=True)
 
 
 @pytest.mark.parametrize("live", [{}, {"failed": False, "msg": "the module has crashed"}])
 def test_nothing_is_decided_until_the_ensemble_was_queried(live):
-    assert plan(live, a={}) == {"steady": False}
+    assert plan(live, a=host()) == {"steps": {"stop_foreign": [], "wait": True}}
 
 
 def test_a_first_start_gives_every_server_the_whole_inventory():
@@ -44,14 +52,14 @@ def test_a_first_start_gives_every_server_the_whole_inventory():
 
 def test_data_on_only_some_new_servers_is_reported():
     assert plan(ensemble(""), a=host(member_ids=[]), b=host(blank=True))["mixed_data"]
-    assert not plan(ensemble(""), a=host(__zookeeper_is_established=True), b=host(blank=True))["mixed_data"]
+    assert not plan(ensemble(""), a=host(was_established=True), b=host(blank=True))["mixed_data"]
 
 
 def test_a_new_server_starts_with_the_live_members_and_itself():
     found = plan(ensemble("a", LINES[:1]), c=host(blank=True))
     assert found["initial_members"] == {"c": [LINES[0], LINES[2]]}
     assert found["joined"] == [SERVERS[0], SERVERS[2]]
-    assert (found["member_hosts"], found["moved"]) == (["a"], [])
+    assert (found["member_hosts"], found["steps"]["update_addresses"]) == (["a"], [])
 
 
 def test_a_server_that_the_quorum_has_removed_is_not_established():
@@ -62,10 +70,16 @@ def test_a_server_that_the_quorum_has_removed_is_not_established():
 
 def test_a_replaced_host_gets_its_new_address():
     found = plan(ensemble("ab", [*LINES[:2], "server.2=old"]), a=host(), c=host(blank=True))
-    assert (found["moved"], found["initial_members"]["c"]) == ([LINES[2]], LINES)
+    assert (found["steps"]["update_addresses"], found["initial_members"]["c"]) == ([LINES[2]], LINES)
 
 
 def test_restarts_are_planned_only_after_every_host_has_reported():
-    a, b = host(__zookeeper_restart_pending=False), host(__zookeeper_restart_pending=True)
+    a, b = host(needs_restart=False), host(needs_restart=True)
     assert plan(ensemble("abc"), a=a, b=b)["pending"] == ["b"]
     assert "pending" not in plan(ensemble("abc"), a=host(), b=b)
+
+
+def test_only_existing_members_are_awaited_for_a_quorum_and_the_others_start_as_new():
+    steps = plan(ensemble(""), a=host(was_established=True), b=host(was_established=False))["steps"]
+    assert (steps["form_quorum"], steps["start_new"]) == (True, ["b"])
+    assert not plan(ensemble(""), b=host(was_established=False))["steps"]["form_quorum"]
