@@ -20,7 +20,8 @@ options:
     elements: dict
     required: true
   hosts:
-    description: By host of the play, C(state), C(config_written), C(units_written), C(was_established) and C(needs_restart).
+    description:
+      - By host, C(state), C(config_written), C(units_written), C(was_established) and C(needs_restart).
     type: dict
     required: true
   live:

@@ -1,5 +1,5 @@
 ---
-# Where the utility is, and what it runs with
+# Location and environment of the utility
 benchmark_system: "{{ driver_vm_system }}"
 benchmark_dir: "{{ driver_vm_benchmark_dir }}"
 benchmark_jar: target/HopsFSBenchmark-1.0-jar-with-dependencies.jar

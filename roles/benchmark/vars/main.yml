@@ -47,7 +47,7 @@ __benchmark_follower_directories:
   - {path: "{{ benchmark_dir }}/random_workload_follower_data", <<: *directory}
   - {path: "{{ benchmark_dir }}/output/..", <<: *directory}
 
-# The settings by the names that the filters take
+# The settings under the names that the filters expect
 __benchmark_settings:
   threads: "{{ benchmark_threads }}"
   operations: "{{ benchmark_operations }}"
@@ -105,7 +105,7 @@ __benchmark_program: >-
 __benchmark_environment: >-
   {{ {'JAVA_HOME': benchmark_java_home, 'HADOOP_HOME': benchmark_hadoop_home,
       'HADOOP_CONF_DIR': benchmark_conf_dir} | combine(benchmark_environment) }}
-# Followers are started by the playbook, and so the leader is told not to (-m): it would end every Java process on them
+# Followers are started by the playbook, so -m keeps the leader from doing it: it would kill every Java process on them
 __benchmark_leader_argv: >-
   {{ __benchmark_program + ['-y', benchmark_dir ~ '/config.yaml']
      + (['-m'] if benchmark_followers else ['-n']) }}

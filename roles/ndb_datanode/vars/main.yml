@@ -39,7 +39,7 @@ __ndb_datanode_mount:
 __ndb_datanode_lacks_volume: >-
   {{ _ndb_common_server.data_node.device | length > 0
      and _ndb_common_server.data_node.mount != ['src', 'path', 'fstype', 'opts'] | map('extract', __ndb_datanode_mount) | list }}
-# Whether the host state that this run gathered earlier is still current
+# Whether this run has already gathered the current state of the unit
 __ndb_datanode_is_inspected: >-
   {{ _ndb_datanode_state_is_current | default(false) and 'ndb-datanode.service' in _ndb_common_server.units }}
 __ndb_datanode_service: "{{ _ndb_common_server.units['ndb-datanode.service'] }}"

@@ -34,7 +34,7 @@ __ndb_mgmd_programs: >-
 __ndb_mgmd_units:
   ndb-mgmd.service: ["{{ __ndb_mgmd_unit }}"]
   ndb-mgmd-shutdown.service: []
-# Whether the host state that this run gathered earlier is still current
+# Whether this run has already gathered the current state of the unit
 __ndb_mgmd_is_inspected: >-
   {{ _ndb_mgmd_state_is_current | default(false) and 'ndb-mgmd.service' in _ndb_common_server.units }}
 __ndb_mgmd_steps: >-
