@@ -90,11 +90,14 @@ def test_an_empty_account_needs_the_whole_network() -> None:
         _aws_network_found={"resources": NO_NETWORK},
         __aws_network_known={"vpcs": []},
         __aws_network_named={"skipped": True},
+        __aws_network_subnet_plan=[{}],
+        __aws_network_group_plan={"is_current": False},
         lambdafs_nat_gateway="no",
     )
     plan = role.value("__aws_network_plan")
     assert (plan["vpc"]["id"], plan["private"]["routes"]) == (role.value("__aws_network_placeholder_id"), [])
-    assert role.value("_aws_network_steps.values() is any") is True
+    pending = [step for step, value in role.value("_aws_network_steps").items() if value]
+    assert pending == ["vpc", "internet_gateway", "subnets", "public_routes", "security_group"]
 
 
 def test_listed_resources_are_not_queried_again() -> None:
@@ -168,25 +171,31 @@ def test_a_current_iam_role_is_unchanged(change: dict[str, Any], differs: bool) 
     assert role.value(plan) == [wanted | {"boundary": ""}] * differs
 
 
+CURRENT_PARTS = {part: {"is_current": True} for part in ("vpc", "internet_gateway", "nat_gateway", "public")}
 CURRENT_NETWORK = {
-    "__aws_network_plan": {"is_current": True},
+    "__aws_network_plan": CURRENT_PARTS,
+    "__aws_network_resources": {"elastic_ips": [{}]},
     "__aws_network_subnet_plan": [],
     "__aws_network_group_plan": {"is_current": True},
+    "lambdafs_nat_gateway": True,
 }
+NO_NAT_GATEWAY = {"__aws_network_plan": CURRENT_PARTS | {"nat_gateway": {"is_current": False}}}
 
 
 @pytest.mark.parametrize(
-    ("change", "is_current"),
+    ("change", "steps"),
     [
-        ({}, True),
-        ({"__aws_network_plan": {"is_current": False}}, False),
-        ({"__aws_network_subnet_plan": [{}]}, False),
-        ({"__aws_network_group_plan": {"is_current": False}}, False),
+        ({}, []),
+        (NO_NAT_GATEWAY, ["nat_gateway"]),
+        (NO_NAT_GATEWAY | {"lambdafs_nat_gateway": False}, []),
+        ({"__aws_network_resources": {"elastic_ips": []}}, ["elastic_ip"]),
+        ({"__aws_network_subnet_plan": [{}]}, ["subnets"]),
+        ({"__aws_network_group_plan": {"is_current": False}}, ["security_group"]),
     ],
 )
-def test_a_network_has_no_pending_step_if_all_its_parts_are_current(change: dict[str, Any], is_current: bool) -> None:
+def test_each_part_of_the_network_that_differs_is_a_pending_step(change: dict[str, Any], steps: list[str]) -> None:
     role = Roles("settings", "aws_network", **CURRENT_NETWORK | change)
-    assert role.value("_aws_network_steps.values() is not any") is is_current
+    assert [step for step, value in role.value("_aws_network_steps").items() if value] == steps
 
 
 def test_scaling_groups_reuse_the_listed_network() -> None:

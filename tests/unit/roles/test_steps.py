@@ -46,7 +46,7 @@ CLUSTER = {
 }
 MANAGER = {
     "_ndb_mgmd_state_is_current": True,
-    "_ndb_common_server": {"units": {"ndb-mgmd.service": SETTLED, "ndb-mgmd-shutdown.service": SETTLED}},
+    "_ndb_common_server": {"units": {"ndb-mgmd.service": SETTLED, "ndb-mgmd-shutdown.service": dict(SETTLED)}},
     "__ndb_mgmd_configuration": {"in_place": True},
     "__ndb_mgmd_written": {"changed": False},
 }

@@ -65,7 +65,10 @@ def test_only_what_the_host_lacks_is_missing():
     plan = driver_plan(SETTINGS, FOUND | lacking)
     assert [archive["name"] for archive in plan["missing_archives"]] == ["benchmark"]
     assert [(file["setting"], file["mode"]) for file in plan["missing_files"]] == [("driver_vm_kubectl", "0755")]
-    assert plan["missing_links"] == {"/usr/local/bin/helm": "/opt/helm/helm"}
+    assert plan["missing_links"] == {
+        "/opt/benchmark": "/opt/benchmark-0123456789ab",
+        "/usr/local/bin/helm": "/opt/helm/helm",
+    }
 
 
 @pytest.mark.parametrize(
