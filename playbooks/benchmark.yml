@@ -9,10 +9,10 @@
       internal: [configure, driver, preflight]
       hosts: [localhost, "driver_{{ benchmark_system | default('lambdafs') }}"]
 
-- name: State
+- name: Load the deployment state
   ansible.builtin.import_playbook: fragments/state.yml
 
-- name: VMs
+- name: Load the inventory and host keys
   ansible.builtin.import_playbook: fragments/vms.yml
 
 - name: Check for unfinished operations

@@ -8,16 +8,27 @@
       internal: [benchmark, configure, driver, health, install, namenodes, preflight, service]
       hosts: [localhost, all]
 
+- name: Check the experiment's file
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [benchmark]
+  tasks:
+    - name: Check that the file defines a valid experiment
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.experiment
+        tasks_from: check_file.yml
+
 - name: Prepare the cost report of a failed run
   ansible.builtin.import_playbook: fragments/cost_report.yml
 
-- name: Preflight
+- name: Run the preflight checks
   ansible.builtin.import_playbook: fragments/preflight.yml
 
-- name: State
+- name: Load the deployment state
   ansible.builtin.import_playbook: fragments/state.yml
 
-- name: VMs
+- name: Load the inventory and host keys
   ansible.builtin.import_playbook: fragments/vms.yml
 
 - name: Check for unfinished operations

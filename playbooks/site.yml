@@ -50,8 +50,6 @@
   connection: local
   gather_facts: false
   tags: [ndb, namenodes]
-  roles:
-    - role: lambdafs.cluster.values
   tasks:
     - name: Record the sizing of the metadata
       ansible.builtin.import_role:
@@ -75,9 +73,7 @@
   ansible.builtin.import_playbook: fragments/share.yml
 
 - name: Verify the deployment
-  ansible.builtin.import_playbook: verify.yml
-  vars:
-    __scope_nested: true
+  ansible.builtin.import_playbook: fragments/checks.yml
 
 - name: Check that the volumes were modified
   hosts: localhost

@@ -18,9 +18,6 @@
   hosts: localhost
   connection: local
   gather_facts: false
-  roles:
-    - role: lambdafs.cluster.values
-      tags: [always]
   vars:
     _aws_compute_state: running
     _aws_eks_restores_sizes: true
@@ -36,17 +33,17 @@
         name: lambdafs.cluster.aws_compute
         tasks_from: power.yml
       vars:
-        _aws_compute_components: [ZooKeeperVM]
+        _aws_compute_components: "{{ 'zookeeper' | lambdafs.cluster._components(scaled=false) }}"
       tags: [never, zookeeper]
     - name: Start NDB
       ansible.builtin.import_role: *start
       vars:
-        _aws_compute_components: [NDB_MGM_VM, NDB_DataNodeVM, NDB_SQL_VM]
+        _aws_compute_components: "{{ 'ndb' | lambdafs.cluster._components(scaled=false) }}"
       tags: [never, ndb]
     - name: Start the drivers
       ansible.builtin.import_role: *start
       vars:
-        _aws_compute_components: [PrimaryLambdaFSClientVM, PrimaryHopsFSClientVM]
+        _aws_compute_components: "{{ 'driver' | lambdafs.cluster._components(scaled=false) }}"
       tags: [never, driver]
     - name: Start the EKS nodes
       ansible.builtin.import_role:

@@ -55,7 +55,6 @@
         name: lambdafs.cluster.status
         tasks_from: "{{ __lambdafs_tier }}.yml"
       vars:
-        zookeeper_hosts: "{{ groups['zookeeper'] }}" # including servers that are being removed
         __lambdafs_tiers:
           zookeeper: "{{ 'zookeeper' in group_names }}"
           ndb: "{{ 'ndb_mgmd' in group_names or 'ndb_sql' in group_names }}"

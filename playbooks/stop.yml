@@ -84,9 +84,6 @@
   hosts: localhost
   connection: local
   gather_facts: false
-  roles:
-    - role: lambdafs.cluster.values
-      tags: [always]
   vars:
     _aws_compute_state: stopped
     __stop_vm_tags: [zookeeper, ndb, driver]
@@ -123,9 +120,8 @@
             name: lambdafs.cluster.aws_compute
             tasks_from: power.yml
           vars:
-            # The last three only if they were detached from their Auto Scaling group
-            _aws_compute_components:
-              [PrimaryLambdaFSClientVM, PrimaryHopsFSClientVM, LambdaFSClientVM, HopsFSClientVM, HopsFSNameNodeVM]
+            # Includes instances that were detached from their Auto Scaling group
+            _aws_compute_components: "{{ 'driver' | lambdafs.cluster._components }}"
       rescue: *record
     - name: Stop NDB
       tags: [ndb]
@@ -145,7 +141,7 @@
           ansible.builtin.import_role: *stop
           vars:
             _aws_compute_components: >-
-              {{ ['NDB_DataNodeVM', 'NDB_MGM_VM'] + (['unknown'] if __stop_tags is superset(__stop_vm_tags) else []) }}
+              {{ 'ndb' | lambdafs.cluster._components + (['unknown'] if __stop_tags is superset(__stop_vm_tags) else []) }}
       rescue: *record
     - name: Stop ZooKeeper
       tags: [zookeeper]
@@ -153,7 +149,7 @@
         - name: Stop the ZooKeeper instances
           ansible.builtin.import_role: *stop
           vars:
-            _aws_compute_components: [ZooKeeperVM]
+            _aws_compute_components: "{{ 'zookeeper' | lambdafs.cluster._components }}"
       rescue: *record
     - name: List the resources that are still billed
       lambdafs.cluster.aws_deployment_info:

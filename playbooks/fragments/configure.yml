@@ -39,6 +39,7 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.zookeeper
         tasks_from: preflight.yml
+        rolespec_validate: false
       tags: [preflight, install, service, health]
     - name: Record whether the VM is fully installed
       ansible.builtin.set_fact:
@@ -72,6 +73,7 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_mgmd
         tasks_from: preflight.yml
+        rolespec_validate: false
       tags: [preflight, install, service, health]
     - name: Check the settings of SQL nodes
       ansible.builtin.import_role:
@@ -109,6 +111,7 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: preflight.yml
+        rolespec_validate: false
       tags: [preflight, install, service, health]
     - name: Record whether the VM is fully installed
       ansible.builtin.set_fact:
@@ -180,10 +183,12 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.zookeeper
         tasks_from: run.yml
+        rolespec_validate: false
     - name: Create the znodes of the NameNode deployments
       ansible.builtin.import_role:
         name: lambdafs.cluster.zookeeper
         tasks_from: tree.yml
+        rolespec_validate: false
       tags: [namenodes]
 
 - name: Remove surplus servers from the ZooKeeper ensemble

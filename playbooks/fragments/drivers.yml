@@ -57,6 +57,7 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: skip_unchanged.yml
+        rolespec_validate: false
     - name: Install and configure Hadoop
       ansible.builtin.include_role:
         name: lambdafs.cluster.driver_vm
@@ -73,11 +74,13 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: run.yml
+        rolespec_validate: false
         public: true
     - name: Configure the benchmark utility
       ansible.builtin.import_role:
         name: lambdafs.cluster.benchmark
         tasks_from: configure.yml
+        rolespec_validate: false
       tags: [configure]
     - name: Record that the driver is configured
       lambdafs.cluster.guard:
@@ -108,5 +111,6 @@
   tasks:
     - *reach
     - name: Install, configure and start the NameNodes
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lambdafs.cluster.hopsfs_namenode
+      tags: [preflight, install, service, health]

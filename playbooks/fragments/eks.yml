@@ -4,8 +4,6 @@
   connection: local
   gather_facts: false
   tags: [eks]
-  roles:
-    - role: lambdafs.cluster.values
   tasks:
     - name: Skip EKS if it is disabled
       ansible.builtin.meta: end_host

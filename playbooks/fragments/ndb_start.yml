@@ -51,6 +51,7 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_mgmd
         tasks_from: run.yml
+        rolespec_validate: false
 
 - name: Start the data nodes, except those added to a running cluster
   hosts: ndb_datanode

@@ -7,8 +7,6 @@
   connection: local
   gather_facts: false
   tags: [openwhisk]
-  roles:
-    - role: lambdafs.cluster.values
   tasks:
     - name: Skip OpenWhisk if EKS is disabled
       ansible.builtin.meta: end_host
@@ -24,13 +22,12 @@
   any_errors_fatal: true
   max_fail_percentage: 0
   tags: [openwhisk]
-  roles:
-    - role: lambdafs.cluster.values
   tasks:
     - name: Write the OpenWhisk key and certificate
       ansible.builtin.import_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: client.yml
+        rolespec_validate: false
       when: lambdafs_eks | bool
 
 - name: Register the NameNode deployments
@@ -38,11 +35,10 @@
   connection: local
   gather_facts: false
   tags: [openwhisk]
-  roles:
-    - role: lambdafs.cluster.values
   tasks:
     - name: Create or update the NameNode actions
       ansible.builtin.import_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: namenodes.yml
+        rolespec_validate: false
       when: lambdafs_eks | bool

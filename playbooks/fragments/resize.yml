@@ -1,11 +1,16 @@
 ---
-# Part of site.yml, after provision.yml: grows file systems, and changes the instance type of one running VM at a time
+# Part of site.yml, after provision.yml: grows file systems, and changes the instance type of one running VM at a time.
+# Most runs resize nothing, so the roles are included: Ansible then loads them only when they are needed
 - name: Select the VMs to resize
   hosts: localhost
   connection: local
   gather_facts: false
   tags: [provision, compute]
   tasks:
+    - name: Determine the members of each tier
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.preflight
+        tasks_from: members.yml
     - name: Select the VMs from the plan of this run
       ansible.builtin.import_role:
         name: lambdafs.cluster.aws_compute
@@ -23,7 +28,7 @@
       - role: lambdafs.cluster.members
   tasks:
     - name: Grow the file systems
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lambdafs.cluster.aws_compute
         tasks_from: grow.yml
     - name: Record that the file systems have grown
@@ -36,7 +41,7 @@
   <<: *on_vms
   tasks:
     - name: Check the disk
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lambdafs.cluster.ndb_datanode
         tasks_from: check_resize.yml
 
@@ -50,7 +55,7 @@
         hostvars['localhost']._aws_compute_resized_data_nodes | length == 0
         or inventory_hostname not in __lambdafs_ndb_mgmd_hosts[:1]
     - name: Check the running and the desired configuration
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lambdafs.cluster.ndb_mgmd
         tasks_from: check_resize.yml
       vars:
@@ -61,6 +66,8 @@
   connection: local
   gather_facts: false
   tags: [provision, compute]
+  roles:
+    - role: lambdafs.cluster.values
   tasks:
     - name: End the play if no running VM changes its type
       ansible.builtin.meta: end_play
@@ -79,7 +86,7 @@
         action: change instance types
       when: _aws_compute_resized_data_nodes | length > 0
     - name: Record the sizing of the VMs
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lambdafs.cluster.aws_compute
         tasks_from: sizing.yml
       vars:
@@ -92,14 +99,14 @@
   tasks:
     - &ensemble
       name: Wait until every member is in sync
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lambdafs.cluster.zookeeper
         tasks_from: wait.yml
       vars:
         _zookeeper_condition: synced
     - &resize
       name: Change the instance type
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lambdafs.cluster.aws_compute
         tasks_from: resize.yml
     - *ensemble
@@ -124,13 +131,13 @@
         action: stop the data node
     - &cluster
       name: Wait until every data node is started
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lambdafs.cluster.ndb_datanode
         tasks_from: wait.yml
     - *resize
     - *cluster
     - name: Wait until the SQL node accepts queries
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lambdafs.cluster.ndb_sql
         tasks_from: wait.yml
       when: inventory_hostname in __lambdafs_ndb_sql_hosts

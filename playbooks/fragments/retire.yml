@@ -14,7 +14,7 @@
       ansible.builtin.meta: end_host
       when: __lambdafs_zookeeper_leaving | length == 0
     - name: Gather the state of the ZooKeeper server
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lambdafs.cluster.zookeeper
         tasks_from: inspect.yml
         public: true
@@ -69,8 +69,6 @@
   tags: [provision, compute]
   vars:
     __retire_used: "{{ groups['all'] | map('extract', hostvars, '__retire_name') | select('defined') }}"
-  roles:
-    - role: lambdafs.cluster.values
   tasks:
     - name: Require that every surplus VM of ZooKeeper and NDB was checked
       lambdafs.cluster.guard:

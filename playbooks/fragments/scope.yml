@@ -2,10 +2,8 @@
 # The first import of every playbook that users run. __scope holds the options of lambdafs.cluster.validate_scope.
 # A playbook that imports another such playbook sets __scope_nested, so that only its own declaration counts.
 - name: Check --tags, --skip-tags and --limit
-  # With an empty inventory, a --limit without localhost matches no host: no task could report that
-  hosts: >-
-    {{ 'localhost:all' if groups['all'] or ansible_limit | default('localhost', true) is search('(^|[,:]) *localhost|^@')
-       else undef(hint='--limit matches no host of the empty inventory, expected it to include localhost: remove it') }}
+  # Ansible's main process evaluates this and so loads the collection's filters, which each task would otherwise do again
+  hosts: "{{ ansible_limit | default('', true) | lambdafs.cluster._scope_hosts(groups['all'] | length > 0) }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:

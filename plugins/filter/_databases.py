@@ -14,8 +14,12 @@ from collections.abc import Callable
 from importlib import import_module
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._datanode_plan import datanode_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import stopped_resize_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._mgmd_plan import mgmd_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_plan import sql_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._verification import node_problems, schema_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._plan import zookeeper_plan
 
 
 def _mysql_module(name: str) -> str:
@@ -33,7 +37,11 @@ class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {
             "_mysql_module": _mysql_module,
+            "_ndb_datanode_plan": datanode_plan,
+            "_ndb_mgmd_plan": mgmd_plan,
             "_ndb_node_problems": node_problems,
             "_ndb_schema_problems": schema_problems,
+            "_ndb_sql_plan": sql_plan,
             "_ndb_stopped_resize_problems": stopped_resize_problems,
+            "_zookeeper_plan": zookeeper_plan,
         }

@@ -17,6 +17,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._conf
     configuration_drift,
     configuration_files,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._driver_plan import driver_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._driver_ssh import driver_ssh_files
 
 
@@ -25,6 +26,7 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {
+            "_driver_plan": driver_plan,
             "_driver_ssh_files": driver_ssh_files,
             "_hadoop_drift": configuration_drift,
             "_hadoop_files": configuration_files,

@@ -12,6 +12,7 @@ author: lambdafs.cluster developers (@lambdafs)
 
 import json
 import os
+import re
 from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
@@ -20,6 +21,7 @@ from typing import Any
 from ansible import constants, context
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import VaultLib, VaultSecret
+from ansible_collections.lambdafs.cluster.plugins.module_utils._upgrade_plan import upgrade_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_tags import HIDDEN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.control_node import missing_requirements
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._renewal_plan import renewal_plan
@@ -27,6 +29,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.status._answers i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished._findings import Evidence
 from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished._plan import plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished._table import Run
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._members import excluded_hosts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._ssh_options import ssh_file_options
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.next_commands import playbook_command, public_settings
 
@@ -42,6 +45,19 @@ def _decrypted(vault: str, passphrase: str) -> Any:
 def _playbook_command(name: str, variables: Mapping[str, str]) -> str:
     """The shell command for a playbook, with this run's inventory and extra variables but no secret or confirmation."""
     return playbook_command(context.CLIARGS, os.environ, constants.DEFAULT_HOST_LIST, name, variables)
+
+
+def _scope_hosts(limit: str, has_hosts: bool) -> str:
+    """The hosts on which the scope of a run is checked.
+
+    Raises:
+        AnsibleError: the limit matches no host, so no task could report it.
+    """
+    if not has_hosts and limit and not re.search(r"(^|[,:]) *localhost|^@", limit):
+        raise AnsibleError(
+            "--limit matches no host of the empty inventory, expected it to include localhost: remove it"
+        )
+    return "localhost:all"
 
 
 def _ssh_file_options(known_hosts: str, private_file: str | None, public_file: str, public_key: str | None) -> str:
@@ -74,12 +90,15 @@ class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {
             "_decrypted": _decrypted,
+            "_excluded_hosts": excluded_hosts,
             "_missing_requirements": missing_requirements,
             "_playbook_command": _playbook_command,
             "_public_settings": partial(public_settings, placeholder=HIDDEN),
             "_renewal_plan": renewal_plan,
+            "_scope_hosts": _scope_hosts,
             "_ssh_file_options": _ssh_file_options,
             "_status_answers": status_answers,
             "_status_schema": status_schema,
             "_unfinished_plan": _unfinished_plan,
+            "_upgrade_plan": upgrade_plan,
         }

@@ -125,44 +125,29 @@ total:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._instance_stores import with_instance_stores
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._info import deployment_info
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     EKS_SPEC,
     KIND_NAMES,
     OWNER_SPEC,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import (
-    connect,
-    list_resources,
-    owner_of,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import with_support
+
+ARGUMENT_SPEC = {
+    **OWNER_SPEC,
+    **EKS_SPEC,
+    "kinds": {"type": "list", "elements": "str", "choices": list(KIND_NAMES)},
+    "eks_support": {"type": "bool", "default": False},
+    "instance_stores": {"type": "bool", "default": False},
+}
 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleAWSModule(
-        argument_spec={
-            **OWNER_SPEC,
-            **EKS_SPEC,
-            "kinds": {"type": "list", "elements": "str", "choices": list(KIND_NAMES)},
-            "eks_support": {"type": "bool", "default": False},
-            "instance_stores": {"type": "bool", "default": False},
-        },
-        supports_check_mode=True,
-    )
-    kinds = module.params["kinds"] or list(KIND_NAMES)
-    owner = owner_of(module)
+    module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     try:
-        clients = connect(module, kinds)
-        resources = list_resources(clients, kinds, owner)
-        if module.params["eks_support"] and resources.get("eks_clusters"):
-            resources["eks_clusters"] = with_support(clients["eks"], resources["eks_clusters"])
-        if module.params["instance_stores"] and resources.get("instances"):
-            resources["instances"] = with_instance_stores(clients["ec2"], resources["instances"])
+        module.exit_json(**deployment_info(module))
     except AnsibleAWSError as error:
         module.fail_json(msg=str(error))
-    module.exit_json(changed=False, resources=resources, total=sum(map(len, resources.values())))
 
 
 if __name__ == "__main__":

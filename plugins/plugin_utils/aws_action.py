@@ -37,10 +37,10 @@ class AwsTask:
 
     def __init__(self, params: dict[str, Any], check_mode: bool) -> None:
         self.params, self.check_mode = params, check_mode
-        region, endpoint_url, connection = get_aws_connection_info(self)
+        self.region, endpoint_url, connection = get_aws_connection_info(self)
         self._session: Any = boto3.session.Session(profile_name=connection.pop("profile_name", None))
         config = connection.pop("aws_config", None)
-        self._options = {"region_name": region, "endpoint_url": endpoint_url, "config": config, **connection}
+        self._options = {"region_name": self.region, "endpoint_url": endpoint_url, "config": config, **connection}
 
     def client(self, service: str) -> Any:
         """A boto3 client."""

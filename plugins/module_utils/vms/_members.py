@@ -1,24 +1,30 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which servers the configuration of a file system's clients and NameNodes names."""
+"""Decides which hosts of the inventory are not members of their tier."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
 
-def members(groups: Mapping[str, Sequence[str]]) -> dict[str, list[str]]:
-    """Return the hosts that serve as `zookeeper`, `ndb_mgmd` and `ndb_sql`, in inventory order.
 
-    The collection's playbooks put the hosts beyond a tier's count into the groups `left_out` and `without_sql_node`.
-    Any other playbook has neither group, so every host counts. Without SQL hosts, the management servers run mysqld.
+def excluded_hosts(
+    groups: Mapping[str, Sequence[str]], indexes: Mapping[str, int], counts: Mapping[str, int]
+) -> dict[str, list[str]]:
+    """Return the hosts of the two groups that plays exclude.
+
+    `left_out` has the servers beyond their tier's count, and the file systems' hosts if there is no database.
+    `without_sql_node` has the hosts of NDB's management servers and SQL nodes that run no SQL node.
+
+    Args:
+        groups: the inventory's groups.
+        indexes: the index of each host of the counted tiers.
+        counts: the counts of `zookeeper`, `ndb_mgmd` and `ndb_sql`. Data nodes are never removed.
     """
-
-    def hosts(group: str, excluded: str) -> list[str]:
-        return [host for host in groups.get(group, ()) if host not in groups.get(excluded, ())]
-
-    return {
-        "zookeeper": hosts("zookeeper", "left_out"),
-        "ndb_mgmd": hosts("ndb_mgmd", "left_out"),
-        "ndb_sql": hosts("ndb_sql", "without_sql_node") or hosts("ndb_mgmd", "without_sql_node"),
-    }
+    left_out = [host for tier in counts for host in groups.get(tier, ()) if indexes[host] >= counts[tier]]
+    managers, sql_hosts = groups.get("ndb_mgmd", ()), groups.get("ndb_sql", ())
+    if set(managers) <= set(left_out):
+        left_out += [host for tier in ALL if tier.tag == "driver" for host in groups.get(tier.group, ())]
+    sql_nodes = set(sql_hosts if counts["ndb_sql"] else managers) - set(left_out)
+    return {"left_out": left_out, "without_sql_node": [one for one in (*managers, *sql_hosts) if one not in sql_nodes]}

@@ -13,6 +13,7 @@ TESTED = ("2.19", "2.22")
 """Minor versions of ansible-core on which the accelerator's tests and a rerun of site.yml have passed."""
 COLLECTION = Path(__file__).resolve().parents[3]
 _PLAYBOOKS = (COLLECTION / "playbooks", COLLECTION / "playbooks" / "fragments")
+_CONNECTION = COLLECTION / "inventory" / "group_vars" / "aws_ec2.yml"
 
 
 def is_tested_core() -> bool:
@@ -22,6 +23,6 @@ def is_tested_core() -> bool:
 
 @cache
 def is_own_file(path: str) -> bool:
-    """Whether a file is a playbook or part of a role of this collection. The settings in a checkout are the user's."""
+    """Whether a playbook, a role or the SSH options of this collection are in a file. The settings are the user's."""
     file = Path(path).resolve()
-    return file.is_relative_to(COLLECTION / "roles") or file.parent in _PLAYBOOKS
+    return file.is_relative_to(COLLECTION / "roles") or file.parent in _PLAYBOOKS or file == _CONNECTION

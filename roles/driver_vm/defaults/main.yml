@@ -2,9 +2,9 @@
 # The deployment that the host is configured for: inventory names and shared settings
 driver_vm_drivers: "{{ groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([]) }}"
 driver_vm_clients: "{{ groups['client_lambdafs'] | default([]) + groups['client_hopsfs'] | default([]) }}"
-driver_vm_zookeeper_hosts: "{{ (groups | lambdafs.cluster._members).zookeeper }}"
-driver_vm_ndb_mgmd_hosts: "{{ (groups | lambdafs.cluster._members).ndb_mgmd }}"
-driver_vm_ndb_sql_hosts: "{{ (groups | lambdafs.cluster._members).ndb_sql }}"
+driver_vm_zookeeper_hosts: "{{ __lambdafs_zookeeper_staying }}"
+driver_vm_ndb_mgmd_hosts: "{{ __lambdafs_ndb_mgmd_hosts }}"
+driver_vm_ndb_sql_hosts: "{{ __lambdafs_ndb_sql_hosts }}"
 driver_vm_namenode_hosts: "{{ groups['namenode_hopsfs'] | default([]) }}"
 driver_vm_deployments: "{{ lambdafs_namenode_deployments }}"
 driver_vm_openwhisk_api_host: "{{ hostvars['localhost']['lambdafs_openwhisk_api_host'] | default('') }}"

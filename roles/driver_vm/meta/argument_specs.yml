@@ -32,21 +32,21 @@ argument_specs:
       driver_vm_zookeeper_hosts:
         type: list
         elements: str
-        default: "{{ (groups | lambdafs.cluster._members).zookeeper }}"
+        default: "{{ __lambdafs_zookeeper_staying }}"
         description:
           - Inventory names of the ZooKeeper servers.
           - Defaults to the group C(zookeeper). The collection's playbooks exclude servers beyond C(lambdafs_zookeeper_count).
       driver_vm_ndb_mgmd_hosts:
         type: list
         elements: str
-        default: "{{ (groups | lambdafs.cluster._members).ndb_mgmd }}"
+        default: "{{ __lambdafs_ndb_mgmd_hosts }}"
         description:
           - Inventory names of the NDB management servers.
           - Defaults to the group C(ndb_mgmd). The collection's playbooks exclude servers beyond C(lambdafs_ndb_mgmd_count).
       driver_vm_ndb_sql_hosts:
         type: list
         elements: str
-        default: "{{ (groups | lambdafs.cluster._members).ndb_sql }}"
+        default: "{{ __lambdafs_ndb_sql_hosts }}"
         description:
           - Inventory names of the NDB SQL nodes. The file systems use the first.
           - Defaults to the group C(ndb_sql), or to the management servers if it is empty. The collection's playbooks exclude

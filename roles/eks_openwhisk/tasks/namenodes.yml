@@ -9,7 +9,7 @@
   ansible.builtin.import_role:
     name: lambdafs.cluster.file_system
     tasks_from: namenode_config.yml
-  when: __eks_openwhisk_answers and (groups | lambdafs.cluster._members).ndb_mgmd | length > 0
+  when: __eks_openwhisk_answers and __lambdafs_ndb_mgmd_hosts | length > 0
   tags: [openwhisk, service, namenodes]
 
 - name: Read the version of the NameNode configuration Secret

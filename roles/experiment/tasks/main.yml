@@ -1,12 +1,7 @@
 ---
-- name: Check that an experiment is named
-  ansible.builtin.assert:
-    that: __experiment_path is file
-    fail_msg: >-
-      experiment_file is '{{ experiment_file }}', expected the path of an experiment's file, or one of
-      {{ query('ansible.builtin.fileglob', role_path ~ '/files/*.yml') | map('basename') | map('splitext') | map('first')
-         | sort | join(', ') }}: -e experiment_file=...
-    quiet: true
+- name: Check the experiment's file unless this run already has
+  ansible.builtin.include_tasks: check_file.yml
+  when: __experiment_file_check is not defined
 
 - name: Read the experiment and its stored results
   lambdafs.cluster.experiment_info:

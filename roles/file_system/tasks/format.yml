@@ -19,7 +19,7 @@
 - name: Format the file system unless it is already formatted
   ansible.builtin.import_tasks: hopsfs_format.yml
   vars:
-    __file_system_may_update_schema: "{{ __file_system_members.ndb_sql | length > 0 }}"
+    __file_system_may_update_schema: "{{ __lambdafs_ndb_sql_hosts | length > 0 }}"
   when: __file_system_is_first
   tags: [driver, configure]
 

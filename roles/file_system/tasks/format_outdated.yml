@@ -7,7 +7,7 @@
     apply:
       tags: [driver, configure]
   vars:
-    _ndb_sql_host: "{{ __file_system_members.ndb_sql | first }}"
+    _ndb_sql_host: "{{ __lambdafs_ndb_sql_hosts | first }}"
     _ndb_sql_formatted_database: "{{ driver_vm_database }}"
 
 - name: Format the updated database

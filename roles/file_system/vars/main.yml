@@ -3,11 +3,10 @@
 __file_system_dir: "{{ lambdafs_state_dir }}/namenode"
 __file_system_secret: "{{ lambdafs_openwhisk_release }}-namenode-config"
 __file_system_api_host: "{{ hostvars['localhost'].lambdafs_openwhisk_api_host | default('') }}"
-__file_system_members: "{{ groups | lambdafs.cluster._members }}"
 __file_system_facts:
   deployments: "{{ lambdafs_namenode_deployments | int }}"
   zookeeper: >-
-    {{ __file_system_members.zookeeper | map('extract', hostvars, 'private_ip_address') | sort
+    {{ __lambdafs_zookeeper_staying | map('extract', hostvars, 'private_ip_address') | sort
        | map('regex_replace', '$', ':' ~ file_system_zookeeper_port) }}
   endpoint: >-
     {{ 'https://' ~ __file_system_api_host ~ '/api/v1/web/whisk.system/default/' ~ file_system_namenode_prefix
@@ -15,9 +14,9 @@ __file_system_facts:
   own_address: >-
     {{ groups['driver_lambdafs'] | default([]) | map('extract', hostvars, 'private_ip_address') | first | default('127.0.0.1') }}
   ndb_connectstring: >-
-    {{ __file_system_members.ndb_mgmd | map('extract', hostvars, 'private_ip_address')
+    {{ __lambdafs_ndb_mgmd_hosts | map('extract', hostvars, 'private_ip_address')
        | map('regex_replace', '$', ':' ~ file_system_ndb_mgmd_port) | join(',') }}
-  ndb_sql_host: "{{ __file_system_members.ndb_sql | map('extract', hostvars, 'private_ip_address') | first }}"
+  ndb_sql_host: "{{ __lambdafs_ndb_sql_hosts | map('extract', hostvars, 'private_ip_address') | first }}"
   ndb_sql_port: "{{ file_system_ndb_sql_port }}"
   ndb_user: "{{ lambdafs_ndb_user }}"
   ndb_password: "{{ __lambdafs_ndb_password }}"

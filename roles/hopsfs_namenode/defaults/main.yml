@@ -8,5 +8,5 @@ hopsfs_namenode_start_timeout: 180
 hopsfs_namenode_stop_timeout: 60
 
 # The SQL nodes that are queried to check that the database is formatted
-hopsfs_namenode_ndb_sql_hosts: "{{ (groups | lambdafs.cluster._members).ndb_sql }}"
+hopsfs_namenode_ndb_sql_hosts: "{{ __lambdafs_ndb_sql_hosts }}"
 hopsfs_namenode_ndb_sql_socket: /run/lambdafs-mysqld/mysqld.sock

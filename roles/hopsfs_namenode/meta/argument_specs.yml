@@ -50,7 +50,7 @@ argument_specs:
       hopsfs_namenode_ndb_sql_hosts:
         type: list
         elements: str
-        default: "{{ (groups | lambdafs.cluster._members).ndb_sql }}"
+        default: "{{ __lambdafs_ndb_sql_hosts }}"
         description:
           - Inventory names of the NDB SQL nodes. The first is queried to check that the database is formatted.
           - Defaults to the group C(ndb_sql), or to the management servers if it is empty. The collection's playbooks exclude

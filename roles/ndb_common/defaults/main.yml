@@ -1,8 +1,9 @@
 ---
 # Cluster members, by inventory name
-ndb_common_mgmd_hosts: "{{ groups['ndb_mgmd'] | default([]) }}"
-ndb_common_datanode_hosts: "{{ groups['ndb_datanode'] | default([]) }}"
-ndb_common_sql_hosts: "{{ groups['ndb_sql'] | default([]) or ndb_common_mgmd_hosts }}"
+ndb_common_mgmd_hosts: "{{ __lambdafs_ndb_mgmd_hosts }}"
+ndb_common_datanode_hosts: "{{ __lambdafs_ndb_datanode_hosts }}"
+ndb_common_sql_hosts: >-
+  {{ __lambdafs_ndb_sql_hosts if __lambdafs_ndb_sql_vms or __lambdafs_without_sql_node else ndb_common_mgmd_hosts }}
 ndb_common_replicas: "{{ lambdafs_ndb_replicas }}"
 ndb_common_mgmd_port: 1186
 ndb_common_shared_arbitrator: false

@@ -10,17 +10,18 @@ argument_specs:
       ndb_common_mgmd_hosts:
         type: list
         elements: str
-        default: '{{ groups[''ndb_mgmd''] | default([]) }}'
+        default: "{{ __lambdafs_ndb_mgmd_hosts }}"
         description: Inventory names of the hosts that run a management server. There must be 1 or 2.
       ndb_common_datanode_hosts:
         type: list
         elements: str
-        default: '{{ groups[''ndb_datanode''] | default([]) }}'
+        default: "{{ __lambdafs_ndb_datanode_hosts }}"
         description: Inventory names of the hosts that run a data node.
       ndb_common_sql_hosts:
         type: list
         elements: str
-        default: '{{ groups[''ndb_sql''] | default([]) or ndb_common_mgmd_hosts }}'
+        default: >-
+          {{ __lambdafs_ndb_sql_hosts if __lambdafs_ndb_sql_vms or __lambdafs_without_sql_node else ndb_common_mgmd_hosts }}
         description: Inventory names of the hosts that run an SQL node.
       ndb_common_replicas:
         type: int

@@ -68,6 +68,13 @@
         preflight_images: "{{ _preflight_account.images }}"
         preflight_zones: "{{ _preflight_account.zones }}"
 
+    - name: Store the values that most AWS tasks read as facts
+      ansible.builtin.set_fact:
+        __lambdafs_tags: "{{ __lambdafs_derived.tags }}"
+        __lambdafs_public_subnet_cidrs: "{{ __lambdafs_derived.public_subnet_cidrs }}"
+        __lambdafs_private_subnet_cidrs: "{{ __lambdafs_derived.private_subnet_cidrs }}"
+        __lambdafs_vm_tiers: "{{ __lambdafs_derived.vm_tiers }}"
+
     - name: Check that new instances will have the λFS and HopsFS software
       ansible.builtin.include_role:
         name: lambdafs.cluster.driver_vm

@@ -17,24 +17,8 @@
     fail_msg: "{{ __preflight_vm_problems | join('\n') }}"
     quiet: true
 
-# Otherwise each use of these variables would read the variables of all VMs again
-- name: Cache the host lists of ZooKeeper and NDB
-  ansible.builtin.set_fact:
-    __lambdafs_zookeeper_leaving: "{{ __lambdafs_zookeeper_leaving }}"
-    __lambdafs_zookeeper_staying: "{{ __lambdafs_zookeeper_staying }}"
-    __lambdafs_ndb_mgmd_hosts: "{{ __lambdafs_ndb_mgmd_hosts }}"
-    __lambdafs_ndb_datanode_hosts: "{{ __lambdafs_ndb_datanode_hosts }}"
-    __lambdafs_ndb_sql_hosts: "{{ __lambdafs_ndb_sql_hosts }}"
-  run_once: true
-
-- name: Group the VMs that later plays skip
-  ansible.builtin.add_host:
-    name: "{{ item.1 }}"
-    groups: ["{{ item.0.key }}"]
-  loop: "{{ __preflight_left_out | dict2items | subelements('value') }}"
-  loop_control:
-    label: "{{ item.1 }}"
-  changed_when: false
+- name: Determine the members of each tier
+  ansible.builtin.import_tasks: members.yml
 
 - name: Prepare SSH access to the VMs
   ansible.builtin.include_tasks:

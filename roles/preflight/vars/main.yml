@@ -70,14 +70,12 @@ __preflight_inventory_is_current: >-
   {{ _preflight_account.resources.instances | default([])
      | lambdafs.cluster._inventory_is_current(groups['aws_ec2'] | default([]), hostvars) }}
 
-# Groups that plays exclude. left_out has the VMs that exceed their tier's count, and the file system VMs if there is no
-# database. without_sql_node has the NDB VMs that run no SQL node
-__preflight_left_out:
-  left_out: >-
-    {{ __lambdafs_zookeeper_leaving + __preflight_ndb_vms | difference(__lambdafs_ndb_mgmd_hosts + __lambdafs_ndb_sql_hosts)
-       + (__preflight_file_system_vms if __lambdafs_ndb_mgmd_hosts | length == 0 else []) }}
-  without_sql_node: "{{ __preflight_ndb_vms | difference(__lambdafs_ndb_sql_hosts) }}"
-__preflight_ndb_vms: "{{ __lambdafs_ndb_managers + __lambdafs_ndb_sql_vms }}"
-__preflight_file_system_vms: >-
-  {{ groups | dict2items | selectattr('key', 'match', '(driver|client|namenode)_(lambdafs|hopsfs)$') | map(attribute='value')
-     | flatten }}
+# The hosts of the groups left_out and without_sql_node, which plays exclude
+__preflight_excluded_hosts: "{{ groups | lambdafs.cluster._excluded_hosts(__preflight_indexes, __preflight_counts) }}"
+__preflight_servers: "{{ groups['zookeeper'] | default([]) + __lambdafs_ndb_managers + __lambdafs_ndb_sql_vms }}"
+__preflight_indexes: >-
+  {{ dict(__preflight_servers | zip(__preflight_servers | map('extract', hostvars, 'lambdafs_index') | map('int'))) }}
+__preflight_counts:
+  zookeeper: "{{ lambdafs_zookeeper_count | int }}"
+  ndb_mgmd: "{{ lambdafs_ndb_mgmd_count | int }}"
+  ndb_sql: "{{ lambdafs_ndb_sql_count | int }}"

@@ -46,8 +46,17 @@ __lambdafs_sizes:
 # Preflight rejects an unknown size
 __lambdafs_sized: "{{ __lambdafs_sizes[lambdafs_size] | default(__lambdafs_sizes.paper) }}"
 
-__lambdafs_tags: >-
-  {{ lambdafs_tags | lambdafs.cluster.as_dict | combine({'Project': lambdafs_project, 'Cluster': lambdafs_cluster_name}) }}
+# Most AWS tasks read these, and they are costly to compute. The role preflight therefore stores them as facts of localhost
+__lambdafs_tags: "{{ __lambdafs_derived.tags }}"
+__lambdafs_public_subnet_cidrs: "{{ __lambdafs_derived.public_subnet_cidrs }}"
+__lambdafs_private_subnet_cidrs: "{{ __lambdafs_derived.private_subnet_cidrs }}"
+__lambdafs_vm_tiers: "{{ __lambdafs_derived.vm_tiers }}"
+__lambdafs_derived:
+  tags: >-
+    {{ lambdafs_tags | lambdafs.cluster.as_dict | combine({'Project': lambdafs_project, 'Cluster': lambdafs_cluster_name}) }}
+  public_subnet_cidrs: "{{ lambdafs_public_subnet_cidrs | lambdafs.cluster.as_list }}"
+  private_subnet_cidrs: "{{ lambdafs_private_subnet_cidrs | lambdafs.cluster.as_list }}"
+  vm_tiers: "{{ __lambdafs_tier_settings | lambdafs.cluster._vm_tiers(preflight_images | default({})) }}"
 
 # IAM is global, so the path of a resource identifies its deployment and region
 __lambdafs_iam_path: "/{{ lambdafs_project }}/{{ lambdafs_cluster_name }}/{{ lambdafs_region }}/"
@@ -64,28 +73,20 @@ __lambdafs_needrestart:
   content: "{{ lookup('ansible.builtin.file', role_path ~ '/../settings/files/needrestart/lambdafs.conf', rstrip=false) }}"
   mode: "0644"
 
-# Servers whose index is beyond the count leave the ensemble before their VMs are retired
-__lambdafs_zookeeper_servers: "{{ groups['zookeeper'] | default([]) }}"
-__lambdafs_zookeeper_leaving: >-
-  {{ __lambdafs_zookeeper_servers
-     | zip(__lambdafs_zookeeper_servers | map('extract', hostvars, 'lambdafs_index') | map('int'))
-     | selectattr(1, 'ge', lambdafs_zookeeper_count | int) | map(attribute=0) }}
-# difference() does not keep the order
-__lambdafs_zookeeper_staying: "{{ __lambdafs_zookeeper_servers | reject('in', __lambdafs_zookeeper_leaving) }}"
-
-# SQL nodes run on the management servers' VMs unless they have their own. Data nodes are never removed
+# The members of each tier: its inventory group without the hosts that the role preflight has added to the groups left_out
+# and without_sql_node. Other playbooks have neither group, so every host counts. difference() would not keep the order
+__lambdafs_left_out: "{{ groups['left_out'] | default([]) }}"
+__lambdafs_zookeeper_staying: "{{ groups['zookeeper'] | default([]) | reject('in', __lambdafs_left_out) | list }}"
+__lambdafs_zookeeper_leaving: "{{ groups['zookeeper'] | default([]) | select('in', __lambdafs_left_out) | list }}"
 __lambdafs_ndb_managers: "{{ groups['ndb_mgmd'] | default([]) }}"
-__lambdafs_ndb_sql_vms: "{{ groups['ndb_sql'] | default([]) }}"
-__lambdafs_ndb_mgmd_hosts: >-
-  {{ __lambdafs_ndb_managers
-     | zip(__lambdafs_ndb_managers | map('extract', hostvars, 'lambdafs_index') | map('int'))
-     | selectattr(1, 'lt', lambdafs_ndb_mgmd_count | int) | map(attribute=0) }}
+__lambdafs_ndb_mgmd_hosts: "{{ __lambdafs_ndb_managers | reject('in', __lambdafs_left_out) | list }}"
 __lambdafs_ndb_datanode_hosts: "{{ groups['ndb_datanode'] | default([]) }}"
+__lambdafs_ndb_sql_vms: "{{ groups['ndb_sql'] | default([]) }}"
+# SQL nodes run on the management servers' VMs unless they have their own
+__lambdafs_without_sql_node: "{{ groups['without_sql_node'] | default([]) }}"
 __lambdafs_ndb_sql_hosts: >-
-  {{ __lambdafs_ndb_mgmd_hosts if lambdafs_ndb_sql_count | int == 0
-     else __lambdafs_ndb_sql_vms
-          | zip(__lambdafs_ndb_sql_vms | map('extract', hostvars, 'lambdafs_index') | map('int'))
-          | selectattr(1, 'lt', lambdafs_ndb_sql_count | int) | map(attribute=0) }}
+  {{ __lambdafs_ndb_sql_vms | reject('in', __lambdafs_without_sql_node) | list
+     or __lambdafs_ndb_managers | reject('in', __lambdafs_without_sql_node) | list }}
 # The NDB binaries that a VM needs; none if it is being removed
 __lambdafs_ndb_programs: >-
   {{ (['ndb_mgmd'] if inventory_hostname in __lambdafs_ndb_mgmd_hosts else [])
@@ -109,15 +110,12 @@ __lambdafs_new_password: >-
 
 # Lists that may have been typed as text
 __lambdafs_availability_zones: "{{ lambdafs_availability_zones | lambdafs.cluster.as_list }}"
-__lambdafs_public_subnet_cidrs: "{{ lambdafs_public_subnet_cidrs | lambdafs.cluster.as_list }}"
-__lambdafs_private_subnet_cidrs: "{{ lambdafs_private_subnet_cidrs | lambdafs.cluster.as_list }}"
 __lambdafs_operator_cidrs: "{{ lambdafs_operator_cidrs | lambdafs.cluster.as_list }}"
 __lambdafs_ndb_datanode_amis: "{{ lambdafs_ndb_datanode_amis | lambdafs.cluster.as_list }}"
 __lambdafs_eks_endpoint_cidrs: "{{ lambdafs_eks_endpoint_cidrs | lambdafs.cluster.as_list }}"
 __lambdafs_eks_logging: "{{ lambdafs_eks_logging | lambdafs.cluster.as_list }}"
 __lambdafs_eks_admins: "{{ lambdafs_eks_admins | lambdafs.cluster.as_list }}"
 
-__lambdafs_vm_tiers: "{{ __lambdafs_tier_settings | lambdafs.cluster._vm_tiers(preflight_images | default({})) }}"
 __lambdafs_tier_settings: "{{ dict(__lambdafs_tier_names | zip(query('ansible.builtin.vars', *__lambdafs_tier_names))) }}"
 __lambdafs_tier_names: >-
   {{ query('ansible.builtin.varnames', '^lambdafs_.+_(count|instance_type|ami|gib|private_ips|iops|throughput)$',

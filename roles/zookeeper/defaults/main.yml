@@ -1,6 +1,6 @@
 ---
 # Ensemble members
-zookeeper_hosts: "{{ groups['zookeeper'] | default([]) }}"
+zookeeper_hosts: "{{ __lambdafs_zookeeper_staying }}"
 zookeeper_leaving_hosts: []
 zookeeper_leaving_ids: []
 zookeeper_first_server_id: 0

@@ -12,7 +12,7 @@ argument_specs:
       zookeeper_hosts:
         type: list
         elements: str
-        default: '{{ groups[''zookeeper''] | default([]) }}'
+        default: "{{ __lambdafs_zookeeper_staying }}"
         description: Inventory names of the ensemble's hosts. There must be 1, 3, 5 or 7.
       zookeeper_leaving_hosts:
         type: list

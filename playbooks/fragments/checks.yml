@@ -1,0 +1,99 @@
+---
+# The checks of verify.yml, which site.yml also ends with
+- name: Verify the ZooKeeper ensemble
+  hosts: zookeeper:!left_out
+  tags: [verify, zookeeper]
+  <<: &on_vms
+    become: true
+    gather_facts: false
+    any_errors_fatal: true
+    roles:
+      - role: lambdafs.cluster.members
+  tasks:
+    - name: Check the ensemble and its znodes
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.zookeeper
+        tasks_from: verify.yml
+        rolespec_validate: false
+
+- name: Verify the NDB nodes
+  hosts: ndb_mgmd:!left_out
+  tags: [verify, ndb]
+  <<: *on_vms
+  tasks:
+    - name: Check the state of the NDB cluster
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_mgmd
+        tasks_from: verify.yml
+        rolespec_validate: false
+
+- name: Verify the database through each SQL node
+  hosts: ndb_mgmd:ndb_sql:!without_sql_node
+  tags: [verify, ndb]
+  <<: *on_vms
+  tasks:
+    - name: Test the database and check its schema
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_sql
+        tasks_from: verify.yml
+
+- name: Verify the EKS cluster
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [verify, eks]
+  tasks:
+    - name: Skip EKS if it is disabled
+      ansible.builtin.meta: end_host
+      when: not lambdafs_eks | bool
+      tags: [always]
+    - name: Check the health of the EKS cluster
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.aws_eks
+        tasks_from: verify.yml
+
+- name: Verify OpenWhisk
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [verify, openwhisk]
+  tasks:
+    - name: Skip OpenWhisk if EKS is disabled
+      ansible.builtin.meta: end_host
+      when: not lambdafs_eks | bool
+      tags: [always]
+    - name: Find the OpenWhisk release and its API
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.eks_openwhisk
+        tasks_from: find.yml
+        rolespec_validate: false
+    - name: Check the health of OpenWhisk
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.eks_openwhisk
+        tasks_from: verify.yml
+        rolespec_validate: false
+
+- name: Verify the file systems
+  hosts: driver_lambdafs:driver_hopsfs:!left_out
+  tags: [verify, driver]
+  <<: *on_vms
+  tasks:
+    - name: Check every connection and run the basic test
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.file_system
+        tasks_from: verify.yml
+    - name: Compare the driver's configuration with the deployment
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.driver_vm
+        tasks_from: verify.yml
+        rolespec_validate: false
+
+- name: Verify the HopsFS NameNodes
+  hosts: namenode_hopsfs:!left_out
+  tags: [verify, driver]
+  <<: *on_vms
+  tasks:
+    - name: Check the NameNodes
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.hopsfs_namenode
+        tasks_from: verify.yml

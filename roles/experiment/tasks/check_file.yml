@@ -1,0 +1,17 @@
+---
+# Needs neither AWS nor the VMs
+- name: Check that an experiment is named
+  ansible.builtin.assert:
+    that: __experiment_path is file
+    fail_msg: >-
+      experiment_file is '{{ experiment_file }}', expected the path of an experiment's file, or one of
+      {{ query('ansible.builtin.fileglob', role_path ~ '/files/*.yml') | map('basename') | map('splitext') | map('first')
+         | sort | join(', ') }}: -e experiment_file=...
+    quiet: true
+
+- name: Check the experiment's file
+  lambdafs.cluster.experiment_info:
+    file: "{{ __experiment_path }}"
+    folder: "{{ experiment_dir }}"
+    deployment: {}
+  register: __experiment_file_check
