@@ -1,7 +1,7 @@
 ---
 # -e awx_project_url=…; needs the collection awx.awx
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: awx

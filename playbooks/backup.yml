@@ -2,7 +2,7 @@
 # Day 2: saves the database, ZooKeeper's tree, settings and secrets, while the deployment is in use.
 # Tags that an importing playbook adds defeat "never", so the plays check the tags of the run as well
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: backup
@@ -24,17 +24,17 @@
       when: ansible_run_tags | intersect(['list', 'verify']) | length > 0 and __scope_nested is not defined
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: fragments/state.yml
+  ansible.builtin.import_playbook: state.yml
   when: &backs_up ansible_run_tags | intersect(['list', 'verify']) | length == 0 or __scope_nested is defined
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: fragments/vms.yml
+  ansible.builtin.import_playbook: vms.yml
   vars:
     _preflight_required_tiers: []
   when: *backs_up
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: fragments/unfinished.yml
+  ansible.builtin.import_playbook: _unfinished.yml
   when:
     - *backs_up
     - __scope_nested is not defined

@@ -1,7 +1,7 @@
 ---
 # One benchmark: -e benchmark_name=... -e benchmark_system=lambdafs|hopsfs
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: benchmark
@@ -10,13 +10,13 @@
       hosts: [localhost, "driver_{{ benchmark_system | default('lambdafs') }}"]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: fragments/state.yml
+  ansible.builtin.import_playbook: state.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: fragments/vms.yml
+  ansible.builtin.import_playbook: vms.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: fragments/unfinished.yml
+  ansible.builtin.import_playbook: _unfinished.yml
 
 - name: Check for a driver
   hosts: localhost:all

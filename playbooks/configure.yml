@@ -1,3 +1,248 @@
 ---
-# Not an entry point. This name is kept for playbooks that import it
-- {name: Import fragments/configure.yml, ansible.builtin.import_playbook: fragments/configure.yml}
+# Not an entry point: the playbooks that the README lists import this file
+- name: Load the inventory and host keys
+  ansible.builtin.import_playbook: vms.yml
+
+- name: Wait for SSH on new VMs
+  hosts: aws_ec2
+  gather_facts: false
+  any_errors_fatal: true
+  max_fail_percentage: 0
+  tags: [configure, zookeeper, ndb, namenodes, driver]
+  roles:
+    - role: lambdafs.cluster.values
+  tasks:
+    - name: Skip VMs that booted long ago or belong to other tiers
+      ansible.builtin.meta: end_host
+      when: >-
+        not __lambdafs_may_be_booting
+        or ansible_run_tags is subset(['ndb', 'zookeeper'])
+           and group_names | select('match', ansible_run_tags | join('|')) | length == 0
+      tags: [always]
+    - name: Wait until the VM answers over SSH
+      ansible.builtin.wait_for_connection:
+        timeout: "{{ lambdafs_ssh_timeout }}"
+      register: __lambdafs_reached
+      when: not ansible_check_mode
+
+- name: Check the ZooKeeper VMs before anything is installed
+  hosts: zookeeper:!left_out
+  tags: [configure, zookeeper]
+  <<: &on_vms
+    become: true
+    gather_facts: false
+    any_errors_fatal: true
+    max_fail_percentage: 0
+    roles:
+      - role: lambdafs.cluster.members
+  tasks:
+    - name: Check the VMs
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.zookeeper
+        tasks_from: preflight.yml
+        rolespec_validate: false
+      tags: [preflight, install, service, health]
+    - name: Record whether the VM is fully installed
+      ansible.builtin.set_fact:
+        __lambdafs_complete: "{{ _zookeeper_complete }}"
+      tags: [install]
+
+- name: Check the data node VMs before anything is installed
+  hosts: ndb_datanode
+  tags: [configure, ndb]
+  <<: *on_vms
+  tasks:
+    - name: Check the VMs and their data
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_datanode
+        tasks_from: preflight.yml
+      tags: [preflight, install, service, health]
+    - &ndb_complete
+      name: Record whether the VM is fully installed
+      ansible.builtin.set_fact:
+        __lambdafs_complete: "{{ _ndb_common_complete }}"
+        _ndb_datanode_state_is_current: "{{ _ndb_common_complete }}"
+        _ndb_mgmd_state_is_current: "{{ _ndb_common_complete }}"
+      tags: [install]
+
+- name: Check the NDB management servers and the settings of the database
+  hosts: ndb_mgmd:!left_out
+  tags: [configure, ndb]
+  <<: *on_vms
+  tasks:
+    - name: Check the VM and the NDB configuration
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_mgmd
+        tasks_from: preflight.yml
+        rolespec_validate: false
+      tags: [preflight, install, service, health]
+    - name: Check the settings of SQL nodes
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_sql
+        tasks_from: check_settings.yml
+      tags: [preflight, install, service, health]
+    - &sql_port
+      name: Check the port of the SQL node
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_sql
+        tasks_from: check_port.yml
+      when: inventory_hostname in __lambdafs_ndb_sql_hosts
+      tags: [preflight, install, service, health]
+    - *ndb_complete
+
+- name: Check the SQL node VMs before anything is installed
+  hosts: ndb_sql:!left_out
+  tags: [configure, ndb]
+  <<: *on_vms
+  tasks:
+    - name: Check the VMs
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_common
+        tasks_from: preflight.yml
+      tags: [preflight, install, service, health]
+    - *sql_port
+    - *ndb_complete
+
+- name: Check the drivers before anything is installed
+  hosts: driver_lambdafs:driver_hopsfs:!left_out
+  tags: [configure, driver]
+  <<: *on_vms
+  tasks:
+    - name: Check the VMs
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.driver_vm
+        tasks_from: preflight.yml
+        rolespec_validate: false
+      tags: [preflight, install, service, health]
+    - name: Record whether the VM is fully installed
+      ansible.builtin.set_fact:
+        __lambdafs_complete: "{{ _driver_vm_complete }}"
+        _driver_vm_state_is_current: "{{ _driver_vm_complete }}"
+      tags: [install]
+
+# Each VM at its own pace: no tier waits here for another
+- name: Install the software of every tier
+  hosts: zookeeper:ndb_mgmd:ndb_datanode:ndb_sql:driver_lambdafs:driver_hopsfs:!left_out
+  become: true
+  gather_facts: false
+  strategy: ansible.builtin.free
+  tags: [configure]
+  roles:
+    - role: lambdafs.cluster.members
+  tasks:
+    - name: Skip VMs that are fully installed
+      ansible.builtin.meta: end_host
+      when: __lambdafs_complete | default(false)
+      tags: [zookeeper, ndb, driver, install]
+    - name: Install ZooKeeper
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.zookeeper
+        tasks_from: install.yml
+        apply:
+          tags: [configure, zookeeper, install]
+      when: "'zookeeper' in group_names"
+      tags: [zookeeper, install]
+    - name: Install NDB
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.ndb_common
+        tasks_from: install.yml
+        apply:
+          tags: [configure, ndb, install]
+      when: __lambdafs_ndb_programs | length > 0
+      tags: [ndb, install]
+    - name: Install Hadoop
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.driver_vm
+        tasks_from: install.yml
+        apply:
+          tags: [configure, driver, install]
+      when: group_names | intersect(['driver_lambdafs', 'driver_hopsfs']) | length > 0
+      tags: [driver, install]
+
+# The free strategy cannot end the run itself
+- name: Check that the installation succeeded on every VM
+  hosts: localhost:all
+  gather_facts: false
+  any_errors_fatal: true
+  tags: [configure, zookeeper, ndb, driver, install]
+  tasks:
+    - name: End the run if a host has failed
+      ansible.builtin.import_tasks: tasks/no_vm_lost.yml
+
+# Its data nodes start while ZooKeeper is configured
+- name: Start NDB
+  ansible.builtin.import_playbook: ndb_start.yml
+
+- name: Configure the ZooKeeper ensemble
+  hosts: zookeeper:!left_out
+  tags: [configure, zookeeper]
+  <<: *on_vms
+  tasks:
+    - name: End the run if a server has failed
+      ansible.builtin.import_tasks: tasks/no_vm_lost.yml
+    - name: Configure and start the servers
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.zookeeper
+        tasks_from: run.yml
+        rolespec_validate: false
+    - name: Create the znodes of the NameNode deployments
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.zookeeper
+        tasks_from: tree.yml
+        rolespec_validate: false
+      tags: [namenodes]
+
+- name: Remove surplus servers from the ZooKeeper ensemble
+  hosts: zookeeper
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  max_fail_percentage: 0
+  tags: [configure, zookeeper]
+  vars:
+    zookeeper_leaving_hosts: "{{ __lambdafs_zookeeper_leaving }}"
+  roles:
+    - role: lambdafs.cluster.values
+  tasks:
+    - name: Skip if no ZooKeeper server is being removed
+      ansible.builtin.meta: end_play
+      when: zookeeper_leaving_hosts | length == 0
+    - name: Remove the surplus servers
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.zookeeper
+        tasks_from: remove_member.yml
+        apply:
+          tags: [configure, zookeeper]
+
+- name: Finish the setup of NDB
+  ansible.builtin.import_playbook: ndb_finish.yml
+
+- name: Route the private subnets through the NAT gateway
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [provision, network]
+  tasks:
+    - name: Route the private subnets
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.aws_network
+        tasks_from: private_routes.yml
+
+# Uses the time that EKS needs; otherwise drivers.yml does this
+- name: Install Hadoop on the Auto Scaling groups while the EKS cluster is being created
+  hosts: client_lambdafs:client_hopsfs:namenode_hopsfs:!left_out
+  tags: [configure, driver, install]
+  <<: *on_vms
+  tasks:
+    - name: End the play unless the EKS cluster is being created
+      ansible.builtin.meta: end_play
+      when: ansible_check_mode or hostvars['localhost']['_aws_eks_requested'].cluster.status | default('') != 'CREATING'
+    - name: Check the VMs, and install Hadoop
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.driver_vm
+        tasks_from: "{{ __lambdafs_step }}.yml"
+        apply:
+          tags: [configure, driver, install]
+      loop: [preflight, install]
+      loop_control:
+        loop_var: __lambdafs_step

@@ -1,3 +1,117 @@
 ---
-# Not an entry point. This name is kept for playbooks that import it
-- {name: Import fragments/drivers.yml, ansible.builtin.import_playbook: fragments/drivers.yml}
+# Not an entry point: the playbooks that the README lists import this file
+# Sets up the file systems. Both need NDB; λFS also needs ZooKeeper and OpenWhisk.
+# To skip it, set __drivers_skipped. With `when` on the import, the skipped tasks would overwrite registered results
+- name: Load the inventory and host keys
+  ansible.builtin.import_playbook: vms.yml
+
+- name: Write the configuration of the λFS NameNodes
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [configure, driver, namenodes]
+  pre_tasks: &skip
+    - name: End the play if the importing playbook skips the file systems
+      ansible.builtin.meta: end_play
+      when: __drivers_skipped | default(false)
+      tags: [always]
+  roles:
+    - role: lambdafs.cluster.values
+  tasks:
+    - name: Skip λFS if there is no NDB or no EKS
+      ansible.builtin.meta: end_host
+      when: not (lambdafs_eks | bool) or __lambdafs_ndb_mgmd_hosts | length == 0
+      tags: [always]
+    - name: Find the OpenWhisk API
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.eks_openwhisk
+        tasks_from: find.yml
+        apply:
+          tags: [configure, driver, namenodes]
+      when: lambdafs_openwhisk_api_host is not defined
+    - name: Write the NameNode configuration unless this run already has
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.file_system
+        tasks_from: namenode_config.yml
+        apply:
+          tags: [configure, driver, namenodes]
+      when: _file_system_kept is not defined or _file_system_kept is skipped
+
+- name: Install and configure the clients
+  hosts: client_lambdafs:client_hopsfs:!left_out
+  tags: [configure, driver, namenodes]
+  <<: &on_vms
+    become: true
+    gather_facts: false
+    any_errors_fatal: true
+    max_fail_percentage: 0
+    pre_tasks: *skip
+    roles:
+      - role: lambdafs.cluster.members
+  tasks:
+    - &reach
+      name: Wait until the VM answers over SSH
+      ansible.builtin.wait_for_connection:
+        timeout: "{{ lambdafs_ssh_timeout }}"
+      when: not ansible_check_mode and __lambdafs_may_be_booting and __lambdafs_reached is not defined
+    - name: Skip clients that are up to date
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.driver_vm
+        tasks_from: skip_unchanged.yml
+        rolespec_validate: false
+    - name: Install and configure Hadoop
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.driver_vm
+        apply:
+          tags: [configure, driver, namenodes]
+      tags: [preflight, install, service, health]
+
+- name: Configure the drivers
+  hosts: driver_lambdafs:driver_hopsfs:!left_out
+  tags: [configure, driver, namenodes]
+  <<: *on_vms
+  tasks:
+    - name: Configure Hadoop
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.driver_vm
+        tasks_from: run.yml
+        rolespec_validate: false
+        public: true
+    - name: Configure the benchmark utility
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.benchmark
+        tasks_from: configure.yml
+        rolespec_validate: false
+      tags: [configure]
+    - name: Record that the driver is configured
+      lambdafs.cluster.guard:
+        name: driver is configured
+        state: passed
+
+- name: Format new file systems
+  hosts: driver_lambdafs[0]:driver_hopsfs[0]:!left_out
+  tags: [configure, driver]
+  <<: *on_vms
+  tasks:
+    - name: Require that the drivers are configured before their file system is formatted again
+      lambdafs.cluster.guard:
+        name: driver is configured
+        state: required
+        hosts: "{{ groups['driver_' ~ driver_vm_system] }}"
+        action: format the file system again
+      when: file_system_confirm_format | length > 0
+    - name: Format the file system if it is not formatted
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.file_system
+        tasks_from: format.yml
+
+- name: Set up the HopsFS NameNodes
+  hosts: namenode_hopsfs:!left_out
+  tags: [configure, driver]
+  <<: *on_vms
+  tasks:
+    - *reach
+    - name: Install, configure and start the NameNodes
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.hopsfs_namenode
+      tags: [preflight, install, service, health]

@@ -1,7 +1,7 @@
 ---
 # A series of benchmarks and its figure: -e experiment_file=...
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: experiment
@@ -20,19 +20,19 @@
         tasks_from: check_file.yml
 
 - name: Prepare the cost report of a failed run
-  ansible.builtin.import_playbook: fragments/cost_report.yml
+  ansible.builtin.import_playbook: _cost_report.yml
 
 - name: Run the preflight checks
-  ansible.builtin.import_playbook: fragments/preflight.yml
+  ansible.builtin.import_playbook: preflight.yml
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: fragments/state.yml
+  ansible.builtin.import_playbook: state.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: fragments/vms.yml
+  ansible.builtin.import_playbook: vms.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: fragments/unfinished.yml
+  ansible.builtin.import_playbook: _unfinished.yml
 
 - name: Plan the experiment
   hosts: localhost
@@ -60,18 +60,18 @@
         tasks_from: check_axis.yml
 
 - name: Measure λFS
-  ansible.builtin.import_playbook: fragments/experiment_system.yml
+  ansible.builtin.import_playbook: experiment_system.yml
   vars:
     _experiment_system: lambdafs
 
 - name: Measure HopsFS
-  ansible.builtin.import_playbook: fragments/experiment_system.yml
+  ansible.builtin.import_playbook: experiment_system.yml
   vars:
     _experiment_system: hopsfs
     driver_vm_hopsfs_cache: false
 
 - name: Measure HopsFS+Cache
-  ansible.builtin.import_playbook: fragments/experiment_system.yml
+  ansible.builtin.import_playbook: experiment_system.yml
   vars:
     _experiment_system: hopsfs_cache
     driver_vm_hopsfs_cache: true
@@ -89,7 +89,7 @@
       when: __systems_to_run | length > 0 or _experiment_interrupted
 
 - name: Restore the configuration of drivers, clients and NameNodes
-  ansible.builtin.import_playbook: fragments/drivers.yml
+  ansible.builtin.import_playbook: drivers.yml
   vars:
     __drivers_skipped: >-
       {{ hostvars['localhost'].__systems_to_run | length == 0 and not hostvars['localhost']._experiment_interrupted }}

@@ -1,3 +1,45 @@
 ---
-# Not an entry point. This name is kept for playbooks that import it
-- {name: Import fragments/experiment_system.yml, ansible.builtin.import_playbook: fragments/experiment_system.yml}
+# Not an entry point: the playbooks that the README lists import this file
+# The part of experiment.yml for one system, with vars _experiment_system
+- name: Scale the clients of the system
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [benchmark]
+  roles:
+    - role: lambdafs.cluster.values
+  tasks:
+    - name: Scale the Auto Scaling groups up
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.experiment
+        tasks_from: grow.yml
+      when: _experiment_system in __systems_to_run
+
+- name: Install and configure the clients
+  ansible.builtin.import_playbook: drivers.yml
+  vars:
+    __drivers_skipped: "{{ _experiment_system not in hostvars['localhost'].__systems_to_run }}"
+
+- name: Run the benchmarks from the system's driver
+  hosts: "driver_{{ _experiment_system | default('lambdafs') | replace('_cache', '') }}[0]"
+  gather_facts: false
+  tags: [benchmark]
+  vars:
+    benchmark_environment: "{{ _driver_vm_environment }}"
+  roles:
+    - role: lambdafs.cluster.members
+  tasks:
+    - name: End the play if the system has no remaining runs
+      ansible.builtin.meta: end_play
+      when: _experiment_system not in hostvars['localhost'].__systems_to_run
+    - name: Locate Hadoop and Java
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.driver_vm
+        tasks_from: inspect.yml
+        rolespec_validate: false
+        public: true
+      become: true
+    - name: Run the benchmarks of the system
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.experiment
+        tasks_from: measure.yml

@@ -1,19 +1,19 @@
 ---
 # Writes a software bundle from running drivers: -e software_export_dir=DIRECTORY
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: export_software
       hosts: [localhost]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: fragments/state.yml
+  ansible.builtin.import_playbook: state.yml
   vars:
     state_lock: false
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: fragments/vms.yml
+  ansible.builtin.import_playbook: vms.yml
 
 # On every host, so that --limit cannot skip it
 - name: Check the export's settings

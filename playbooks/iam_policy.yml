@@ -1,7 +1,7 @@
 ---
 # Writes two files on the control node, and changes nothing in AWS
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: iam_policy

@@ -1,7 +1,7 @@
 ---
 # Day 2: exposes metrics for your own Prometheus
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: monitoring
@@ -9,12 +9,12 @@
       hosts: [localhost]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: fragments/state.yml
+  ansible.builtin.import_playbook: state.yml
   vars:
     state_lock: false
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: fragments/vms.yml
+  ansible.builtin.import_playbook: vms.yml
 
 - name: Set up the metrics of the VMs
   hosts: all

@@ -1,3 +1,21 @@
 ---
-# Not an entry point. This name is kept for playbooks that import it
-- {name: Import fragments/ndb_ready.yml, ansible.builtin.import_playbook: fragments/ndb_ready.yml}
+# Not an entry point: the playbooks that the README lists import this file
+# Before NDB's nodes are restarted or upgraded
+- name: Check that NDB is ready for restarts
+  hosts: ndb_mgmd:ndb_sql:!without_sql_node
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  max_fail_percentage: 0
+  tags: [ndb]
+  roles:
+    - role: lambdafs.cluster.members
+  tasks:
+    - name: Check for operations that a restart would interrupt
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_sql
+        tasks_from: ready.yml
+    - name: Record that NDB is ready for restarts
+      lambdafs.cluster.guard:
+        name: NDB is ready for restarts
+        state: passed

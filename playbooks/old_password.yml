@@ -1,3 +1,34 @@
 ---
-# Not an entry point. This name is kept for playbooks that import it
-- {name: Import fragments/old_password.yml, ansible.builtin.import_playbook: fragments/old_password.yml}
+# Not an entry point: the playbooks that the README lists import this file
+# Ends a run that has distributed the database password to all its users
+- name: Check that the run reached every user of the password
+  hosts: localhost:all
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: End the run if a host has failed
+      ansible.builtin.import_tasks: tasks/no_vm_lost.yml
+
+- name: Discard the old database password, if any
+  hosts: ndb_mgmd:ndb_sql:!without_sql_node
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  max_fail_percentage: 0
+  roles:
+    - role: lambdafs.cluster.members
+  tasks:
+    - name: Keep the old password if this run has skipped hosts or tasks
+      ansible.builtin.meta: end_play
+      when: ansible_limit is defined or ansible_skip_tags | difference(['verify']) | length > 0
+    - name: Require that every driver has the current password
+      lambdafs.cluster.guard:
+        name: driver is configured
+        state: required
+        hosts: "{{ groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([]) }}"
+        action: discard the old password
+      run_once: true
+    - name: Discard the old password
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_sql
+        tasks_from: discard_old_password.yml

@@ -1,3 +1,45 @@
 ---
-# Not an entry point. This name is kept for playbooks that import it
-- {name: Import fragments/openwhisk.yml, ansible.builtin.import_playbook: fragments/openwhisk.yml}
+# Not an entry point: the playbooks that the README lists import this file
+- name: Load the inventory and host keys
+  ansible.builtin.import_playbook: vms.yml
+
+- name: Install OpenWhisk
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [openwhisk]
+  tasks:
+    - name: Skip OpenWhisk if EKS is disabled
+      ansible.builtin.meta: end_host
+      when: not lambdafs_eks | bool
+      tags: [always]
+    - name: Install or upgrade OpenWhisk
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.eks_openwhisk
+
+- name: Give the drivers access to OpenWhisk
+  hosts: driver_lambdafs
+  gather_facts: false
+  any_errors_fatal: true
+  max_fail_percentage: 0
+  tags: [openwhisk]
+  tasks:
+    - name: Write the OpenWhisk key and certificate
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.eks_openwhisk
+        tasks_from: client.yml
+        rolespec_validate: false
+      when: lambdafs_eks | bool
+
+- name: Register the NameNode deployments
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [openwhisk]
+  tasks:
+    - name: Create or update the NameNode actions
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.eks_openwhisk
+        tasks_from: namenodes.yml
+        rolespec_validate: false
+      when: lambdafs_eks | bool

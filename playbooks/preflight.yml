@@ -1,3 +1,35 @@
 ---
-# Not an entry point. This name is kept for playbooks that import it
-- {name: Import fragments/preflight.yml, ansible.builtin.import_playbook: fragments/preflight.yml}
+# Not an entry point: the playbooks that the README lists import this file
+- name: Run the preflight checks
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [always]
+  roles:
+    - role: lambdafs.cluster.preflight
+  tasks:
+    - name: Check the requirements of OpenWhisk
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.eks_openwhisk
+        tasks_from: preflight.yml
+        rolespec_validate: false
+      when: lambdafs_eks | bool
+    - name: Check the NameNode jar on the control node, which calls OpenWhisk when there is no λFS driver
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.eks_openwhisk
+        tasks_from: jar.yml
+        apply:
+          tags: [always]
+      when:
+        - lambdafs_eks | bool and lambdafs_driver_lambdafs_count | int == 0
+        - eks_openwhisk_client == 'localhost' and not _eks_openwhisk_jar_is_url
+        - ansible_run_tags | intersect(['all', 'preflight']) | length > 0
+    - name: Check the requirements of the file systems
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.file_system
+        tasks_from: preflight.yml
+    - name: Check the benchmark workload
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.benchmark
+        tasks_from: preflight.yml
+        rolespec_validate: false

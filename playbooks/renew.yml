@@ -1,7 +1,7 @@
 ---
 # Day 2: rotates the certificates, keys and passwords that are due, while the deployment is in use
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: renew
@@ -9,16 +9,16 @@
       hosts: [localhost, all]
 
 - name: Prepare the cost report of a failed run
-  ansible.builtin.import_playbook: fragments/cost_report.yml
+  ansible.builtin.import_playbook: _cost_report.yml
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: fragments/state.yml
+  ansible.builtin.import_playbook: state.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: fragments/vms.yml
+  ansible.builtin.import_playbook: vms.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: fragments/unfinished.yml
+  ansible.builtin.import_playbook: _unfinished.yml
 
 - name: Inspect the database account
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
@@ -87,16 +87,16 @@
       when: "'ndb_password' in hostvars['localhost'].renew_due"
 
 - name: Update the certificate and password of OpenWhisk and the λFS NameNodes
-  ansible.builtin.import_playbook: fragments/openwhisk.yml
+  ansible.builtin.import_playbook: openwhisk.yml
   when: hostvars['localhost'].renew_due | intersect(['certificate', 'ndb_password']) | length > 0
 
 - name: Update the password and SSH key of drivers, clients and HopsFS NameNodes
-  ansible.builtin.import_playbook: fragments/drivers.yml
+  ansible.builtin.import_playbook: drivers.yml
   vars:
     __drivers_skipped: "{{ hostvars['localhost'].renew_due | intersect(['ndb_password', 'ssh_key']) | length == 0 }}"
 
 - name: Discard the old database password
-  ansible.builtin.import_playbook: fragments/old_password.yml
+  ansible.builtin.import_playbook: old_password.yml
   when: "'ndb_password' in hostvars['localhost'].renew_due"
 
 - name: Revoke the old SSH key
@@ -146,4 +146,4 @@
     - *certificate
 
 - name: Save the deployment state
-  ansible.builtin.import_playbook: fragments/share.yml
+  ansible.builtin.import_playbook: share.yml

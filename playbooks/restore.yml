@@ -2,7 +2,7 @@
 # Day 2: restores what playbooks/backup.yml saved; --tags drill tries that beside the database in use.
 # Tags that an importing playbook adds defeat "never", so the plays check the tags of the run as well
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: restore
@@ -14,15 +14,15 @@
       hosts: [localhost, zookeeper, ndb_mgmd, ndb_datanode, ndb_sql]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: fragments/state.yml
+  ansible.builtin.import_playbook: state.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: fragments/vms.yml
+  ansible.builtin.import_playbook: vms.yml
   vars:
     _preflight_required_tiers: [ndb_mgmd, ndb_datanode, ndb_sql]
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: fragments/unfinished.yml
+  ansible.builtin.import_playbook: _unfinished.yml
 
 - name: Find the servers that are running
   hosts: zookeeper:ndb_mgmd:ndb_datanode:ndb_sql:!left_out

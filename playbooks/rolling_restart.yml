@@ -2,7 +2,7 @@
 # Day 2: a rolling restart of ZooKeeper and NDB. OpenWhisk's pods restart only with their tag, because
 # NameNodes stop with their invoker
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: rolling_restart
@@ -13,13 +13,13 @@
       hosts: [localhost]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: fragments/state.yml
+  ansible.builtin.import_playbook: state.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: fragments/vms.yml
+  ansible.builtin.import_playbook: vms.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: fragments/unfinished.yml
+  ansible.builtin.import_playbook: _unfinished.yml
 
 - name: Record the restart request
   hosts: localhost:all
@@ -57,7 +57,7 @@
         tasks_from: restart.yml
 
 - name: Check that NDB is ready for restarts
-  ansible.builtin.import_playbook: fragments/ndb_ready.yml
+  ansible.builtin.import_playbook: ndb_ready.yml
 
 - name: Restart the NDB management servers
   hosts: ndb_mgmd:!left_out
@@ -153,4 +153,4 @@
       when: *pods
 
 - name: Save the deployment state
-  ansible.builtin.import_playbook: fragments/share.yml
+  ansible.builtin.import_playbook: share.yml

@@ -1,7 +1,7 @@
 ---
 # Day 2: resizes the Auto Scaling groups (-e lambdafs_client_count=...) and configures new VMs
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: scale
@@ -11,16 +11,16 @@
       hosts: [localhost]
 
 - name: Prepare the cost report of a failed run
-  ansible.builtin.import_playbook: fragments/cost_report.yml
+  ansible.builtin.import_playbook: _cost_report.yml
 
 - name: Run the preflight checks
-  ansible.builtin.import_playbook: fragments/preflight.yml
+  ansible.builtin.import_playbook: preflight.yml
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: fragments/state.yml
+  ansible.builtin.import_playbook: state.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: fragments/unfinished.yml
+  ansible.builtin.import_playbook: _unfinished.yml
   vars:
     _state_checkpoint: first
 
@@ -42,15 +42,15 @@
       ansible.builtin.meta: refresh_inventory
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: fragments/vms.yml
+  ansible.builtin.import_playbook: vms.yml
 
 - name: Check that no restore is unfinished
-  ansible.builtin.import_playbook: fragments/unfinished.yml
+  ansible.builtin.import_playbook: _unfinished.yml
   vars:
     _state_checkpoint: second
 
 - name: Set up the file systems
-  ansible.builtin.import_playbook: fragments/drivers.yml
+  ansible.builtin.import_playbook: drivers.yml
 
 - name: Save the deployment state
-  ansible.builtin.import_playbook: fragments/share.yml
+  ansible.builtin.import_playbook: share.yml

@@ -1,3 +1,18 @@
 ---
-# Not an entry point. This name is kept for playbooks that import it
-- {name: Import fragments/share.yml, ansible.builtin.import_playbook: fragments/share.yml}
+# Not an entry point: the playbooks that the README lists import this file
+# Ends a run that may have created passwords, keys or configurations, so that other control nodes get them
+- name: Save the deployment state
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [always]
+  roles:
+    - role: lambdafs.cluster.values
+  tasks:
+    - name: Save the state to the shared store
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.state
+        tasks_from: save.yml
+        apply:
+          tags: [always]
+      when: lambdafs_state_store != 'folder'

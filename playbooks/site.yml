@@ -1,6 +1,6 @@
 ---
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: site
@@ -11,39 +11,39 @@
       hosts: "{{ ['localhost', 'all'] if lambdafs_namenode_prune | default(false) | bool else ['localhost'] }}"
 
 - name: Prepare the cost report of a failed run
-  ansible.builtin.import_playbook: fragments/cost_report.yml
+  ansible.builtin.import_playbook: _cost_report.yml
 
 - name: Run the preflight checks
-  ansible.builtin.import_playbook: fragments/preflight.yml
+  ansible.builtin.import_playbook: preflight.yml
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: fragments/state.yml
+  ansible.builtin.import_playbook: state.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: fragments/unfinished.yml
+  ansible.builtin.import_playbook: _unfinished.yml
   vars:
     _state_checkpoint: first
 
 - name: Provision the AWS resources
-  ansible.builtin.import_playbook: fragments/provision.yml
+  ansible.builtin.import_playbook: provision.yml
 
 - name: Resize VMs and file systems
-  ansible.builtin.import_playbook: fragments/resize.yml
+  ansible.builtin.import_playbook: _resize.yml
 
 - name: Configure ZooKeeper and NDB
-  ansible.builtin.import_playbook: fragments/configure.yml
+  ansible.builtin.import_playbook: configure.yml
 
 - name: Terminate surplus VMs
-  ansible.builtin.import_playbook: fragments/retire.yml
+  ansible.builtin.import_playbook: retire.yml
 
 - name: Set up EKS
-  ansible.builtin.import_playbook: fragments/eks.yml
+  ansible.builtin.import_playbook: eks.yml
 
 - name: Set up OpenWhisk
-  ansible.builtin.import_playbook: fragments/openwhisk.yml
+  ansible.builtin.import_playbook: openwhisk.yml
 
 - name: Set up the file systems
-  ansible.builtin.import_playbook: fragments/drivers.yml
+  ansible.builtin.import_playbook: drivers.yml
 
 - name: Record the number of NameNode deployments and replicas
   hosts: localhost
@@ -67,13 +67,13 @@
       when: _state_unfinished.finished_by_site | default({}) | length > 0
 
 - name: Discard the old database password
-  ansible.builtin.import_playbook: fragments/old_password.yml
+  ansible.builtin.import_playbook: old_password.yml
 
 - name: Save the deployment state
-  ansible.builtin.import_playbook: fragments/share.yml
+  ansible.builtin.import_playbook: share.yml
 
 - name: Verify the deployment
-  ansible.builtin.import_playbook: fragments/checks.yml
+  ansible.builtin.import_playbook: _checks.yml
 
 - name: Check that the volumes were modified
   hosts: localhost

@@ -1,3 +1,9 @@
 ---
-# Not an entry point. This name is kept for playbooks that import it
-- {name: Import fragments/state.yml, ansible.builtin.import_playbook: fragments/state.yml}
+# Not an entry point: the playbooks that the README lists import this file
+- name: Load the deployment state
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [always]
+  roles:
+    - role: lambdafs.cluster.state

@@ -1,7 +1,7 @@
 ---
 # Prints the status. Any of its tags gives the whole page; --skip-tags skips the queries of a tier
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: status
@@ -11,7 +11,7 @@
       hosts: [localhost]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: fragments/state.yml
+  ansible.builtin.import_playbook: state.yml
   vars:
     state_lock: false
 
@@ -39,7 +39,7 @@
       when: _preflight_host_keys.msg is defined
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: fragments/unfinished.yml
+  ansible.builtin.import_playbook: _unfinished.yml
 
 # In parallel, so that an unreachable VM delays no other tier
 - name: Query ZooKeeper, NDB and OpenWhisk

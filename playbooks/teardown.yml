@@ -1,6 +1,6 @@
 ---
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: teardown
@@ -9,7 +9,7 @@
       hosts: [localhost, all]
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: fragments/state.yml
+  ansible.builtin.import_playbook: state.yml
 
 - name: Tear down the deployment
   hosts: localhost

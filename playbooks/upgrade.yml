@@ -1,7 +1,7 @@
 ---
 # Day 2: a rolling upgrade of ZooKeeper, NDB and OpenWhisk to the releases that the settings name
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: upgrade
@@ -11,19 +11,19 @@
       hosts: [localhost, zookeeper, ndb_mgmd, ndb_datanode, ndb_sql, driver_lambdafs]
 
 - name: Prepare the cost report of a failed run
-  ansible.builtin.import_playbook: fragments/cost_report.yml
+  ansible.builtin.import_playbook: _cost_report.yml
 
 - name: Run the preflight checks
-  ansible.builtin.import_playbook: fragments/preflight.yml
+  ansible.builtin.import_playbook: preflight.yml
 
 - name: Load the deployment state
-  ansible.builtin.import_playbook: fragments/state.yml
+  ansible.builtin.import_playbook: state.yml
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: fragments/vms.yml
+  ansible.builtin.import_playbook: vms.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: fragments/unfinished.yml
+  ansible.builtin.import_playbook: _unfinished.yml
 
 - name: Check that ZooKeeper can be upgraded
   hosts: zookeeper:!left_out
@@ -54,7 +54,7 @@
         state: passed
 
 - name: Check that NDB is ready for restarts
-  ansible.builtin.import_playbook: fragments/ndb_ready.yml
+  ansible.builtin.import_playbook: ndb_ready.yml
 
 - name: Check that NDB can be upgraded
   hosts: ndb_mgmd:!left_out
@@ -122,7 +122,7 @@
     - role: lambdafs.cluster.values
   tasks:
     - name: End the run if a host has failed during the checks or the backup
-      ansible.builtin.import_tasks: fragments/tasks/no_vm_lost.yml
+      ansible.builtin.import_tasks: tasks/no_vm_lost.yml
       tags: [zookeeper, ndb]
     - name: Require that every ZooKeeper server was checked
       lambdafs.cluster.guard:
@@ -160,7 +160,7 @@
 
 # Skips the VMs of other tiers
 - name: Upgrade ZooKeeper and NDB
-  ansible.builtin.import_playbook: fragments/configure.yml
+  ansible.builtin.import_playbook: configure.yml
   when: group_names | intersect(__upgraded_groups) | length > 0
   vars: &tiers
     __upgraded_groups: [zookeeper, ndb_mgmd, ndb_datanode, ndb_sql]
@@ -177,7 +177,7 @@
         tasks_from: finish.yml
 
 - name: Upgrade OpenWhisk
-  ansible.builtin.import_playbook: fragments/openwhisk.yml
+  ansible.builtin.import_playbook: openwhisk.yml
 
 - name: Verify the deployment
   ansible.builtin.import_playbook: verify.yml
@@ -187,4 +187,4 @@
     __scope_nested: true
 
 - name: Save the deployment state
-  ansible.builtin.import_playbook: fragments/share.yml
+  ansible.builtin.import_playbook: share.yml

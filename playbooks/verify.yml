@@ -1,6 +1,6 @@
 ---
 - name: Check tags and limit
-  ansible.builtin.import_playbook: fragments/scope.yml
+  ansible.builtin.import_playbook: _scope.yml
   vars:
     __scope:
       playbook: verify
@@ -10,17 +10,17 @@
       internal: [health, namenodes]
 
 - name: Load the deployment state unless this run already has
-  ansible.builtin.import_playbook: fragments/state.yml
+  ansible.builtin.import_playbook: state.yml
   vars:
     state_lock: false
   when: _preflight_vms is not defined
 
 - name: Load the inventory and host keys
-  ansible.builtin.import_playbook: fragments/vms.yml
+  ansible.builtin.import_playbook: vms.yml
 
 - name: Check for unfinished operations
-  ansible.builtin.import_playbook: fragments/unfinished.yml
+  ansible.builtin.import_playbook: _unfinished.yml
   when: __scope_nested is not defined
 
 - name: Verify each tier
-  ansible.builtin.import_playbook: fragments/checks.yml
+  ansible.builtin.import_playbook: _checks.yml

@@ -1,3 +1,24 @@
 ---
-# Not an entry point. This name is kept for playbooks that import it
-- {name: Import fragments/vms.yml, ansible.builtin.import_playbook: fragments/vms.yml}
+# Not an entry point: the playbooks that the README lists import this file
+# Checks that the inventory has every VM of the deployment, and collects their host keys. Hosts that plays skip
+# are added to the groups left_out and without_sql_node
+- name: Load the inventory and host keys
+  hosts: localhost:all
+  gather_facts: false
+  any_errors_fatal: true
+  tags: [always] # the groups must be filled whichever tags are skipped
+  roles:
+    - role: lambdafs.cluster.values
+  tasks:
+    - name: End the play if the VMs are known or not needed
+      ansible.builtin.meta: end_play
+      when: >-
+        _preflight_vms is defined
+        or ansible_run_tags | difference(['provision', 'network', 'compute', 'scaling', 'eks', 'state']) | length == 0
+    - name: Compare the inventory with AWS
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.preflight
+        tasks_from: vms.yml
+        apply:
+          tags: [always]
+      run_once: true

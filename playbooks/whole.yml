@@ -1,3 +1,14 @@
 ---
-# Not an entry point. This name is kept for playbooks that import it
-- {name: Import fragments/whole.yml, ansible.builtin.import_playbook: fragments/whole.yml}
+# Not an entry point: the playbooks that the README lists import this file
+# Rejects any --tags but __whole_tag. Kept for playbooks that import it; those of the collection use scope.yml
+- name: Check the tags
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [always]
+  tasks:
+    - name: Reject tags that would run only a part
+      ansible.builtin.assert:
+        that: ansible_run_tags | intersect(['all', __whole_tag | default('all')]) | length > 0
+        fail_msg: "Found --tags {{ ansible_run_tags | join(',') }}, expected none, as this playbook has no parts: remove it"
+        quiet: true

@@ -10,7 +10,7 @@ from types import ModuleType
 
 ROOT = Path(__file__).resolve().parent.parent
 BINARY = {".png"}
-PLAYBOOK_FILES = sorted([*ROOT.glob("playbooks/*.yml"), *ROOT.glob("playbooks/fragments/*.yml")])
+PLAYBOOK_FILES = sorted(ROOT.glob("playbooks/*.yml"))
 
 
 def load_program(path: str) -> ModuleType:

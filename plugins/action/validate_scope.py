@@ -43,9 +43,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         run = Run(
             tags=frozenset(variables["ansible_run_tags"]),
             skipped=frozenset(variables["ansible_skip_tags"]),
-            imported=is_imported(
-                given["playbook"], context.CLIARGS.get("args", ()), Path(variables["playbook_dir"]).parent
-            ),
+            imported=is_imported(given["playbook"], context.CLIARGS.get("args", ()), Path(variables["playbook_dir"])),
             inherited=frozenset(self._task.get_play().tags),
             groups=variables["groups"],
             hosts=frozenset(variables["ansible_play_hosts_all"]) if variables.get("ansible_limit") else None,

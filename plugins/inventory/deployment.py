@@ -64,9 +64,9 @@ DEFAULTS = Path(__file__).resolve().parents[2] / "roles" / "settings" / "default
 _VARS = DEFAULTS.parents[1] / "vars" / "main.yml"
 FINDER = "amazon.aws.aws_ec2"
 LEFT_OUT = ("left_out", "without_sql_node")
-"""Groups that playbooks/fragments/vms.yml fills, and that plays exclude."""
+"""Groups that playbooks/vms.yml fills, and that plays exclude."""
 _RESIZED = ("resizing", "growing")
-"""Groups that playbooks/fragments/resize.yml fills."""
+"""Groups that playbooks/_resize.yml fills."""
 IDENTITY = {"cluster_name": "lambdafs_cluster_name", "project": "lambdafs_project", "region": "lambdafs_region"}
 
 

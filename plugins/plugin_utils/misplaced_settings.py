@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
@@ -34,18 +33,13 @@ CONNECTION_SETTINGS = (
 """The settings that define how to connect to a VM."""
 
 
-def check_sources(loader: Any, variables: Mapping[str, Any], templar: Any = None) -> tuple[list[str], list[str]]:
+def check_sources(loader: Any, variables: Mapping[str, Any], templar: Any) -> tuple[list[str], list[str]]:
     """The problems and warnings about where this run's settings are defined, from the variables of a task."""
     inventories, playbooks = variables.get("ansible_inventory_sources", []), context.CLIARGS.get("args", [])
     problems = [*stray_arguments(variables), *misplaced_settings(loader, inventories, playbooks)]
     overrides = kubernetes_problems(os.environ)
-    if overrides and (templar is None or boolean(templar.template(variables.get("lambdafs_eks", True)), strict=False)):
+    if overrides and boolean(templar.template(variables.get("lambdafs_eks", True)), strict=False):
         problems += overrides
-    if re.search(r"\{\{[^}]*\bplaybook_dir\b", str(variables.get("lambdafs_state_dir"))):
-        problems.append(
-            "lambdafs_state_dir depends on playbook_dir, which differs between plays, expected one directory: "
-            f"replace playbook_dir with {COLLECTION / 'playbooks'}"
-        )
     return problems, [*partial_settings(loader, inventories, CONNECTION_SETTINGS)]
 
 
@@ -63,8 +57,8 @@ def partial_settings(loader: Any, inventories: Iterable[str], by_host: Collectio
         inventories: the inventory sources, as passed with `-i`.
         by_host: settings that may differ between hosts; all others are meant for the whole deployment.
     """
-    for folder in _folders(inventories):
-        for entity, file in _files(folder):
+    for directory in _directories(inventories):
+        for entity, file in _files(directory):
             ours = [name for name in _names(loader, file, (SETTINGS_PREFIX,)) if name not in by_host]
             if entity != "all" and ours:
                 yield (
@@ -85,25 +79,19 @@ def misplaced_settings(loader: Any, inventories: Iterable[str], playbooks: Itera
         playbooks: the playbooks on the command line.
     """
     prefixes = (SETTINGS_PREFIX, *(f"{role.name}_" for role in (COLLECTION / "roles").iterdir()))
-    for _entity, file in _files(COLLECTION / "playbooks"):
-        if ours := _names(loader, file, prefixes):
-            yield (
-                f"{file} sets {ours[0]} where Ansible does not read it for the plays in playbooks/fragments, "
-                "expected it next to the inventory: move it there"
-            )
-    read = _folders(inventories)
-    if not all(folder.is_relative_to(COLLECTION) for folder in read):
+    read = _directories(inventories)
+    if not all(directory.is_relative_to(COLLECTION) for directory in read):
         return  # a user's inventory has its settings next to it; other files may belong to another deployment
-    known = {file.resolve() for folder in read for _entity, file in _files(folder)}
+    known = {file.resolve() for directory in read for _entity, file in _files(directory)}
     # A playbook given by name runs from the current directory. A user's playbook may have plays that read its own
     beside = {(path.parent if path.is_file() else Path()).resolve() for path in map(Path, playbooks) if _is_ours(path)}
-    for folder in sorted(beside - {*read, COLLECTION / "playbooks"}):
-        for _entity, file in _files(folder):
+    for directory in sorted(beside - {*read, COLLECTION / "playbooks"}):
+        for _entity, file in _files(directory):
             if file.resolve() not in known and (ours := _names(loader, file, prefixes)):
-                if not folder.is_relative_to(COLLECTION):
+                if not directory.is_relative_to(COLLECTION):
                     advice = f"pass it with -e @{file}"
                 elif read:
-                    advice = f"move it to {min(read) / file.relative_to(folder)}"
+                    advice = f"move it to {min(read) / file.relative_to(directory)}"
                 else:
                     advice = f"pass -i {INVENTORY}"
                 yield (
@@ -115,19 +103,19 @@ def _is_ours(playbook: Path) -> bool:
     return not playbook.is_file() or playbook.resolve().is_relative_to(COLLECTION)
 
 
-def _folders(inventories: Iterable[str]) -> list[Path]:
+def _directories(inventories: Iterable[str]) -> list[Path]:
     """The inventory directories from which Ansible reads variables."""
     return sorted(
         {(path if path.is_dir() else path.parent).resolve() for path in map(Path, inventories) if path.exists()}
     )
 
 
-def _files(folder: Path) -> Iterator[tuple[str, Path]]:
+def _files(directory: Path) -> Iterator[tuple[str, Path]]:
     """Each variables file in a directory, with the group or host that it applies to."""
     for kind in ("group_vars", "host_vars"):
-        for file in sorted((folder / kind).rglob("*")):
+        for file in sorted((directory / kind).rglob("*")):
             if file.is_file() and file.suffix in SUFFIXES:
-                yield Path(file.relative_to(folder / kind).parts[0]).stem, file
+                yield Path(file.relative_to(directory / kind).parts[0]).stem, file
 
 
 def _names(loader: Any, file: Path, prefixes: tuple[str, ...]) -> list[str]:

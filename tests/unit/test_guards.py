@@ -13,7 +13,7 @@ from tests.repository import PLAYBOOK_FILES, ROOT
 from tests.unit.static_hosts import play, write_inventory
 
 # They change nothing after a play on VMs, or protect each step with lambdafs.cluster.guard and tolerate lost hosts
-_TOLERANT = {"verify", "benchmark", "backup", "restore"}
+_TOLERANT = {"_checks", "benchmark", "backup", "restore"}
 _EVERY_TASK = {"ANSIBLE_STDOUT_CALLBACK": "default"}
 _GROUPS = {"ndb_mgmd": ["manager"], "ndb_datanode": ["data0", "data1"], "driver_lambdafs": ["driver"]}
 
@@ -31,8 +31,7 @@ def plays_of(directory: Path, playbook: str, *names: str) -> Path:
     plays = yaml.safe_load((ROOT / "playbooks" / f"{playbook}.yml").read_text(encoding="utf-8"))
     chosen = [one for one in plays if one["name"] in names]
     assert len(chosen) == len(names)
-    (directory / "fragments").symlink_to(ROOT / "playbooks" / "fragments")
-    (directory / "tasks").symlink_to(ROOT / "playbooks" / "fragments" / "tasks")
+    (directory / "tasks").symlink_to(ROOT / "playbooks" / "tasks")
     (directory / "play.yml").write_text(yaml.safe_dump(chosen), encoding="utf-8")
     return directory / "play.yml"
 
@@ -116,9 +115,7 @@ def test_a_resize_fails_when_it_cannot_check_a_data_node(tmp_path, changed, unre
         "__aws_compute_listed": [{"id": "i-0", "name": "data0", "tags": {"Component": "NDB_DataNodeVM"}}],
         "__aws_compute_volume_plan": {"grow": {"data0": [{"id": "vol-0"}]} if changed == "growing" else {}},
     }
-    code, output = play(
-        "playbooks/fragments/resize.yml", inventory, "--limit", limit, "-e", json.dumps(given), **_EVERY_TASK
-    )
+    code, output = play("playbooks/_resize.yml", inventory, "--limit", limit, "-e", json.dumps(given), **_EVERY_TASK)
     assert (code != 0, shown in output, "Stop the VM" in output) == (True, True, False), output
 
 
@@ -129,8 +126,8 @@ def test_a_resize_fails_when_it_cannot_check_a_data_node(tmp_path, changed, unre
         ("rolling_restart", "Restart the data nodes", "restart NDB's nodes"),
         ("rolling_restart", "Restart the SQL nodes", "restart NDB's nodes"),
         ("upgrade", "Check that the upgrade may begin", "upgrade NDB"),
-        ("fragments/drivers", "Format new file systems", "format the file system again"),
-        ("fragments/old_password", "Discard the old database password, if any", "discard the old password"),
+        ("drivers", "Format new file systems", "format the file system again"),
+        ("old_password", "Discard the old database password, if any", "discard the old password"),
     ],
 )
 def test_a_step_fails_without_its_check(tmp_path: Path, playbook: str, name: str, refusal: str) -> None:

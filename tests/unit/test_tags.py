@@ -27,9 +27,7 @@ def entries(name: str) -> list[dict[str, Any]]:
 
 def declaration(name: str) -> Declaration:
     first = entries(name)[0]
-    assert first.get("ansible.builtin.import_playbook") == "fragments/scope.yml", (
-        f"{name}.yml must import scope.yml first"
-    )
+    assert first.get("ansible.builtin.import_playbook") == "_scope.yml", f"{name}.yml must import scope.yml first"
     return Declaration(**first["vars"]["__scope"])
 
 
@@ -86,6 +84,6 @@ def test_a_run_is_rejected_by_its_first_task(tmp_path: Path, playbook: str, argu
     assert "localhost : ok=0 " in output
 
 
-def test_the_readme_lists_every_playbook_that_is_not_a_former_name_of_a_fragment() -> None:
-    for name in {path.stem for path in ROOT.glob("playbooks/*.yml")} - {*ENTRY_POINTS}:
-        assert [entry.get("ansible.builtin.import_playbook") for entry in entries(name)] == [f"fragments/{name}.yml"]
+def test_a_playbook_that_the_readme_does_not_list_is_marked_as_no_entry_point() -> None:
+    others = [path for path in ROOT.glob("playbooks/[!_]*.yml") if path.stem not in ENTRY_POINTS]
+    assert [path.name for path in others if "# Not an entry point" not in path.read_text(encoding="utf-8")] == []

@@ -12,7 +12,7 @@ from ansible import release
 TESTED = ("2.19", "2.22")
 """Minor versions of ansible-core on which the accelerator's tests and a rerun of site.yml have passed."""
 COLLECTION = Path(__file__).resolve().parents[3]
-_PLAYBOOKS = (COLLECTION / "playbooks", COLLECTION / "playbooks" / "fragments")
+_PLAYBOOKS = (COLLECTION / "playbooks", COLLECTION / "playbooks" / "tasks")
 _CONNECTION = COLLECTION / "inventory" / "group_vars" / "aws_ec2.yml"
 
 

@@ -26,7 +26,7 @@ __aws_compute_deferred: "{{ __aws_compute_modified.deferred | default({}) }}"
 __aws_compute_unmodified: >-
   {{ __aws_compute_volume_plan.modify | selectattr('id', 'in', __aws_compute_deferred)
      if __aws_compute_modified is defined else __aws_compute_volume_plan.modify }}
-# Stopped VMs are checked by preflight.yml, running ones by playbooks/fragments/resize.yml
+# Stopped VMs are checked by preflight.yml, running ones by playbooks/_resize.yml
 __aws_compute_checked: >-
   {{ __aws_compute_resized | map(attribute='id') if _aws_compute_all_checked | default(false)
      else __aws_compute_resized | map(attribute='id') | intersect(_aws_compute_plan.start) }}

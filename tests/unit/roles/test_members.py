@@ -25,7 +25,10 @@ TOLD = ("zookeeper_hosts", "ndb_common_mgmd_hosts", "ndb_common_sql_hosts")
 )
 def test_a_tier_has_as_many_vms_as_the_settings_say(settings: dict[str, Any], told: list[list[str]]) -> None:
     indexes = {name: {"lambdafs_index": name[-1]} for names in VMS.values() for name in names}
-    roles = Roles("settings", "members", groups=VMS, hostvars=indexes, **settings)
+    excluded = Roles("settings", "preflight", groups=VMS, hostvars=indexes, **settings).value(
+        "__preflight_excluded_hosts"
+    )
+    roles = Roles("settings", "zookeeper", "ndb_common", groups=VMS | excluded, **settings)
     assert [roles.value(name) for name in TOLD] == told
 
 
@@ -64,7 +67,7 @@ def test_plays_skip_hosts_that_are_not_part_of_the_deployment(
     indexes = {name: {"lambdafs_index": name[-1]} for names in VMS.values() for name in names}
     groups = {"all": ["localhost"], **VMS, **FILE_SYSTEMS}
     roles = Roles("settings", "preflight", groups=groups, hostvars=indexes, **settings)
-    found = {group: sorted(names) for group, names in roles.value("__preflight_left_out").items()}
+    found = {group: sorted(names) for group, names in roles.value("__preflight_excluded_hosts").items()}
     assert found == {"left_out": sorted(left_out), "without_sql_node": sorted(without_sql_node)}
 
 
@@ -106,5 +109,5 @@ def test_in_a_deployment_servers_beyond_the_counts_are_not_configured(
 ) -> None:
     hostvars = {name: own | {"lambdafs_index": name[-1]} for name, own in ADDRESSES.items()}
     preflight = Roles("settings", "preflight", groups={"all": [], **STATIC}, hostvars=hostvars, **settings)
-    groups = STATIC | preflight.value("__preflight_left_out")
+    groups = STATIC | preflight.value("__preflight_excluded_hosts")
     assert configured(role, groups=groups, hostvars=hostvars, **settings) == expected

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 import subprocess
 from pathlib import Path
@@ -10,10 +11,10 @@ from pathlib import Path
 import pytest
 from ansible import context
 from ansible.parsing.dataloader import DataLoader
+from ansible.template import Templar
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils import misplaced_settings as misplaced
 
-from tests.repository import ROOT
-from tests.unit.static_hosts import play, write_inventory
+from tests.repository import PLAYBOOK_FILES, ROOT
 
 FILE = ROOT / "inventory" / "lambdafs.aws_ec2.yml"
 
@@ -26,7 +27,7 @@ FILE = ROOT / "inventory" / "lambdafs.aws_ec2.yml"
         ("inventory/host_vars/localhost.yml", "lambdafs_eks: false", "sets lambdafs_eks for localhost only"),
         ("inventory/group_vars/zookeeper.yml", "lambdafs_zookeeper_count: 5", "for zookeeper only"),
         ("inventory/group_vars/zookeeper.yml", "{zookeeper_heap_mb: 512, lambdafs_ssh_user: admin}", ""),
-        ("playbooks/group_vars/all.yml", "lambdafs_eks: false", "for the plays in playbooks/fragments"),
+        ("playbooks/group_vars/all.yml", "lambdafs_eks: false", ""),
         ("group_vars/web.yml", "port: 80", ""),
         ("group_vars/all.yml", "lambdafs_eks: false", ""),
     ],
@@ -75,7 +76,7 @@ def test_ignored_settings_are_a_problem_of_the_run(monkeypatch: pytest.MonkeyPat
     monkeypatch.setattr(context, "CLIARGS", {"args": ["lambdafs.cluster.site"]})
     (tmp_path / "group_vars").mkdir()
     (tmp_path / "group_vars" / "all.yml").write_text("lambdafs_eks: false", encoding="utf-8")
-    (problem,), warnings = misplaced.check_sources(DataLoader(), {"ansible_inventory_sources": [str(FILE)]})
+    (problem,), warnings = misplaced.check_sources(DataLoader(), {"ansible_inventory_sources": [str(FILE)]}, Templar())
     assert "sets lambdafs_eks where Ansible does not read it" in problem
     assert warnings == []
 
@@ -114,7 +115,8 @@ def test_settings_of_another_deployment_are_left_alone(tmp_path: Path) -> None:
     assert [*misplaced.misplaced_settings(DataLoader(), [str(tmp_path / "hosts")], [str(ROOT / "site.yml")])] == []
 
 
-def test_a_state_directory_that_moves_with_the_play_is_rejected(tmp_path: Path) -> None:
-    setting = '{"lambdafs_state_dir": "{{ playbook_dir }}/../state"}'
-    code, output = play("playbooks/status.yml", write_inventory(tmp_path, {}), "-e", setting)
-    assert (code, f"replace playbook_dir with {ROOT / 'playbooks'}" in output) == (2, True), output
+def test_every_play_has_one_playbook_directory() -> None:
+    """Ansible reads group_vars beside the file of each play, and sets playbook_dir to its directory."""
+    for path in PLAYBOOK_FILES:
+        imported = re.findall(r"import_playbook: (.*)", path.read_text(encoding="utf-8"))
+        assert [name for name in imported if "/" in name] == [], path

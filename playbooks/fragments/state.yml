@@ -1,8 +1,0 @@
----
-- name: Load the deployment state
-  hosts: localhost
-  connection: local
-  gather_facts: false
-  tags: [always]
-  roles:
-    - role: lambdafs.cluster.state
