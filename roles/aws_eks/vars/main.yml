@@ -47,7 +47,8 @@ __aws_eks_unbounded_roles: >-
      if __aws_eks_found_roles.boundary_arn else [] }}
 # ARNs of the existing and the new roles, by name
 __aws_eks_arns: >-
-  {{ __aws_eks_found_roles.roles | items2dict(key_name='name', value_name='arn') | combine(__aws_eks_created_arns | default({})) }}
+  {{ __aws_eks_found_roles.roles | items2dict(key_name='name', value_name='arn')
+     | combine(__aws_eks_created_arns | default({})) }}
 
 # Reuses this run's earlier listing; the IDs of subnets and security groups do not change
 __aws_eks_own: >-

@@ -80,11 +80,12 @@ _driver_vm_complete: >-
      and _driver_vm_found.outdated_files | length == 0 and __driver_vm_missing_packages | length == 0 }}
 # The paths that inspect_files.yml has found to differ. Until it has compared them, every step is pending
 __driver_vm_drift: "{{ (__driver_vm_inspected | default({})).differing | default(none) }}"
-__driver_vm_ssh_paths: ["{{ __driver_vm_key_line.path }}", "{{ __driver_vm_ssh_config.path }}"]
+# By their names, since the module has expanded ~ in the path of authorized_keys
+__driver_vm_ssh_drift: "{{ (__driver_vm_drift or []) | select('search', '/[.]ssh/(authorized_keys|config)$') }}"
 __driver_vm_steps:
   hadoop: >-
-    {{ __driver_vm_drift is none or __driver_vm_drift is not subset(__driver_vm_ssh_paths + [__driver_vm_time_file.path]) }}
-  ssh: "{{ __driver_vm_drift is none or __driver_vm_drift | intersect(__driver_vm_ssh_paths) | length > 0 }}"
+    {{ __driver_vm_drift is none or __driver_vm_drift is not subset(__driver_vm_ssh_drift + [__driver_vm_time_file.path]) }}
+  ssh: "{{ __driver_vm_drift is none or __driver_vm_ssh_drift | length > 0 }}"
   time: "{{ __driver_vm_drift is none or __driver_vm_time_file.path in __driver_vm_drift }}"
   kubeconfig: "{{ driver_vm_kubeconfig | bool and __driver_vm_is_operator_host }}"
 # Whether this run has neither installed software on the host nor changed Hadoop's configuration
@@ -191,7 +192,8 @@ __driver_vm_time_file:
 
 # Everything that run.yml writes, except the operator's key and kubeconfig: a driver that needs those runs every task
 __driver_vm_has_operator_files: >-
-  {{ driver_vm_copy_operator_key | bool and __driver_vm_is_driver or driver_vm_kubeconfig | bool and __driver_vm_is_operator_host }}
+  {{ driver_vm_copy_operator_key | bool and __driver_vm_is_driver
+     or driver_vm_kubeconfig | bool and __driver_vm_is_operator_host }}
 __driver_vm_key_line:
   path: "~{{ lambdafs_ssh_user }}/.ssh/authorized_keys"
   line: "{{ __driver_vm_public_key.stdout.split()[:2] | join(' ') }} lambdafs {{ lambdafs_cluster_name }}"

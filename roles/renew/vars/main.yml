@@ -14,7 +14,8 @@ __renew_found:
     interrupted: "{{ _eks_openwhisk_renewing | default(false) }}"
     due: "{{ __renew_not_after < __renew_soon }}"
     state: >-
-      OpenWhisk API certificate expires on {{ [__renew_not_after[:4], __renew_not_after[4:6], __renew_not_after[6:8]] | join('-') }}
+      OpenWhisk API certificate expires on
+      {{ [__renew_not_after[:4], __renew_not_after[4:6], __renew_not_after[6:8]] | join('-') }}
     setting: eks_openwhisk_tls_certificate_file
   ndb_password:
     exists: "{{ __renew_account.exists }}"

@@ -199,7 +199,8 @@ def test_sql_nodes_that_need_a_restart_are_listed_in_play_order() -> None:
         ({"differing": []}, []),
         ({"skipped": True}, ["hadoop", "ssh", "time"]),
         ({"differing": ["/etc/profile.d/lambdafs.sh"]}, ["hadoop"]),
-        ({"differing": ["~ubuntu/.ssh/authorized_keys", "/home/ubuntu/.ssh/config"]}, ["ssh"]),
+        ({"differing": ["/srv/ubuntu/.ssh/authorized_keys"]}, ["ssh"]),
+        ({"differing": ["/home/ubuntu/.ssh/config", "/home/ubuntu/.ssh/id_lambdafs"]}, ["hadoop", "ssh"]),
         ({"differing": ["/etc/chrony/sources.d/lambdafs.sources"]}, ["time"]),
     ],
 )
