@@ -25,7 +25,8 @@ TOLD = ("zookeeper_hosts", "ndb_common_mgmd_hosts", "ndb_common_sql_hosts")
 )
 def test_a_tier_has_as_many_vms_as_the_settings_say(settings: dict[str, Any], told: list[list[str]]) -> None:
     indexes = {name: {"lambdafs_index": name[-1]} for names in VMS.values() for name in names}
-    excluded = Roles("settings", "preflight", groups=VMS, hostvars=indexes, **settings).value(
+    preflight = Roles("settings", "preflight", groups=VMS, hostvars=indexes, **settings)
+    excluded = preflight.value("__preflight_excluded_hosts")
         "__preflight_excluded_hosts"
     )
     roles = Roles("settings", "zookeeper", "ndb_common", groups=VMS | excluded, **settings)
