@@ -6,6 +6,7 @@ minor_changes:
   - status.yml - shows unfinished operations with the commands that finish them (``unfinished`` in JSON).
   - experiment.yml - restores the deployment after an experiment that was interrupted on another control node.
 bugfixes:
+  - verify.yml - fails if ``stop.yml`` was interrupted after it scaled the Auto Scaling groups to zero.
   - restore.yml - needs ``-e confirm_restore=CLUSTER_NAME`` after an interrupted restore too.
   - >-
     site.yml, start.yml, scale.yml - no longer format a file system or start NameNodes on the tables of an interrupted restore, or

@@ -65,11 +65,11 @@ def test_every_file_lists_the_tier(tier: Tier) -> None:
 
 @pytest.mark.parametrize(
     ("vm_name", "files"),
-    [("cache-{index}", {START}), ("", {SCALING_GROUPS, SCALING_OPTIONS})],
+    [("absent-{index}", {START}), ("", {SCALING_GROUPS, SCALING_OPTIONS})],
     ids=["instances", "Auto Scaling group"],
 )
 def test_each_file_that_lacks_a_tier_is_reported(vm_name: str, files: set[str]) -> None:
-    missing = missing_entries(Tier("cache", "cache", "CacheVM", "cache", vm_name))
+    missing = missing_entries(Tier("absent", "absent", "AbsentVM", "absent", vm_name))
     assert {line.partition(":")[0] for line in missing} == {SETTINGS, INVENTORY, STOP, *files}
 
 
