@@ -204,5 +204,5 @@ def namenode_fault(address: str, problem: str) -> list[Fault]:
     """A fault if a HopsFS NameNode does not accept connections; `problem` is empty on success."""
     if not problem:
         return []
-    advice = "check its service, and allow its port in the security group"
+    advice = "run site.yml, which sets up its service and the security group"
     return [Fault(f"driver → HopsFS NameNode {address}", problem, "a connection", advice)]

@@ -27,8 +27,6 @@ def test_a_tier_has_as_many_vms_as_the_settings_say(settings: dict[str, Any], to
     indexes = {name: {"lambdafs_index": name[-1]} for names in VMS.values() for name in names}
     preflight = Roles("settings", "preflight", groups=VMS, hostvars=indexes, **settings)
     excluded = preflight.value("__preflight_excluded_hosts")
-        "__preflight_excluded_hosts"
-    )
     roles = Roles("settings", "zookeeper", "ndb_common", groups=VMS | excluded, **settings)
     assert [roles.value(name) for name in TOLD] == told
 
