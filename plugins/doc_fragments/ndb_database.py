@@ -26,18 +26,4 @@ options:
       - Directory on the control node that contains the migration scripts.
       - Defaults to the scripts included in the collection.
     type: path
-  files:
-    description: Names and contents of the scripts. The action plugin sets this option from O(scripts).
-    type: list
-    elements: dict
-    default: []
-    suboptions:
-      name:
-        description: Name of the file.
-        type: str
-        required: true
-      content:
-        description: Content of the file.
-        type: str
-        required: true
 """

@@ -22,6 +22,23 @@ description:
 author:
   - lambdafs.cluster developers (@lambdafs)
 options:
+  database: {}
+  deployments: {}
+  scripts: {}
+  files:
+    description: Names and contents of the scripts. The action plugin sets this option from O(scripts).
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: Name of the file.
+        type: str
+        required: true
+      content:
+        description: Content of the file.
+        type: str
+        required: true
   prune:
     description:
       - Whether to drop the tables of deployments whose number is O(deployments) or higher.
