@@ -481,3 +481,4 @@ argument_specs:
     options: {}
   look_at_certificate:
     short_description: Alias of the entry point inspect_certificate
+    description: The same as C(inspect_certificate).

@@ -71,4 +71,5 @@ argument_specs:
     options: *options
   newcomers:
     short_description: Alias of the entry point new_nodes
+    description: The same as C(new_nodes).
     options: *options

@@ -211,4 +211,5 @@ argument_specs:
     options: *options
   settle:
     short_description: Alias of the entry point record_node_groups
+    description: The same as C(record_node_groups).
     options: *options
