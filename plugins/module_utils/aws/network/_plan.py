@@ -65,7 +65,6 @@ def network_plan(
         if one["id"] == vpc["id"]
         for problem in subnet_conflicts(one, resources["subnets"], wanted["vpc_subnets"], wanted)
     ]
-    nat_is_complete = not wanted["nat_gateway"] or bool(resources["elastic_ips"] and available)
     return {
         "vpc": vpc,
         "internet_gateway": {"id": internet_id, "is_current": bool(attached)},
@@ -73,8 +72,6 @@ def network_plan(
         "public": public,
         "private": private,
         "problems": vpc["problems"] or [*overlaps, *public["problems"], *private["problems"]],
-        # Without the private route table, which a later play handles
-        "is_current": vpc["is_current"] and bool(attached) and nat_is_complete and public["is_current"],
     }
 
 

@@ -57,9 +57,13 @@ def plan(resources=None, vpcs=(VPC,), created=None, **wanted):
     return network_plan(RESOURCES | (resources or {}), vpcs, WANTED | wanted, NOTHING_CREATED | (created or {}))
 
 
+def outdated(found):
+    return [name for name, part in found.items() if name != "problems" and not part["is_current"]]
+
+
 def test_a_complete_network_is_current():
     found = plan()
-    assert (found["is_current"], found["private"]["is_current"], found["vpc"]["problems"]) == (True, True, [])
+    assert (outdated(found), found["vpc"]["problems"]) == ([], [])
     assert (found["public"]["table_id"], found["private"]["table_id"]) == ("rtb-1", "rtb-2")
 
 
@@ -74,7 +78,7 @@ def test_a_complete_network_is_current():
 )
 def test_a_vpc_that_differs_is_not_current(change):
     found = plan(vpcs=[VPC | change])
-    assert (found["vpc"]["is_current"], found["is_current"]) == (False, False)
+    assert "vpc" in outdated(found)
 
 
 @pytest.mark.parametrize(
@@ -89,7 +93,7 @@ def test_a_vpc_that_differs_is_not_current(change):
 )
 def test_a_route_table_that_differs_is_not_current(change):
     found = plan({"route_tables": [PUBLIC | change]})
-    assert (found["public"]["is_current"], found["is_current"]) == (False, False)
+    assert "public" in outdated(found)
 
 
 @pytest.mark.parametrize(
@@ -97,13 +101,12 @@ def test_a_route_table_that_differs_is_not_current(change):
     [
         {"internet_gateways": [INTERNET | {"attachments": []}]},
         {"internet_gateways": [INTERNET | {"tags": {}}]},
-        {"elastic_ips": []},
         {"nat_gateways": [NAT | {"state": "pending"}]},
         {"nat_gateways": [NAT | {"subnet_id": "subnet-2"}]},
     ],
 )
 def test_a_gateway_that_differs_is_not_current(change):
-    assert plan(change)["is_current"] is False
+    assert outdated(plan(change)) != []
 
 
 def peered(cidr):
@@ -113,7 +116,7 @@ def peered(cidr):
 def test_foreign_routes_and_associations_are_not_drift():
     associations = [*PUBLIC["associations"], {"subnet_id": "subnet-9"}]
     table = PUBLIC | {"routes": [LOCAL, DEFAULT, peered("10.9.0.0/16")], "associations": associations}
-    assert plan({"route_tables": [table]})["is_current"] is True
+    assert "public" not in outdated(plan({"route_tables": [table]}))
 
 
 def test_without_a_nat_gateway_only_the_default_route_is_removed():
