@@ -22,7 +22,7 @@ GROUPS = {"all": [*HOSTS], "zookeeper": ["zk-0"], "ndb_mgmd": ["mgmd-0"], "ndb_d
 
 
 def rendered(name: str, **given: Any) -> dict[str, Any]:
-    roles = Roles("settings", ROLE, hostvars=HOSTS, groups=GROUPS, **given)
+    roles = Roles("settings", ROLE, **{"hostvars": HOSTS, "groups": GROUPS} | given)
     found: dict[str, Any] = yaml.safe_load(roles.render(ROLE, f"{name}.j2"))
     return found
 
@@ -43,7 +43,7 @@ def test_every_server_is_scraped() -> None:
 
 
 def test_a_deployment_without_a_database_has_no_job_for_it() -> None:
-    config = rendered("prometheus.yml", lambdafs_ndb_mgmd_count=0)
+    config = rendered("prometheus.yml", groups=GROUPS | {"left_out": ["mgmd-0"], "without_sql_node": ["mgmd-0"]})
     assert [job["job_name"] for job in config["scrape_configs"]] == ["vms", "zookeeper"]
 
 

@@ -9,11 +9,11 @@ import pytest
 from tests.unit.roles.role_templates import Roles
 
 VMS = {"zookeeper": ["zk-2", "zk-0", "zk-1", "zk-3"], "ndb_mgmd": ["mgm-0", "mgm-1"], "ndb_sql": ["sql-0", "sql-1"]}
-TOLD = ("zookeeper_hosts", "ndb_common_mgmd_hosts", "ndb_common_sql_hosts")
+HOST_LISTS = ("zookeeper_hosts", "ndb_common_mgmd_hosts", "ndb_common_sql_hosts")
 
 
 @pytest.mark.parametrize(
-    ("settings", "told"),
+    ("settings", "expected"),
     [
         ({}, [["zk-2", "zk-0", "zk-1"], ["mgm-0"], ["mgm-0"]]),
         ({"lambdafs_zookeeper_count": 1, "lambdafs_ndb_sql_count": 1}, [["zk-0"], ["mgm-0"], ["sql-0"]]),
@@ -23,12 +23,12 @@ TOLD = ("zookeeper_hosts", "ndb_common_mgmd_hosts", "ndb_common_sql_hosts")
         ),
     ],
 )
-def test_a_tier_has_as_many_vms_as_the_settings_say(settings: dict[str, Any], told: list[list[str]]) -> None:
+def test_a_tier_has_as_many_vms_as_its_count(settings: dict[str, Any], expected: list[list[str]]) -> None:
     indexes = {name: {"lambdafs_index": name[-1]} for names in VMS.values() for name in names}
     preflight = Roles("settings", "preflight", groups=VMS, hostvars=indexes, **settings)
     excluded = preflight.value("__preflight_excluded_hosts")
     roles = Roles("settings", "zookeeper", "ndb_common", groups=VMS | excluded, **settings)
-    assert [roles.value(name) for name in TOLD] == told
+    assert [roles.value(name) for name in HOST_LISTS] == expected
 
 
 @pytest.mark.parametrize(
@@ -72,14 +72,15 @@ def test_plays_skip_hosts_that_are_not_part_of_the_deployment(
 
 STATIC = {**VMS, "zookeeper": [*VMS["zookeeper"], "zk-4"]}
 ADDRESSES = {name: {"private_ip_address": f"{name}.test"} for names in STATIC.values() for name in names}
-CONFIGURATIONS = pytest.mark.parametrize("role", ["driver_vm", "file_system"])
+FACTS = {"driver_vm": "_driver_vm_facts", "file_system": "__file_system_facts"}
+CONFIGURATIONS = pytest.mark.parametrize("role", FACTS)
 
 
 def configured(role: str, **variables: Any) -> tuple[int, str, str]:
     """The number of ZooKeeper servers, the NDB connect string and the SQL node in a role's Hadoop configuration."""
     roles = Roles("settings", role, **variables)
     zookeeper, managers, sql = (
-        roles.value(f"__{role}_facts.{name}") for name in ("zookeeper", "ndb_connectstring", "ndb_sql_host")
+        roles.value(f"{FACTS[role]}.{name}") for name in ("zookeeper", "ndb_connectstring", "ndb_sql_host")
     )
     return len(zookeeper), managers, sql
 

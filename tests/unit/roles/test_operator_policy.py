@@ -80,7 +80,7 @@ def words(paths: Iterable[Any]) -> set[str]:
 
 
 def own_sources() -> list[Path]:
-    return [path for folder in OWN for path in (ROOT / "plugins" / "module_utils" / folder).glob("*.py")]
+    return [path for folder in OWN for path in (ROOT / "plugins" / "module_utils" / folder).rglob("*.py")]
 
 
 def is_allowed(action: str) -> bool:
