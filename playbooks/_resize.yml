@@ -1,16 +1,15 @@
 ---
 # Part of site.yml, after provision.yml: grows file systems, and changes the instance type of one running VM at a time.
 # Most runs resize nothing, so the roles are included: Ansible then loads them only when they are needed
+- name: Determine the members of each tier
+  ansible.builtin.import_playbook: _members.yml
+
 - name: Select the VMs to resize
   hosts: localhost
   connection: local
   gather_facts: false
   tags: [provision, compute]
   tasks:
-    - name: Determine the members of each tier
-      ansible.builtin.import_role:
-        name: lambdafs.cluster.preflight
-        tasks_from: members.yml
     - name: Select the VMs from the plan of this run
       ansible.builtin.import_role:
         name: lambdafs.cluster.aws_compute
