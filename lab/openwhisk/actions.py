@@ -1,4 +1,4 @@
-"""What an action becomes by a PUT, and how it is shown: pure functions on its JSON."""
+"""Pure functions that create, update and summarize the JSON document of an action."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from lab.openwhisk.names import EntityName
 from lab.openwhisk.runtimes import Runtimes
 
 Document = dict[str, Any]
-_VERSION = re.compile(r"(\d+)\.(\d+)\.(\d+)")
+_VERSION = re.compile(r"\d+(?:\.\d+){0,2}")
 _BASE64 = (string.ascii_letters + string.digits + "+/").encode()
 
 
@@ -27,62 +27,74 @@ def is_binary(code: bytes | memoryview) -> bool:
 
 
 def executable(given: object, code: memoryview | None, runtimes: Runtimes) -> Document:
-    """The action's `exec`, less its code.
+    """The action's `exec`, without its code.
 
     Raises:
-        ApiError: 400 for an unknown kind, or for code or main class missing; 413 for code that is too large.
+        ApiError: 400 for an unknown kind, or missing code or main class; 413 for code that is too large.
     """
     if not isinstance(given, Mapping) or not isinstance(given.get("kind"), str):
         raise malformed("exec has no kind")
-    entry = runtimes.resolve(given["kind"])
+    entry = runtimes.resolve(given["kind"].strip().lower())
     if code is None or not isinstance(given.get("code"), str):
-        raise malformed(f"'code' must be a text in 'exec' of '{entry['kind']}' actions")
+        raise malformed(f"'code' must be a string in 'exec' of '{entry['kind']}' actions")
     main = given.get("main")
     if main is not None and not isinstance(main, str):
-        raise malformed("'main' must be a text")
-    if entry.get("requireMain") and not main:
-        raise malformed(f"'main' must be a text in 'exec' of '{entry['kind']}' actions")
-    platform_limits.check_size("action's code", len(code) + len(main or ""), platform_limits.EXEC_BYTES)
-    made: Document = {"kind": entry["kind"], "binary": is_binary(code)}
-    if main:
-        made["main"] = main
-    return made
+        raise malformed("'main' must be a string")
+    if entry.get("requireMain") and main is None:
+        raise malformed(f"'main' must be a string in 'exec' of '{entry['kind']}' actions")
+    platform_limits.check_size("exec", len(code) + len(main or ""), platform_limits.EXEC_BYTES)
+    result: Document = {"kind": entry["kind"], "binary": is_binary(code)}
+    if main is not None:
+        result["main"] = main
+    return result
 
 
 def pairs(given: object, what: str) -> dict[str, Document]:
-    """Annotations or parameters by their key; the last of two with the same key counts.
+    """Annotations or parameters by their key; the last of two with the same key wins.
 
     Raises:
-        ApiError: 400, it is no list of key and value; 413, it is too large.
+        ApiError: 400 unless it is a list of keys and values; 413 if it is too large.
     """
+    if given is None:
+        return {}
     if not isinstance(given, list) or not all(
         isinstance(item, Mapping) and isinstance(item.get("key"), str) and "value" in item for item in given
     ):
-        raise malformed(f"{what} must be a list of objects with key and value")
-    platform_limits.check_size(what, len(json.dumps(given)), platform_limits.PARAMETER_BYTES)
-    return {item["key"]: {name: item[name] for name in ("key", "value", "init") if name in item} for item in given}
+        raise malformed(f"{what} malformed, expected a list of objects with key and value")
+    found = {
+        item["key"]: {"key": item["key"], "value": item["value"], **({"init": True} if item.get("init") else {})}
+        for item in given
+    }
+    text = "".join(
+        key + json.dumps(item["value"], separators=(",", ":"), ensure_ascii=False) for key, item in found.items()
+    )
+    platform_limits.check_size(what, len(text.encode()), platform_limits.PARAMETER_BYTES)
+    return found
 
 
 def mapping(entries: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
-    """Values by key out of annotations or parameters."""
+    """The values by key of annotations or parameters."""
     return {entry["key"]: entry["value"] for entry in entries}
 
 
-def raised(version: str) -> str:
-    """The version with its patch level raised by one."""
-    found = _VERSION.fullmatch(version)
-    if found is None:
-        raise malformed(f"version {version!r}, expected three numbers with dots")
-    return f"{found[1]}.{found[2]}.{int(found[3]) + 1}"
+def next_version(version: str) -> str:
+    """The version with its patch level incremented."""
+    major_minor, _, patch = version.rpartition(".")
+    return f"{major_minor}.{int(patch) + 1}"
 
 
-def _asked_version(given: Mapping[str, Any]) -> str | None:
+def requested_version(given: Mapping[str, Any]) -> str | None:
+    """The version in the body of a PUT, padded to three numbers.
+
+    Raises:
+        ApiError: 400 if it is malformed or 0.0.0.
+    """
     version = given.get("version")
     if version is None:
         return None
-    if not isinstance(version, str) or not _VERSION.fullmatch(version):
-        raise malformed(f"version {version!r}, expected three numbers with dots")
-    return version
+    if not isinstance(version, str) or not _VERSION.fullmatch(version) or not version.strip("0."):
+        raise malformed(f"version {version!r}, expected up to three numbers with dots, not all zero")
+    return ".".join([*version.split("."), "0", "0"][:3])
 
 
 def created(
@@ -91,23 +103,23 @@ def created(
     """A new action.
 
     Raises:
-        ApiError: 400 or 413, it cannot be made.
+        ApiError: 400 or 413 if the request is invalid.
     """
     if given.get("exec") is None:
         raise ApiError(400, "exec undefined")
-    run = executable(given["exec"], code, runtimes)
-    annotations = pairs(given.get("annotations", []), "annotations")
+    executed = executable(given["exec"], code, runtimes)
+    annotations = pairs(given.get("annotations"), "annotations")
     annotations.setdefault("provide-api-key", {"key": "provide-api-key", "value": False})
-    annotations["exec"] = {"key": "exec", "value": run["kind"]}
+    annotations["exec"] = {"key": "exec", "value": executed["kind"]}
     return {
         "namespace": name.namespace_path,
         "name": name.name,
-        "version": _asked_version(given) or "0.0.1",
+        "version": requested_version(given) or "0.0.1",
         "publish": bool(given.get("publish", False)),
         "annotations": list(annotations.values()),
-        "parameters": list(pairs(given.get("parameters", []), "parameters").values()),
-        "limits": platform_limits.checked(limits, _limits_of(given)),
-        "exec": run,
+        "parameters": list(pairs(given.get("parameters"), "parameters").values()),
+        "limits": platform_limits.resolve(limits, _limits_of(given)),
+        "exec": executed,
     }
 
 
@@ -117,17 +129,17 @@ def updated(
     """The action after a PUT on it.
 
     Raises:
-        ApiError: 400 or 413, it cannot become that.
+        ApiError: 400 or 413 if the request is invalid.
     """
-    run = present["exec"] if given.get("exec") is None else executable(given["exec"], code, runtimes)
+    executed = present["exec"] if given.get("exec") is None else executable(given["exec"], code, runtimes)
     annotations = {entry["key"]: entry for entry in present["annotations"]}
-    removed = given.get("delAnnotations", [])
+    removed = given.get("delAnnotations") or []
     if not isinstance(removed, list):
         raise malformed("delAnnotations must be a list")
     for key in removed:
         annotations.pop(key, None)
-    annotations |= pairs(given.get("annotations", []), "annotations")
-    annotations["exec"] = {"key": "exec", "value": run["kind"]}
+    annotations |= pairs(given.get("annotations"), "annotations")
+    annotations["exec"] = {"key": "exec", "value": executed["kind"]}
     parameters = (
         present["parameters"]
         if given.get("parameters") is None
@@ -135,27 +147,27 @@ def updated(
     )
     return {
         **present,
-        "version": _asked_version(given) or raised(present["version"]),
+        "version": requested_version(given) or next_version(present["version"]),
         "publish": bool(given.get("publish", present["publish"])),
         "annotations": list(annotations.values()),
         "parameters": parameters,
-        "limits": platform_limits.checked(limits, _limits_of(given), present["limits"]),
-        "exec": run,
+        "limits": platform_limits.resolve(limits, _limits_of(given), present["limits"]),
+        "exec": executed,
     }
 
 
 def _limits_of(given: Mapping[str, Any]) -> Mapping[str, Any]:
-    asked = given.get("limits")
-    if asked is None:
+    requested = given.get("limits")
+    if requested is None:
         return {}
-    if not isinstance(asked, Mapping):
+    if not isinstance(requested, Mapping):
         raise malformed("limits must be an object")
-    return asked
+    return requested
 
 
 def summary(action: Document) -> Document:
-    """An action as a list shows it."""
-    shown = {
+    """An action as it appears in a listing."""
+    fields = {
         name: action[name] for name in ("namespace", "name", "version", "publish", "annotations", "limits", "updated")
     }
-    return {**shown, "exec": {"binary": action["exec"]["binary"]}}
+    return {**fields, "exec": {"binary": action["exec"]["binary"]}}

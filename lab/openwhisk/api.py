@@ -1,4 +1,4 @@
-"""The endpoints: which request does what."""
+"""Routing and endpoints."""
 
 from __future__ import annotations
 
@@ -9,22 +9,22 @@ from typing import Any
 from lab.openwhisk import actions, activations, body, limits, packages, query, web
 from lab.openwhisk.activations import Activations
 from lab.openwhisk.auth import Keys
-from lab.openwhisk.errors import ApiError, exists, malformed, not_found
+from lab.openwhisk.errors import ApiError, exists, malformed, no_route
 from lab.openwhisk.invokers import Invokers
 from lab.openwhisk.limits import Limits
-from lab.openwhisk.names import EntityName, checked, entity
+from lab.openwhisk.names import DEFAULT_PACKAGE, EntityName, entity
 from lab.openwhisk.request import Request, Response
 from lab.openwhisk.runtimes import Runtimes
 from lab.openwhisk.store import ACTION, PACKAGE, Store
 
 API = ["api", "v1"]
-REALM = 'Basic realm="OpenWhisk secure realm"'
-_DESCRIPTION = "OpenWhisk (stand-in of the lab)"
+REALM = 'Basic realm="OpenWhisk secure realm",charset=UTF-8'
+_DESCRIPTION = "OpenWhisk (lab fake)"
 
 
 @dataclass(frozen=True)
 class Api:
-    """The endpoints of one server. `echoes` says whether a PUT and a DELETE answer with the whole entity."""
+    """The endpoints of one server. `echoes` is whether PUT and DELETE return the whole entity."""
 
     store: Store
     keys: Keys
@@ -35,50 +35,50 @@ class Api:
     echoes: bool = True
 
     def answer(self, request: Request) -> Response:
-        """Answer a request.
+        """Handle a request.
 
         Raises:
-            ApiError: what is wrong with it.
+            ApiError: the request is rejected.
         """
         match request.path:
             case [""]:
-                return self._reading(request, self._info())
+                return self._read_only(request, self._info())
             case ["ping"]:
-                return self._reading(request, b"pong")
+                return self._read_only(request, b"pong")
             case ["invokers", *rest]:
-                return self._of_invokers(request, rest)
+                return self._route_invokers(request, rest)
             case ["api", "v1"] | ["api", "v1", ""]:
-                return self._reading(request, _api_info())
+                return self._read_only(request, _api_info())
             case ["api", "v1", "web", namespace, package, name, *rest]:
                 return self._web(request, namespace, package, name, "".join(f"/{part}" for part in rest))
             case ["api", "v1", "namespaces"] | ["api", "v1", "namespaces", ""]:
-                return self._reading(request, [self._own(request)])
+                return self._read_only(request, [self._authenticate(request)])
             case ["api", "v1", "namespaces", namespace, *rest] if rest:
-                return self._of_namespace(request, self._opened(request, namespace), rest)
-        raise not_found()
+                return self._route_namespace(request, self._authorize(request, namespace), rest)
+        raise no_route()
 
-    def _reading(self, request: Request, value: Any) -> Response:
-        """The answer to a GET."""
+    def _read_only(self, request: Request, value: Any) -> Response:
+        """The response of an endpoint that supports only GET."""
         if request.method not in ("GET", "HEAD"):
-            raise ApiError(405, "HTTP method not allowed, supported methods: GET")
+            raise no_route()
         return Response(200, value)
 
-    def _own(self, request: Request) -> str:
-        """The namespace that the request's key opens."""
+    def _authenticate(self, request: Request) -> str:
+        """The namespace of the request's key."""
         return self.keys.namespace(request.headers.get("Authorization"))
 
-    def _opened(self, request: Request, namespace: str) -> str:
+    def _authorize(self, request: Request, namespace: str) -> str:
         """The namespace of the path.
 
         Raises:
-            ApiError: 401 or 403, the key does not open it.
+            ApiError: 401 for an invalid key, 403 for a key of another namespace.
         """
-        own = self._own(request)
+        own = self._authenticate(request)
         if namespace not in ("_", own):
-            raise ApiError(403, "The supplied authentication is not authorized to access this resource.")
+            raise ApiError(403, f"The supplied authentication is not authorized to access '{namespace}'.")
         return own
 
-    def _of_namespace(self, request: Request, namespace: str, path: list[str]) -> Response:
+    def _route_namespace(self, request: Request, namespace: str, path: list[str]) -> Response:
         match request.method, path:
             case "GET", ["limits"]:
                 return Response(200, self._limits())
@@ -87,16 +87,16 @@ class Api:
             case "GET", ["actions", package, ""]:
                 return self._list(request, namespace, ACTION, package)
             case _, ["actions", *names] if 1 <= len(names) <= 2:
-                return self._of_action(request, entity(namespace, *names))
+                return self._route_action(request, entity(namespace, *names))
             case "GET", ["packages"] | ["packages", ""]:
                 return self._list(request, namespace, PACKAGE, None)
             case _, ["packages", name]:
-                return self._of_package(request, entity(namespace, checked(name)))
+                return self._route_package(request, entity(namespace, name))
             case "GET", ["activations"] | ["activations", ""]:
                 return self._list_activations(request, namespace)
             case "GET", ["activations", identity, *part] if len(part) <= 1:
                 return self._activation(namespace, identity, "".join(part))
-        raise not_found()
+        raise no_route()
 
     # Root
 
@@ -121,18 +121,19 @@ class Api:
             "runtimes": self.runtimes.as_info(),
         }
 
-    def _of_invokers(self, request: Request, rest: list[str]) -> Response:
+    def _route_invokers(self, request: Request, rest: list[str]) -> Response:
         states = self.invokers.states()
         healthy = self.invokers.healthy()
         match rest:
             case [] | [""]:
-                return self._reading(request, states)
+                return self._read_only(request, states)
             case ["healthy", "count"]:
-                return self._reading(request, healthy)
+                return self._read_only(request, healthy)
             case ["ready"]:
-                ready = bool(states) and healthy == len(states)
-                return Response(200 if ready else 500, {"healthy": f"{healthy}/{len(states)}"})
-        raise not_found()
+                if states and healthy == len(states):
+                    return Response(200, {"healthy": f"{healthy}/{len(states)}"})
+                return Response(500, {"unhealthy": f"{len(states) - healthy}/{len(states)}"})
+        raise no_route()
 
     def _limits(self) -> dict[str, int]:
         return {
@@ -145,9 +146,7 @@ class Api:
 
     def _list(self, request: Request, namespace: str, collection: str, package: str | None) -> Response:
         if package is not None:
-            package = entity(namespace, package, "any").package
-            if package:
-                self.store.get(entity(namespace, package), PACKAGE)
+            self.store.get(entity(namespace, package), PACKAGE)
         page = query.page(request.query)
         if page.count:
             return Response(200, {collection: self.store.count(namespace, collection, package)})
@@ -155,7 +154,7 @@ class Api:
         found = self.store.page(namespace, collection, package, page.limit, page.skip)
         return Response(200, [summary(document) for document in found])
 
-    def _of_action(self, request: Request, name: EntityName) -> Response:
+    def _route_action(self, request: Request, name: EntityName) -> Response:
         match request.method:
             case "GET":
                 found = self.store.get(name, ACTION)
@@ -170,7 +169,7 @@ class Api:
                 return Response(200, found.document, code=code) if self.echoes else Response(204)
             case "POST":
                 return self._invoke(request, name)
-        raise ApiError(405, "HTTP method not allowed, supported methods: GET, PUT, DELETE, POST")
+        raise no_route()
 
     def _put_action(self, request: Request, name: EntityName) -> Response:
         overwrite = query.flag(request.query, "overwrite", False)
@@ -179,13 +178,13 @@ class Api:
         if name.package:
             self.store.get(EntityName(name.namespace, "", name.package), PACKAGE)
         found = self.store.find(name, ACTION)
-        if found is not None and not overwrite:
-            raise exists()
         document = (
             actions.created(name, given.value, text, self.allowed, self.runtimes)
             if found is None
             else actions.updated(found.document, given.value, text, self.allowed, self.runtimes)
         )
+        if found is not None and not overwrite:
+            raise exists()
         code = self.store.keep_code(text) if text is not None else (found.code if found else "")
         written = self.store.put(name, ACTION, document, code, found)
         return Response(200, written, code=self.store.code_path(code)) if self.echoes else Response(200)
@@ -193,7 +192,7 @@ class Api:
     def _invoke(self, request: Request, name: EntityName) -> Response:
         blocking = query.flag(request.query, "blocking", False)
         only_result = query.flag(request.query, "result", False)
-        wait = query.whole(request.query, "timeout", activations.WAIT_MS, 1, activations.WAIT_MS)
+        wait = query.integer(request.query, "timeout", activations.WAIT_MS, 1, activations.WAIT_MS)
         activations.check_payload(request.length)
         found = self.store.get(name, ACTION)
         parameters = activations.parameters_of(found.document, body.parse(request.read()).value)
@@ -206,23 +205,25 @@ class Api:
 
     def _web(self, request: Request, namespace: str, package: str, name: str, path: str) -> Response:
         plain, extension = web.split_name(name)
-        action = entity(namespace, package, plain)
+        action = entity(namespace, plain) if package == DEFAULT_PACKAGE else entity(namespace, package, plain)
         activations.check_payload(request.length)
         found = self.store.get(action, ACTION)
-        web.check_exported(found.document, request)
+        web.check_access(found.document, request)
         if request.method == "OPTIONS":
             return web.preflight(found.document)
         parameters = activations.parameters_of(found.document, web.payload(request))
         parameters |= web.platform_parameters(request, path)
         identity, ended = self.activations.run(action, found, parameters, activations.WAIT_MS)
-        response = web.answer(ended, identity, extension)
+        response = web.response_of(ended, extension)
         response.headers = {**response.headers, "x-openwhisk-activation-id": identity}
         return response
 
     # Packages and activations
 
-    def _of_package(self, request: Request, name: EntityName) -> Response:
+    def _route_package(self, request: Request, name: EntityName) -> Response:
         if request.method == "PUT":
+            if name.name == DEFAULT_PACKAGE:
+                raise ApiError(400, f"Package name '{name.name}' is reserved.")
             given = body.parse(request.read()).value
             found = self.store.find(name, PACKAGE)
             if found is not None and not query.flag(request.query, "overwrite", False):
@@ -238,12 +239,13 @@ class Api:
                 action = EntityName(name.namespace, name.name, document["name"])
                 self.store.delete(action, self.store.get(action, ACTION))
             self.store.delete(name, found)
-        return Response(200, packages.shown(found.document, inside))
+            return Response(200, found.document)
+        return Response(200, packages.with_contents(found.document, inside))
 
     def _list_activations(self, request: Request, namespace: str) -> Response:
         page = query.page(request.query)
-        since = query.whole(request.query, "since", 0, 0)
-        upto = query.whole(request.query, "upto", 2**62, 0)
+        since = query.integer(request.query, "since", 0, 0)
+        upto = query.integer(request.query, "upto", 2**62, 0)
         name = request.query.get("name")
         if page.count:
             counted = self.store.activations(namespace, name, since, upto, -1, page.skip)
@@ -256,10 +258,10 @@ class Api:
         if len(identity) != 32:
             raise malformed(f"activation id of {len(identity)} characters, expected 32")
         found = self.store.activation(namespace, identity)
-        shown = {"": found, "logs": {"logs": found["logs"]}, "result": found["response"]}
-        if part not in shown:
-            raise not_found()
-        return Response(200, shown[part])
+        parts = {"": found, "logs": {"logs": found["logs"]}, "result": found["response"]}
+        if part not in parts:
+            raise no_route()
+        return Response(200, parts[part])
 
 
 def _api_info() -> dict[str, Any]:
@@ -274,5 +276,5 @@ def _api_info() -> dict[str, Any]:
 
 
 def error_body(error: ApiError, transaction: str) -> bytes:
-    """The body of an answer that says what is wrong."""
+    """The body of an error response."""
     return json.dumps({"error": error.message, "code": transaction}).encode()

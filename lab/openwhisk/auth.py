@@ -1,4 +1,4 @@
-"""The keys that open namespaces."""
+"""API keys and their namespaces."""
 
 from __future__ import annotations
 
@@ -29,11 +29,13 @@ class Keys:
         return sorted(self._keys)
 
     def namespace(self, header: str | None) -> str:
-        """The namespace that a request's Authorization header opens.
+        """The namespace of a request's Authorization header.
 
         Raises:
-            ApiError: 401, it opens none.
+            ApiError: 401 if the header is missing or invalid.
         """
+        if header is None:
+            raise ApiError(401, "The resource requires authentication, which was not supplied with the request")
         given = _credentials(header)
         for namespace, key in self._keys.items():
             if hmac.compare_digest(given, key.encode()):
@@ -41,9 +43,9 @@ class Keys:
         raise ApiError(401, "The supplied authentication is invalid")
 
 
-def _credentials(header: str | None) -> bytes:
-    """`user:password` out of a Basic header; empty where it is not one."""
-    scheme, _, encoded = (header or "").partition(" ")
+def _credentials(header: str) -> bytes:
+    """`user:password` from a Basic header; empty for any other header."""
+    scheme, _, encoded = header.partition(" ")
     if scheme.lower() != "basic":
         return b""
     try:
@@ -55,10 +57,10 @@ def _credentials(header: str | None) -> bytes:
 def load(path: Path) -> Keys:
     """The keys of a JSON file (namespace → key) or of a directory with a file for each subject.
 
-    In a directory `system` opens the namespace whisk.system, and any other file the namespace of its own name.
+    In a directory, `system` is the key of whisk.system, and any other file is the key of the namespace of that name.
 
     Raises:
-        LabError: no key, or one that is none.
+        LabError: there is no key, or a malformed one.
     """
     try:
         if path.is_dir():

@@ -1,4 +1,4 @@
-"""Request bodies, read into memory once: the code of an action stays where it was received."""
+"""Request bodies, parsed without copying an action's code."""
 
 from __future__ import annotations
 
@@ -11,20 +11,20 @@ from typing import Any
 
 from lab.openwhisk.errors import malformed
 
-# The start of a member `code` that is a text; the quote before `code` is not an escaped one
+# The start of a member `code` that is a string; the quote before `code` must not be escaped
 _CODE = re.compile(rb'(?<!\\)"code"\s*:\s*"')
 _LARGE = 64 * 1024
 
 
 @dataclass
 class Body:
-    """A parsed JSON body; `blobs` are the large texts of code in it, each in the place of a token of the value."""
+    """A parsed JSON body; `blobs` maps the placeholders in `value` to the large code strings that they replace."""
 
     value: dict[str, Any]
     blobs: dict[str, memoryview] = field(default_factory=dict)
 
     def code(self) -> memoryview | None:
-        """The text of the action's code, as it stands between the quotes of its JSON; None where there is none."""
+        """The action's code, JSON-escaped and without quotes, or None."""
         executable = self.value.get("exec")
         code = executable.get("code") if isinstance(executable, dict) else None
         if not isinstance(code, str):
@@ -38,7 +38,7 @@ def parse(raw: bytearray) -> Body:
     """Parse a body.
 
     Raises:
-        ApiError: 400, it is no JSON object.
+        ApiError: 400 if it is not a JSON object.
     """
     blobs: dict[str, memoryview] = {}
     view = memoryview(raw)
@@ -53,14 +53,14 @@ def parse(raw: bytearray) -> Body:
     try:
         value = json.loads(bytes(rest) + bytes(view[end:])) if raw else {}
     except ValueError as error:
-        raise malformed(f"no JSON: {error}") from error
+        raise malformed(f"invalid JSON: {error}") from error
     if not isinstance(value, dict):
         raise malformed("expected a JSON object")
-    return Body(_outside_exec(value, blobs), blobs)
+    return Body(_restore_other_strings(value, blobs), blobs)
 
 
 def _large_codes(raw: bytearray) -> Iterator[tuple[int, int]]:
-    """Where the large texts of members `code` begin and end, as far as nothing in them is escaped."""
+    """The start and end of each large string in a member `code` that contains no escapes."""
     position = 0
     while found := _CODE.search(raw, position):
         start, stop = found.end(), raw.find(b'"', found.end())
@@ -69,12 +69,12 @@ def _large_codes(raw: bytearray) -> Iterator[tuple[int, int]]:
         position = max(start, stop)
 
 
-def _outside_exec(value: dict[str, Any], blobs: dict[str, memoryview]) -> dict[str, Any]:
-    """Put large texts back that merely look like an action's code."""
+def _restore_other_strings(value: dict[str, Any], blobs: dict[str, memoryview]) -> dict[str, Any]:
+    """Restore the large strings that are not the action's code."""
     executable = value.get("exec")
     kept = executable.get("code") if isinstance(executable, dict) else None
-    strays = {token for token in blobs if token != kept}
-    if not strays:
+    others = {token for token in blobs if token != kept}
+    if not others:
         return value
 
     def restored(item: Any) -> Any:
@@ -82,7 +82,7 @@ def _outside_exec(value: dict[str, Any], blobs: dict[str, memoryview]) -> dict[s
             return {name: restored(member) for name, member in item.items()}
         if isinstance(item, list):
             return [restored(member) for member in item]
-        if isinstance(item, str) and item in strays:
+        if isinstance(item, str) and item in others:
             return bytes(blobs[item]).decode()
         return item
 
@@ -94,7 +94,7 @@ def read(length: int, readinto: Callable[[memoryview], int | None]) -> bytearray
     """Read `length` bytes into one buffer of that size.
 
     Raises:
-        ApiError: 400, the connection ended before.
+        ApiError: 400 if the connection closes first.
     """
     raw = bytearray(length)
     view = memoryview(raw)

@@ -1,4 +1,4 @@
-"""HTTP/1.1 on a connection: reads requests, writes answers, and does what the proxy in front of OpenWhisk does."""
+"""HTTP/1.1 on a connection: reads requests, writes responses, and emulates the proxy in front of OpenWhisk."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ from lab.openwhisk.errors import ApiError
 from lab.openwhisk.request import Request, Response, parse_target
 
 _CHUNK = 256 * 1024
-# A proxy that refuses a body reads on for a while, so that the client gets to see the refusal
-_READ_ON_BYTES = 256 * 1024 * 1024
+# A proxy that rejects a body drains it, so that the client can read the response
+_DRAIN_BYTES = 256 * 1024 * 1024
 _IDLE_SECONDS = 120
 _TOO_LARGE = (
     b"<html>\n<head><title>413 Request Entity Too Large</title></head>\n"
@@ -30,7 +30,7 @@ _log = logging.getLogger("lab.openwhisk")
 
 @dataclass(frozen=True)
 class Front:
-    """The proxy: the largest body that it lets through, in bytes (0: any)."""
+    """The proxy's maximum body size in bytes; 0 is unlimited."""
 
     max_body: int
 
@@ -62,11 +62,11 @@ class Connection(BaseHTTPRequestHandler):
         _log.debug(format, *args)
 
     def _respond(self) -> None:
-        """Answer the request whose head was read."""
+        """Respond to the request whose headers were read."""
         transaction = uuid.uuid4().hex
         self._unread = self._length()
         if self.front.max_body and self._unread > self.front.max_body:
-            self._refuse_body()
+            self._reject_body()
             return
         path, query = parse_target(self.path)
         request = Request(self.command, path, query, self.headers, self._unread, self._read)
@@ -81,7 +81,7 @@ class Connection(BaseHTTPRequestHandler):
             _log.exception("%s %s", self.command, self.path)
             text = "There was an internal server error."
             response = Response(500, {"error": text, "code": transaction})
-        self._drain(_READ_ON_BYTES)
+        self._drain(_DRAIN_BYTES)
         self._send(response, transaction)
 
     do_GET = do_HEAD = do_PUT = do_POST = do_DELETE = do_PATCH = do_OPTIONS = _respond  # noqa: N815
@@ -95,9 +95,9 @@ class Connection(BaseHTTPRequestHandler):
         length, self._unread = self._unread, 0
         return body.read(length, self.rfile.readinto)
 
-    def _drain(self, most: int) -> None:
-        """Read what is left of the body, so that the connection can serve another request."""
-        if self._unread > most:
+    def _drain(self, limit: int) -> None:
+        """Read the rest of the body, so that the connection can serve another request."""
+        if self._unread > limit:
             self.close_connection = True
             return
         while self._unread:
@@ -107,8 +107,8 @@ class Connection(BaseHTTPRequestHandler):
                 return
             self._unread -= len(read)
 
-    def _refuse_body(self) -> None:
-        """What the proxy answers to a body that is too large for it."""
+    def _reject_body(self) -> None:
+        """Send the proxy's response to a body that is too large."""
         self.close_connection = True
         self.send_response(413)
         self.send_header("Content-Type", "text/html")
@@ -116,7 +116,7 @@ class Connection(BaseHTTPRequestHandler):
         self.send_header("Connection", "close")
         self.end_headers()
         self.wfile.write(_TOO_LARGE)
-        self._drain(_READ_ON_BYTES)
+        self._drain(_DRAIN_BYTES)
 
     def _send(self, response: Response, transaction: str) -> None:
         parts = response.parts()
@@ -148,5 +148,5 @@ def _size(parts: Sequence[bytes | Path]) -> int:
 
 
 def connection_class(api: Api, front: Front, context: ssl.SSLContext | None) -> type[Connection]:
-    """The class of the connections of a server: over TLS where a context is given."""
+    """A server's connection class, which uses TLS if a context is given."""
     return type("ServedConnection", (Connection,), {"api": api, "front": front, "context": context})

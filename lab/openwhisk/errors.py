@@ -1,4 +1,4 @@
-"""An answer that says what is wrong, raised wherever it is found."""
+"""Error responses of the API."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ class ApiError(Exception):
 
 def malformed(detail: str) -> ApiError:
     """400 for a body or a query that cannot be used."""
-    return ApiError(400, f"The request content was malformed: {detail}")
+    return ApiError(400, f"The request content was malformed:\n{detail}")
 
 
 def not_found() -> ApiError:
@@ -22,8 +22,13 @@ def not_found() -> ApiError:
     return ApiError(404, "The requested resource does not exist.")
 
 
+def no_route() -> ApiError:
+    """404 for an unknown path, and also for an unsupported method."""
+    return ApiError(404, "The requested resource could not be found.")
+
+
 def exists() -> ApiError:
-    """409 for a PUT without `overwrite` on what is there."""
+    """409 for a PUT without `overwrite` on an existing entity."""
     return ApiError(409, "resource already exists")
 
 

@@ -1,4 +1,4 @@
-"""What answers an invocation: a Python function in the place of a container.
+"""Invocation handlers: Python functions that replace action containers.
 
 `--handler module:function` names another one. It is called in the worker process that the request reached, in a thread
 of its own, with an `Invocation`, and returns the result as a JSON object. A result with the member `error` is an
@@ -46,16 +46,16 @@ class Invocation:
     code: Path
 
 
-# What a handler returns is checked, since it may be anybody's
+# The result is validated, since any function can be a handler
 Handler = Callable[[Invocation], object]
 
 
 def echo(invocation: Invocation) -> dict[str, Any]:
-    """The answer of every action unless another handler is named.
+    """The default handler.
 
     Returns:
         `statusCode` 200 and `body`, as web actions have them; the body holds `name`, `memory` (MB), `activationId`
-        and `parameters` (less those that the platform adds, whose names begin with `__ow_`).
+        and `parameters` (except those that the platform adds, whose names begin with `__ow_`).
     """
     parameters = {name: value for name, value in invocation.parameters.items() if not name.startswith("__ow_")}
     return {
@@ -70,7 +70,7 @@ def echo(invocation: Invocation) -> dict[str, Any]:
 
 
 def end(entry: str) -> None:
-    """Have the handler's module let go of what outlives worker processes, by its function `close` if it has one."""
+    """Call `close` in the handler's module, if it exists, to release what outlives the worker processes."""
     close = getattr(importlib.import_module(entry.partition(":")[0]), "close", None)
     if close is not None:
         close()

@@ -1,4 +1,4 @@
-"""What the platform allows, read from the environment variables of OpenWhisk's own controller."""
+"""The platform's limits, read from the environment variables of OpenWhisk's own controller."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ LIST_LENGTH = 200
 
 @dataclass(frozen=True)
 class Range:
-    """Smallest, largest and standard value of one limit of an action."""
+    """Minimum, maximum and default of one limit of an action."""
 
     min: int
     max: int
@@ -28,7 +28,7 @@ class Range:
 class Limits:
     """The limits; the defaults are those of OpenWhisk's own configuration.
 
-    `memory` and `logs` in MB, `timeout` in milliseconds, `concurrency` in activations a container.
+    `memory` and `logs` in MB, `timeout` in milliseconds, `concurrency` in activations per container.
     """
 
     memory: Range = field(default_factory=lambda: Range(128, 512, 256))
@@ -48,7 +48,13 @@ class Limits:
         }
 
 
-_UNITS = {"timeout": "ms", "memory": "MB", "logs": "MB", "concurrency": ""}
+# In error messages: the unit of a value, the unit of a threshold, and their ratio
+_UNITS = {
+    "timeout": (" milliseconds", " milliseconds", 1),
+    "memory": (" MB", " B", MEGABYTE),
+    "logs": (" MB", " B", MEGABYTE),
+    "concurrency": ("", "", 1),
+}
 _SETTINGS: dict[str, tuple[str, Callable[[str], int]]] = {
     "memory": ("CONFIG_whisk_memory", units.megabytes),
     "timeout": ("CONFIG_whisk_timeLimit", units.milliseconds),
@@ -82,28 +88,28 @@ def from_environment(environment: Mapping[str, str]) -> Limits:
     )
 
 
-def checked(limits: Limits, given: Mapping[str, Any], present: Mapping[str, int] | None = None) -> dict[str, int]:
-    """An action's limits: what is given, else what it has, else the standard.
+def resolve(limits: Limits, given: Mapping[str, Any], present: Mapping[str, int] | None = None) -> dict[str, int]:
+    """An action's limits: the requested value, else the current one, else the default.
 
     Raises:
-        ApiError: 400, a value is no whole number or outside its range.
+        ApiError: 400 if a value is not an integer or out of range.
     """
     values: dict[str, int] = {}
     for name, allowed in limits.of_action().items():
-        value = given.get(name, (present or {}).get(name, allowed.std))
+        value = given.get(name)
         if value is None:
-            value = allowed.std
+            value = (present or {}).get(name, allowed.std)
         if isinstance(value, bool) or not isinstance(value, int):
-            raise malformed(f"limits.{name} is {value!r}, expected a whole number")
+            raise malformed(f"limits.{name} is {value!r}, expected an integer")
         if not allowed.min <= value <= allowed.max:
             side, bound = ("below", allowed.min) if value < allowed.min else ("exceeds", allowed.max)
-            unit = f" {_UNITS[name]}".rstrip()
-            raise malformed(f"{name} {value}{unit} {side} allowed threshold of {bound}{unit}")
+            unit, bound_unit, ratio = _UNITS[name]
+            raise malformed(f"{name} {value}{unit} {side} allowed threshold of {bound * ratio}{bound_unit}")
         values[name] = value
     return values
 
 
 def check_size(what: str, size: int, allowed: int) -> None:
-    """413 where something is larger than allowed; bytes."""
+    """Raise 413 if a size in bytes exceeds its limit."""
     if size > allowed:
-        raise ApiError(413, f"The {what} is {size} bytes, which is larger than the {allowed} bytes allowed.")
+        raise ApiError(413, f"{what} larger than allowed: {size} > {allowed} bytes.")

@@ -1,4 +1,4 @@
-"""Names of entities, and the paths that they make."""
+"""Names and paths of entities."""
 
 from __future__ import annotations
 
@@ -29,26 +29,18 @@ class EntityName:
         return f"{self.namespace_path}/{self.name}"
 
 
-def checked(name: str) -> str:
-    """The name itself.
-
-    Raises:
-        ApiError: 400, it is none.
-    """
+def _validate(name: str) -> None:
     if not _NAME.fullmatch(name):
         raise malformed(f"name {name!r} has characters that are not allowed, or more than 256 of them")
-    return name
 
 
 def entity(namespace: str, *path: str) -> EntityName:
-    """The entity that `[package/]name` names in the namespace; the package `default` is no package.
+    """The entity that `[package/]name` names in the namespace.
 
     Raises:
-        ApiError: 400, a part of it is no name.
+        ApiError: 400 if a segment is not a valid name.
     """
+    for segment in path:
+        _validate(segment)
     package, name = path if len(path) == 2 else ("", path[0])
-    if package == DEFAULT_PACKAGE:
-        package = ""
-    if package:
-        checked(package)
-    return EntityName(namespace, package, checked(name))
+    return EntityName(namespace, package, name)

@@ -1,4 +1,4 @@
-"""Parameters of a request's query, checked."""
+"""Validated query parameters."""
 
 from __future__ import annotations
 
@@ -23,24 +23,24 @@ def flag(query: Mapping[str, str], name: str, default: bool) -> bool:
     raise malformed(f"query parameter {name}={text!r}, expected true or false")
 
 
-def whole(query: Mapping[str, str], name: str, default: int, smallest: int, largest: int | None = None) -> int:
-    """A whole number within bounds."""
+def integer(query: Mapping[str, str], name: str, default: int, minimum: int, maximum: int | None = None) -> int:
+    """An integer within bounds."""
     text = query.get(name)
     if text is None:
         return default
     try:
         value = int(text)
     except ValueError as error:
-        raise malformed(f"query parameter {name}={text!r}, expected a whole number") from error
-    if value < smallest or (largest is not None and value > largest):
-        bound = f"{smallest} or more" if largest is None else f"{smallest} to {largest}"
+        raise malformed(f"query parameter {name}={text!r}, expected an integer") from error
+    if value < minimum or (maximum is not None and value > maximum):
+        bound = f"{minimum} or more" if maximum is None else f"{minimum} to {maximum}"
         raise malformed(f"query parameter {name}={value}, expected {bound}")
     return value
 
 
 @dataclass(frozen=True)
 class Page:
-    """Which part of a list is asked for, or only its length."""
+    """The requested part of a listing, or only its length."""
 
     limit: int
     skip: int
@@ -48,6 +48,6 @@ class Page:
 
 
 def page(query: Mapping[str, str]) -> Page:
-    """The page that the query asks for; a limit of 0 is the longest page there is."""
-    limit = whole(query, "limit", _DEFAULT_LENGTH, 0, LIST_LENGTH)
-    return Page(limit or LIST_LENGTH, whole(query, "skip", 0, 0), flag(query, "count", False))
+    """The requested page; a limit of 0 means the maximum."""
+    limit = integer(query, "limit", _DEFAULT_LENGTH, 0, LIST_LENGTH)
+    return Page(limit or LIST_LENGTH, integer(query, "skip", 0, 0), flag(query, "count", False))

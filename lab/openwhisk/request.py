@@ -1,4 +1,4 @@
-"""A request and an answer, apart from the connection that they travel on."""
+"""Requests and responses, independent of their connection."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class Receiver(Protocol):
 
 @dataclass
 class Request:
-    """A request. `path` holds the decoded segments of its path; a last one that is empty stands for a final slash."""
+    """A request. `path` holds the decoded segments of its path; an empty last segment is a trailing slash."""
 
     method: str
     path: list[str]
@@ -39,7 +39,7 @@ def parse_target(target: str) -> tuple[list[str], dict[str, str]]:
 
 @dataclass
 class Response:
-    """An answer: a JSON value or bytes. `code` is the file whose text becomes the member `code` of `exec`."""
+    """A response: a JSON value or bytes. `code` is the file whose text becomes the member `code` of `exec`."""
 
     status: int
     body: Any = b""
@@ -47,14 +47,14 @@ class Response:
     code: Path | None = None
 
     def parts(self) -> list[bytes | Path]:
-        """The body in pieces, the code of an action as the file that it is in."""
+        """The body in chunks, with an action's code as the path of its file."""
         if isinstance(self.body, bytes):
             return [self.body]
         if self.code is None:
             return [json.dumps(self.body).encode()]
         token = f"code-{uuid.uuid4()}"
-        shown = {**self.body, "exec": {**self.body["exec"], "code": token}}
-        before, after = json.dumps(shown).encode().split(token.encode())
+        document = {**self.body, "exec": {**self.body["exec"], "code": token}}
+        before, after = json.dumps(document).encode().split(token.encode())
         return [before, self.code, after]
 
     @property

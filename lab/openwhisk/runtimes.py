@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from lab.errors import LabError
-from lab.openwhisk.errors import ApiError
+from lab.openwhisk.errors import malformed
 
-# What is offered without a manifest
+# Used if no manifest is given
 DEFAULT_MANIFEST = {
     "runtimes": {
         "nodejs": [
@@ -50,7 +50,7 @@ class Runtimes:
         """The entry of a kind; `FAMILY:default` names the default of a family.
 
         Raises:
-            ApiError: 400, the platform does not offer it.
+            ApiError: 400 if the platform does not offer it.
         """
         family, _, version = kind.partition(":")
         if version == "default":
@@ -59,11 +59,11 @@ class Runtimes:
             entries = [entry for entry in [self.kinds.get(kind)] if entry]
         if not entries:
             valid = ", ".join(f"'{known}'" for known in sorted(self.kinds))
-            raise ApiError(400, f"'{kind}' is not supported by this platform. Valid values are: {valid}")
+            raise malformed(f"'{kind}' is not supported by this platform. Valid values are: {valid}")
         return entries[0]
 
     def as_info(self) -> dict[str, list[dict[str, Any]]]:
-        """The families as the server's root answers them."""
+        """The families as `GET /` reports them."""
         return {
             family: [
                 {
@@ -81,7 +81,7 @@ class Runtimes:
 
 
 def image_name(image: object) -> str:
-    """`prefix/name:tag` out of the three members, or the text that is given."""
+    """`prefix/name:tag` from an image object, or the image itself if it is a string."""
     if isinstance(image, Mapping):
         prefix = f"{image['prefix']}/" if image.get("prefix") else ""
         return f"{prefix}{image.get('name', '')}:{image.get('tag', 'latest')}"
@@ -94,7 +94,7 @@ def parse(text: str | None) -> Runtimes:
         manifest = json.loads(text) if text else DEFAULT_MANIFEST
         families = {name: [dict(entry) for entry in entries] for name, entries in manifest["runtimes"].items()}
         if not all(isinstance(entry["kind"], str) for entries in families.values() for entry in entries):
-            raise TypeError("a kind is no text")
+            raise TypeError("a kind is not a string")
     except (ValueError, KeyError, TypeError, AttributeError) as error:
         raise LabError(
             f"RUNTIMES_MANIFEST cannot be read ({error!r}); expected JSON with `runtimes`, lists of entries with `kind`"

@@ -6,7 +6,7 @@ import re
 
 from lab.errors import LabError
 
-_WRITTEN = re.compile(r"\s*(\d+)\s*([a-zA-Z]*)\s*")
+_QUANTITY = re.compile(r"\s*(\d+)\s*([a-zA-Z]*)\s*")
 _MEGABYTES = {"m": 1, "mb": 1, "g": 1024, "gb": 1024}
 _MILLISECONDS = {
     **dict.fromkeys(("ms", "milli", "millis", "millisecond", "milliseconds"), 1),
@@ -17,10 +17,10 @@ _MILLISECONDS = {
 
 
 def _converted(text: str, units: dict[str, int]) -> int:
-    found = _WRITTEN.fullmatch(text)
+    found = _QUANTITY.fullmatch(text)
     factor = units.get(found[2].lower()) if found else None
     if found is None or factor is None:
-        raise LabError(f"{text!r}: expected a whole number and one of {', '.join(units)}; change the setting")
+        raise LabError(f"{text!r}: expected an integer and one of {', '.join(units)}; change the setting")
     return int(found[1]) * factor
 
 
@@ -35,5 +35,5 @@ def milliseconds(text: str) -> int:
 
 
 def number(text: str) -> int:
-    """A plain whole number."""
+    """A plain integer."""
     return _converted(text, {"": 1})

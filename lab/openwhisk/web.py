@@ -1,4 +1,4 @@
-"""The answer of a web action: what its result means for HTTP."""
+"""Web actions: HTTP requests as parameters, and results as HTTP responses."""
 
 from __future__ import annotations
 
@@ -12,28 +12,29 @@ from lab.openwhisk.errors import ApiError, malformed, not_found
 from lab.openwhisk.request import Request, Response
 
 _EXTENSIONS = (".http", ".json")
+_RESERVED = frozenset(f"__ow_{name}" for name in ("method", "headers", "path", "user", "query", "body"))
 
 
 def split_name(name: str) -> tuple[str, str]:
-    """The action's name, and the extension that says how its result is shown; `.http` where there is none."""
+    """The action's name, and the extension that selects the response format, by default `.http`."""
     for extension in _EXTENSIONS:
         if name.endswith(extension):
             return name.removesuffix(extension), extension
     return name, ".http"
 
 
-def check_exported(action: Mapping[str, Any], request: Request) -> None:
-    """404 for an action that is no web action, 401 where it asks for a secret that the request does not bring."""
+def check_access(action: Mapping[str, Any], request: Request) -> None:
+    """Raise 404 unless it is a web action, and 401 if a request other than OPTIONS lacks the action's secret."""
     annotations = actions.mapping(action["annotations"])
     if annotations.get("web-export") is not True:
         raise not_found()
-    secret = annotations.get("require-whisk-auth")
+    secret = None if request.method == "OPTIONS" else annotations.get("require-whisk-auth")
     if secret not in (None, False) and request.headers.get("X-Require-Whisk-Auth") != str(secret):
         raise ApiError(401, "Authentication is possible but has failed or not yet been provided.")
 
 
 def preflight(action: Mapping[str, Any]) -> Response:
-    """The platform's own answer to an OPTIONS request, which invokes nothing."""
+    """The platform's own response to an OPTIONS request, which invokes nothing."""
     if actions.mapping(action["annotations"]).get("web-custom-options") is True:
         raise ApiError(501, "The lab's OpenWhisk has no actions that answer OPTIONS requests themselves.")
     methods = "OPTIONS, GET, DELETE, POST, PUT, HEAD, PATCH"
@@ -41,44 +42,46 @@ def preflight(action: Mapping[str, Any]) -> Response:
 
 
 def payload(request: Request) -> dict[str, Any]:
-    """What a web action is given: the query, the members of a JSON body, and how it was asked."""
+    """The query and the members of a JSON body. Raises 400 if they include a parameter that the platform sets."""
     given: dict[str, Any] = dict(request.query)
     raw = request.read()
+    body: Any = {}
     if raw:
         if request.headers.get("Content-Type", "application/json").partition(";")[0].strip() == "application/json":
             try:
                 body = json.loads(raw)
             except ValueError as error:
-                raise malformed(f"no JSON: {error}") from error
-            given |= body if isinstance(body, dict) else {"__ow_body": body}
+                raise malformed(f"invalid JSON: {error}") from error
         else:
-            given["__ow_body"] = raw.decode("utf-8", "replace")
-    return given
+            body = raw.decode("utf-8", "replace")
+    if _RESERVED & {*given, *(body if isinstance(body, dict) else ())}:
+        raise ApiError(400, "Request defines parameters that are not allowed (e.g., reserved properties).")
+    return given | (body if isinstance(body, dict) else {"__ow_body": body})
 
 
 def platform_parameters(request: Request, path: str) -> dict[str, Any]:
-    """What the platform adds to it."""
+    """The parameters that the platform adds."""
     headers = {name.lower(): value for name, value in request.headers.items()}
     return {"__ow_method": request.method.lower(), "__ow_headers": headers, "__ow_path": path}
 
 
-def answer(activation: Mapping[str, Any] | None, identity: str, extension: str) -> Response:
-    """The answer to a web request out of the activation, or out of its id where it has not ended."""
+def response_of(activation: Mapping[str, Any] | None, extension: str) -> Response:
+    """The response to a web request; `activation` is None if the action is still running."""
     if activation is None:
-        return Response(202, {"activationId": identity})
+        raise ApiError(202, "Response not yet ready.")
     response = activation["response"]
     status, result = response["status"], response["result"]
     if status not in (SUCCESS, APPLICATION_ERROR):
-        raise ApiError(502, "The action did not produce a valid response and exited unexpectedly.")
+        raise ApiError(400, "There was an error processing your request.")
+    projected = result if status == SUCCESS else result["error"]
+    if not isinstance(projected, Mapping):
+        raise ApiError(400, "The result of the action is not valid for this media type.")
     if extension == ".json":
-        return Response(200 if status == SUCCESS else 400, result)
-    shown = result if status == SUCCESS else result["error"]
-    if not isinstance(shown, Mapping):
-        return Response(400, {"error": shown})
-    body = shown.get("body")
-    code = shown.get("statusCode", (200 if body is not None else 204) if status == SUCCESS else 400)
-    # λFS names them in small letters, and a name must not come twice
-    headers = {str(name).title(): str(value) for name, value in (shown.get("headers") or {}).items()}
+        return Response(200, projected)
+    body = projected.get("body")
+    code = projected.get("statusCode", 204 if body in (None, "") else 200)
+    # λFS sends lowercase header names, and a header must not appear twice
+    headers = {str(name).title(): str(value) for name, value in (projected.get("headers") or {}).items()}
     if isinstance(body, str):
         headers.setdefault("Content-Type", "text/html; charset=UTF-8")
         return Response(int(code), body.encode(), headers)

@@ -1,4 +1,4 @@
-"""What an action becomes by a PUT."""
+"""Creating and updating actions in the fake OpenWhisk."""
 
 from __future__ import annotations
 
@@ -27,24 +27,25 @@ def updated(present: dict[str, Any], **given: Any) -> dict[str, Any]:
     return actions.updated(present, given, CODE if "exec" in given else None, LIMITS, RUNTIMES)
 
 
-def test_a_new_action_gets_what_the_platform_adds() -> None:
-    made = created(annotations=[{"key": "final", "value": True}], limits={"memory": 20000})
-    assert made["version"] == "0.0.1"
-    assert made["publish"] is False
-    assert made["exec"] == {"kind": "generic-namenode:10", "binary": True, "main": "Main"}
-    assert made["limits"] == {"timeout": 60000, "memory": 20000, "logs": 10, "concurrency": 1}
-    assert actions.mapping(made["annotations"]) == {
+def test_a_new_action_gets_the_platform_defaults() -> None:
+    action = created(annotations=[{"key": "final", "value": True}], limits={"memory": 20000})
+    assert action["version"] == "0.0.1"
+    assert action["publish"] is False
+    assert action["exec"] == {"kind": "generic-namenode:10", "binary": True, "main": "Main"}
+    assert action["limits"] == {"timeout": 60000, "memory": 20000, "logs": 10, "concurrency": 1}
+    assert actions.mapping(action["annotations"]) == {
         "final": True,
         "provide-api-key": False,
         "exec": "generic-namenode:10",
     }
 
 
-def test_every_put_raises_the_version_and_keeps_what_it_does_not_name() -> None:
+def test_every_put_increments_the_version_and_keeps_omitted_fields() -> None:
     present = created(parameters=[{"key": "a", "value": 1}])
     same = updated(present)
     assert same == {**present, "version": "0.0.2"}
-    assert updated(present, version="1.0.0")["version"] == "1.0.0"
+    assert updated(present, version="1")["version"] == "1.0.0"
+    assert updated(present, annotations=None, limits={"memory": None}) == same
 
 
 def test_parameters_are_replaced_as_a_whole() -> None:
@@ -81,23 +82,29 @@ def test_an_update_does_not_add_the_annotation_of_new_actions() -> None:
         ({"limits": {"memory": True}}, 400),
         ({"limits": {"memory": 127}}, 400),
         ({"annotations": [{"key": "a"}]}, 400),
-        ({"version": "1"}, 400),
+        ({"version": "x"}, 400),
+        ({"version": "0.0.0"}, 400),
         ({"parameters": [{"key": "a", "value": "x" * limits.PARAMETER_BYTES}]}, 413),
     ],
 )
-def test_what_cannot_be_is_refused(given: dict[str, Any], status: int) -> None:
+def test_an_invalid_action_is_rejected(given: dict[str, Any], status: int) -> None:
     code = CODE if (given.get("exec") or EXEC).get("code") else None
-    with pytest.raises(ApiError) as refusal:
+    with pytest.raises(ApiError) as rejection:
         actions.created(NAME, {"exec": EXEC, **given}, code, LIMITS, RUNTIMES)
-    assert refusal.value.status == status
+    assert rejection.value.status == status
+
+
+def test_only_keys_and_values_count_towards_the_size_of_parameters() -> None:
+    largest = [{"key": "a", "value": "x" * (limits.PARAMETER_BYTES - len('a""'))}]
+    assert created(parameters=largest)["parameters"] == largest
 
 
 def test_code_and_main_class_together_have_a_limit() -> None:
     largest = memoryview(b"A" * (limits.EXEC_BYTES - len("Main")))
     assert actions.executable(EXEC, largest, RUNTIMES)["binary"] is True
-    with pytest.raises(ApiError) as refusal:
+    with pytest.raises(ApiError) as rejection:
         actions.executable({**EXEC, "main": "Mains"}, largest, RUNTIMES)
-    assert refusal.value.status == 413
+    assert rejection.value.status == 413
 
 
 @pytest.mark.parametrize(
@@ -121,17 +128,17 @@ def test_the_default_of_a_family_is_resolved() -> None:
 
 
 @pytest.mark.parametrize("name", ["", "a/b", "a b ", " a", "ä", "a" * 257, "a\n"])
-def test_other_names_than_the_rule_allows_are_refused(name: str) -> None:
+def test_invalid_names_are_rejected(name: str) -> None:
     with pytest.raises(ApiError):
         entity("guest", name)
 
 
-def test_the_default_package_is_none() -> None:
-    assert entity("guest", "default", "a b@c.d&e-f") == EntityName("guest", "", "a b@c.d&e-f")
+def test_a_name_has_an_optional_package() -> None:
+    assert entity("guest", "a b@c.d&e-f") == EntityName("guest", "", "a b@c.d&e-f")
     assert entity("guest", "pkg", "a").full == "guest/pkg/a"
 
 
-def test_large_code_is_taken_from_where_it_was_received() -> None:
+def test_large_code_is_not_copied() -> None:
     code = "QUJD" * 30_000
     parameter = {"key": "k", "value": {"code": code, "quoted": '"code":"' + code + '"'}}
     value = {"exec": {"kind": "nodejs:20", "code": code}, "parameters": [parameter]}
@@ -144,7 +151,7 @@ def test_large_code_is_taken_from_where_it_was_received() -> None:
     assert parsed.value["parameters"] == [parameter]
 
 
-def test_small_and_escaped_code_is_taken_as_well() -> None:
+def test_small_and_escaped_code_is_parsed() -> None:
     for code in ("function main() { return {} }", 'say("\\n")' * 10_000):
         text = body.parse(bytearray(json.dumps({"exec": {"code": code}}).encode())).code()
         assert text is not None
@@ -152,7 +159,7 @@ def test_small_and_escaped_code_is_taken_as_well() -> None:
 
 
 @pytest.mark.parametrize("raw", [b"[]", b"{", b'"code"', b"\xff"])
-def test_a_body_that_is_no_object_is_refused(raw: bytes) -> None:
-    with pytest.raises(ApiError) as refusal:
+def test_a_body_that_is_not_an_object_is_rejected(raw: bytes) -> None:
+    with pytest.raises(ApiError) as rejection:
         body.parse(bytearray(raw))
-    assert refusal.value.status == 400
+    assert rejection.value.status == 400

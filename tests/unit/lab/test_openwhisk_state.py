@@ -1,4 +1,4 @@
-"""Settings, keys, store and activations of the stand-in for OpenWhisk."""
+"""Settings, keys, store and activations of the fake OpenWhisk."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def test_durations(text: str, time: int) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "m", "1.5m", "3 parsecs"])
-def test_other_sizes_are_refused(text: str) -> None:
+def test_invalid_sizes_are_rejected(text: str) -> None:
     with pytest.raises(LabError, match="change the setting"):
         units.megabytes(text)
 
@@ -76,7 +76,7 @@ def test_limits_come_from_the_variables_of_the_controller() -> None:
     assert (found.invocations_per_minute, found.concurrent_invocations) == (999999, 30)
 
 
-def test_a_manifest_is_shown_as_the_root_does() -> None:
+def test_a_manifest_is_reported_in_the_format_of_the_root() -> None:
     manifest = {"runtimes": {"java": [{"kind": "java:8", "image": {"prefix": "p", "name": "n", "tag": "t"}}]}}
     assert runtimes.parse(json.dumps(manifest)).as_info() == {
         "java": [
@@ -111,7 +111,7 @@ def test_keys_are_read_from_json_and_from_the_files_of_a_secret(tmp_path: Path) 
 
 
 @pytest.mark.parametrize("text", ["", "{}", '{"mine": "short"}', "[]"])
-def test_files_without_a_usable_key_are_refused(tmp_path: Path, text: str) -> None:
+def test_files_without_a_usable_key_are_rejected(tmp_path: Path, text: str) -> None:
     file = tmp_path / "auth.json"
     file.write_text(text)
     with pytest.raises(LabError, match="expected"):
@@ -119,7 +119,7 @@ def test_files_without_a_usable_key_are_refused(tmp_path: Path, text: str) -> No
 
 
 @pytest.mark.parametrize("given", [None, "", "Basic", "Basic !", f"Bearer {KEY}", header(KEY + "k"), header(":")])
-def test_other_keys_open_nothing(given: str | None) -> None:
+def test_other_keys_are_rejected(given: str | None) -> None:
     with pytest.raises(ApiError) as refusal:
         auth.Keys({"mine": KEY}).namespace(given)
     assert refusal.value.status == 401
@@ -223,38 +223,50 @@ def test_final_parameters_cannot_be_overridden() -> None:
     assert refusal.value.status == 400
 
 
-def answer(status: str, result: dict[str, Any], extension: str = ".http") -> Response:
-    return web.answer({"response": {"status": status, "result": result}}, "id", extension)
+def respond(status: str, result: dict[str, Any], extension: str = ".http") -> Response:
+    return web.response_of({"response": {"status": status, "result": result}}, extension)
 
 
-def test_a_web_answer_is_made_of_the_result() -> None:
-    shown = answer("success", {"statusCode": 201, "headers": {"content-type": 1}, "body": {"a": 1}})
+def test_a_web_response_is_built_from_the_result() -> None:
+    shown = respond("success", {"statusCode": 201, "headers": {"content-type": 1}, "body": {"a": 1}})
     assert (shown.status, shown.body, shown.headers) == (201, {"a": 1}, {"Content-Type": "1"})
-    assert (answer("success", {}).status, answer("success", {}).body) == (204, b"")
-    assert answer("success", {"body": "<p>"}).headers == {"Content-Type": "text/html; charset=UTF-8"}
-    assert (answer("success", {"a": 1}, ".json").body) == {"a": 1}
-    assert answer("application error", {"error": {"statusCode": 404, "body": {}}}).status == 404
-    assert (answer("application error", {"error": "no"}).status) == 400
-    assert web.answer(None, "id", ".http") == Response(202, {"activationId": "id"})
-    with pytest.raises(ApiError) as broken:
-        answer("action developer error", {"error": "x"})
-    assert broken.value.status == 502
+    assert (respond("success", {}).status, respond("success", {}).body) == (204, b"")
+    assert respond("success", {"body": "<p>"}).headers == {"Content-Type": "text/html; charset=UTF-8"}
+    assert (respond("success", {"a": 1}, ".json").body) == {"a": 1}
+    assert respond("application error", {"error": {"statusCode": 404, "body": {}}}).status == 404
+    assert respond("application error", {"error": {"body": {}}}).status == 200
+    assert respond("success", {"body": ""}).status == 204
 
 
-def test_a_web_action_can_ask_for_a_secret() -> None:
+@pytest.mark.parametrize(
+    ("activation", "status"),
+    [
+        (None, 202),
+        ({"response": {"status": "application error", "result": {"error": "no"}}}, 400),
+        ({"response": {"status": "action developer error", "result": {"error": "no"}}}, 400),
+    ],
+)
+def test_an_unfinished_or_failed_web_action_is_an_error(activation: dict[str, Any] | None, status: int) -> None:
+    with pytest.raises(ApiError) as error:
+        web.response_of(activation, ".http")
+    assert error.value.status == status
+
+
+def test_a_web_action_can_require_a_secret() -> None:
     exported = action(
         annotations=[{"key": "web-export", "value": True}, {"key": "require-whisk-auth", "value": "secret"}]
     )
     headers = Message()
     request = Request("GET", [], {}, headers, 0, bytearray)
     with pytest.raises(ApiError) as refusal:
-        web.check_exported(exported, request)
+        web.check_access(exported, request)
     assert refusal.value.status == 401
+    web.check_access(exported, Request("OPTIONS", [], {}, headers, 0, bytearray))
     headers["X-Require-Whisk-Auth"] = "secret"
-    web.check_exported(exported, request)
+    web.check_access(exported, request)
 
 
-def test_code_goes_into_an_answer_as_a_file(tmp_path: Path) -> None:
+def test_code_goes_into_a_response_as_a_file(tmp_path: Path) -> None:
     code = tmp_path / "code"
     code.write_bytes(b"YWJj")
     parts = Response(200, {"exec": {"kind": "k"}, "name": "n"}, code=code).parts()
