@@ -98,7 +98,10 @@ options:
     type: bool
     default: false
   parallel:
-    description: Number of parallel requests.
+    description:
+      - Maximum number of parallel requests.
+      - The OpenWhisk controller needs many times the size of the jar in memory for each request, so the module uses
+        fewer if their jars would total more than 36 MiB. With O(state=absent), it sends one request at a time.
     type: int
     default: 8
   settle_timeout:

@@ -22,10 +22,11 @@ from urllib.parse import quote, urlencode, urlsplit
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.tls import client_context
 
-PIECE = 256 * 1024
+_CHUNK = 256 * 1024
 # Responses up to this size are read, so that the connection can be reused
 _SMALL = 64 * 1024
-_CONCURRENT = "concurrent modification"
+# A web action whose container fails to start or crashes returns 400, where an authenticated invocation returns 502
+_TRANSIENT = ((409, "concurrent modification"), (400, "error processing your request"))
 _UNAVAILABLE = (502, 503, 504)
 _TITLE = re.compile(rb"<title>\s*(.*?)\s*</title>", re.IGNORECASE | re.DOTALL)
 
@@ -44,7 +45,7 @@ class Refused(WhiskError):
 
 
 class Retryable(WhiskError):
-    """The outcome of the request is unknown, or it hit a concurrent modification. Read the state again and replan."""
+    """An unknown outcome, a concurrent modification, or a failed container. Read the state again and retry."""
 
 
 @dataclass(frozen=True)
@@ -67,7 +68,7 @@ class Access:
 
 
 @dataclass(frozen=True)
-class Answer:
+class Response:
     """A response with a status below 400, and its body if it was read."""
 
     status: int
@@ -89,8 +90,8 @@ class Pieces:
 
     def __iter__(self) -> Iterator[bytes | memoryview]:
         for piece in self.pieces:
-            for start in range(0, len(piece), PIECE):
-                yield piece[start : start + PIECE]
+            for start in range(0, len(piece), _CHUNK):
+                yield piece[start : start + _CHUNK]
 
 
 def parse_host(text: str) -> tuple[str, bool]:
@@ -121,7 +122,7 @@ def trust(ca_file: str | None, validate_certs: bool) -> ssl.SSLContext:
     return context
 
 
-def words_of(body: bytes, reason: str) -> str:
+def error_message(body: bytes, reason: str) -> str:
     """The error message of a response: the error in a JSON body, the title of a page, or the HTTP reason phrase."""
     try:
         error = json.loads(body)["error"]
@@ -153,12 +154,12 @@ class Client:
         Raises:
             WhiskError: the request failed or returned no JSON.
         """
-        answer = self.request("GET", path, query)
+        response = self.request("GET", path, query)
         try:
-            return answer.json()
+            return response.json()
         except ValueError as error:
             raise WhiskError(
-                f"GET {path}: found {answer.body[:80]!r}, expected JSON from the OpenWhisk API: check api_host"
+                f"GET {path}: found {response.body[:80]!r}, expected JSON from the OpenWhisk API: check api_host"
             ) from error
 
     def request(
@@ -168,7 +169,7 @@ class Client:
         query: Mapping[str, Any] | None = None,
         body: Pieces | None = None,
         authorized: bool = True,
-    ) -> Answer:
+    ) -> Response:
         """Send a request and read its response. Of a large response, only the status is returned.
 
         Args:
@@ -180,14 +181,14 @@ class Client:
 
         Raises:
             Refused: the server returned 400 or above.
-            Retryable: the outcome is unknown, or the server reported a concurrent modification.
+            Retryable: the outcome is unknown, or the server reported a concurrent modification or a failed container.
         """
         with self.response(method, path, query, body, authorized) as response:
             length = response.length
             if length is None or length <= _SMALL or method == "GET":
-                return Answer(response.status, response.read())
-            self._forget()
-            return Answer(response.status, b"")
+                return Response(response.status, response.read())
+            self._close()
+            return Response(response.status, b"")
 
     @contextmanager
     def response(
@@ -200,14 +201,14 @@ class Client:
     ) -> Iterator[http.client.HTTPResponse]:
         """Send a request and yield its response, to be read in the block. See `request`."""
         target = f"{path}?{urlencode({name: _text(value) for name, value in query.items()})}" if query else path
-        shown = f"{method} {path}"
+        label = f"{method} {path}"
         headers = dict(self._headers) if authorized else {"Accept": "application/json"}
         if body is not None:
             headers.update({"Content-Type": "application/json", "Content-Length": str(len(body))})
         try:
             response = self._exchange(method, target, body, headers)
             if response.status >= 400:
-                raise _refusal(shown, response.status, words_of(response.read(_SMALL), response.reason))
+                raise _error_for(label, response.status, error_message(response.read(_SMALL), response.reason))
             yield response
         except ssl.SSLCertVerificationError as error:
             raise WhiskError(
@@ -216,10 +217,10 @@ class Client:
             ) from error
         except (OSError, http.client.HTTPException) as error:
             raise Retryable(
-                f"{shown}: no response from {self._access.host}: {error or type(error).__name__}"
+                f"{label}: no response from {self._access.host}: {error or type(error).__name__}"
             ) from error
         finally:
-            self._forget_unless_read()
+            self._close_unless_read()
 
     def _exchange(
         self, method: str, target: str, body: Iterable[bytes | memoryview] | None, headers: Mapping[str, str]
@@ -229,7 +230,7 @@ class Client:
         try:
             return self._exchange_once(method, target, body, headers)
         except (ConnectionError, http.client.BadStatusLine):
-            self._forget()
+            self._close()
             if fresh or method != "GET":
                 raise
         return self._exchange_once(method, target, body, headers)
@@ -250,27 +251,27 @@ class Client:
 
     def _connection(self) -> http.client.HTTPConnection:
         """The calling thread's connection."""
-        known: http.client.HTTPConnection | None = getattr(self._local, "connection", None)
-        if known is None:
+        connection: http.client.HTTPConnection | None = getattr(self._local, "connection", None)
+        if connection is None:
             access = self._access
-            known = (
+            connection = (
                 http.client.HTTPSConnection(access.host, timeout=access.timeout, context=access.context)
                 if access.tls
                 else http.client.HTTPConnection(access.host, timeout=access.timeout)
             )
-            self._local.connection = known
-        return known
+            self._local.connection = connection
+        return connection
 
-    def _forget(self) -> None:
+    def _close(self) -> None:
         """Close the calling thread's connection; the next request opens another."""
         self._connection().close()
         self._local.response = None
 
-    def _forget_unless_read(self) -> None:
+    def _close_unless_read(self) -> None:
         """Close the connection if its response is unread or missing."""
         response: http.client.HTTPResponse | None = getattr(self._local, "response", None)
         if response is None or not response.isclosed():
-            self._forget()
+            self._close()
         self._local.response = None
 
 
@@ -278,8 +279,14 @@ def _text(value: object) -> str:
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
-def _refusal(shown: str, status: int, words: str) -> WhiskError:
+def _error_for(label: str, status: int, message: str) -> WhiskError:
     """The exception for a response with status 400 or above."""
-    if status in _UNAVAILABLE or (status == 409 and _CONCURRENT in words.lower()):
-        return Retryable(f"{shown}: HTTP {status}: {words}")
-    return Refused(shown, status, words)
+    if status in _UNAVAILABLE or any(status == code and text in message.lower() for code, text in _TRANSIENT):
+        return Retryable(f"{label}: HTTP {status}: {message}")
+    return Refused(label, status, message)
+
+
+# Released names
+PIECE = _CHUNK
+Answer = Response
+words_of = error_message

@@ -13,10 +13,10 @@ from typing import Any
 
 CODE_ANNOTATION = "lambdafs.cluster/code-sha256"
 SPEC_ANNOTATION = "lambdafs.cluster/spec-sha256"
-_OURS = (CODE_ANNOTATION, SPEC_ANNOTATION)
+_HASH_ANNOTATIONS = (CODE_ANNOTATION, SPEC_ANNOTATION)
 # Annotations that the platform writes
 _EXEC_ANNOTATION = "exec"
-_PLATFORMS = (_EXEC_ANNOTATION, "provide-api-key")
+_PLATFORM_ANNOTATIONS = (_EXEC_ANNOTATION, "provide-api-key")
 _LIMITS = {"memory": "memory", "concurrency": "concurrency", "timeout": "timeout", "log_limit": "logs"}
 NAME = re.compile(r"[A-Za-z0-9_](?:[A-Za-z0-9_@ .&-]{0,254}[A-Za-z0-9_@.&-])?")
 
@@ -53,9 +53,9 @@ class Wanted:
 
 @dataclass(frozen=True)
 class Registered:
-    """A deployment as the server has it; `main` and `parameters` are None until it is read on its own.
+    """A deployment on the server; `main` and `parameters` are None until it is read individually.
 
-    `code_sha256` is what its annotation says, or the hash of its code once that was downloaded.
+    `code_sha256` is the value of its annotation, or the hash of its code once that was downloaded.
     """
 
     name: str
@@ -71,7 +71,7 @@ class Registered:
     @property
     def own_annotations(self) -> dict[str, Any]:
         """Its annotations, excluding those of the platform."""
-        return {key: value for key, value in self.annotations.items() if key not in _PLATFORMS}
+        return {key: value for key, value in self.annotations.items() if key not in _PLATFORM_ANNOTATIONS}
 
     def as_result(self) -> dict[str, Any]:
         """The deployment as a module returns it."""
@@ -89,7 +89,7 @@ class Registered:
 
 @dataclass(frozen=True)
 class Change:
-    """What is done to one deployment.
+    """A change to one deployment.
 
     Attributes:
         name: of the deployment.
@@ -119,7 +119,7 @@ class Change:
 
 
 def hash_of(value: Any) -> str:
-    """SHA-256 of a JSON value, whatever the order of its members."""
+    """SHA-256 of a JSON value, independent of the order of its members."""
     return hashlib.sha256(json.dumps(value, sort_keys=True, separators=(",", ":")).encode()).hexdigest()
 
 
@@ -151,7 +151,7 @@ def by_key(pairs: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
 
 
 def as_pairs(values: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Annotations or parameters as the API takes them."""
+    """Annotations or parameters in the API's format."""
     return [{"key": key, "value": value} for key, value in values.items()]
 
 
@@ -182,9 +182,9 @@ def from_action(action: Mapping[str, Any]) -> Registered:
 
 def is_equal(present: Registered, wanted: Wanted) -> bool:
     """Whether a deployment is up to date. The hash in its annotations represents the settings that were not read."""
-    known = present.main is None or (present.main == wanted.main and present.parameters == wanted.parameters)
+    details_match = present.main is None or (present.main == wanted.main and present.parameters == wanted.parameters)
     return (
-        known
+        details_match
         and present.kind == wanted.kind
         and present.code_sha256 == wanted.code_sha256
         and present.own_annotations == wanted.all_annotations
@@ -211,8 +211,8 @@ def removal(present: Registered) -> Change:
 def update(present: Registered, wanted: Wanted) -> Change | None:
     """The change for a deployment that was read individually, with only the fields that differ, or None."""
     body: dict[str, Any] = {}
-    run = (present.kind, present.main, present.code_sha256)
-    if run != (wanted.kind, wanted.main, wanted.code_sha256):
+    executable = (present.kind, present.main, present.code_sha256)
+    if executable != (wanted.kind, wanted.main, wanted.code_sha256):
         body["exec"] = {"kind": wanted.kind, "main": wanted.main}
     if present.parameters != wanted.parameters:
         body["parameters"] = as_pairs(wanted.parameters)
@@ -222,8 +222,8 @@ def update(present: Registered, wanted: Wanted) -> Change | None:
     annotations = wanted.all_annotations
     if changed := {key: value for key, value in annotations.items() if present.annotations.get(key, missing) != value}:
         body["annotations"] = as_pairs(changed)
-    if gone := sorted(set(present.own_annotations) - set(annotations)):
-        body["delAnnotations"] = gone
+    if removed := sorted(set(present.own_annotations) - set(annotations)):
+        body["delAnnotations"] = removed
     if not body:
         return None
     after = {**_state(wanted), "limits": {**present.limits, **wanted.limits}}
@@ -250,5 +250,5 @@ def _present_state(present: Registered) -> dict[str, Any]:
         "code_sha256": present.code_sha256,
         "limits": dict(present.limits),
         **read,
-        "annotations": {key: value for key, value in present.own_annotations.items() if key not in _OURS},
+        "annotations": {key: value for key, value in present.own_annotations.items() if key not in _HASH_ANNOTATIONS},
     }

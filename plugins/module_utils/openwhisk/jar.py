@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The jar of the deployments: its hash, and its base64 in one buffer that every request is sent from."""
+"""Hashes the deployments' jar, and encodes it as base64 into one buffer that all requests share."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
-# OpenWhisk's own limit of code, text of main class included; the code is sent as base64
+# OpenWhisk's size limit for the base64 of the code plus the name of the main class
 CODE_BYTES = 48 * 1024 * 1024
 # A multiple of 3, so that the base64 of one block has no padding unless it is the last
 _BLOCK = 3 * 256 * 1024
@@ -32,7 +32,7 @@ class Jar:
         return encoded_size(self.size)
 
     def encode(self) -> memoryview:
-        """The jar's base64, which takes a third more memory than the jar; the jar itself is never whole in memory.
+        """The jar's base64, which takes a third more memory than the jar; the jar is read in blocks.
 
         Raises:
             ValueError: the jar is not the one that was hashed.
@@ -53,7 +53,7 @@ class Jar:
 
 
 def encoded_size(size: int) -> int:
-    """Bytes of the base64 of that many bytes."""
+    """The length of the base64 of `size` bytes."""
     return (size + 2) // 3 * 4
 
 
@@ -77,13 +77,13 @@ def read_jar(path: Path) -> Jar:
 
 
 def sha256_of_code(read: Callable[[int], bytes]) -> str | None:
-    """The hash of the file whose base64 is the member `code` of a JSON text, which is read piece by piece.
+    """The hash of the file whose base64 is the member `code` of a JSON text, which is read in blocks.
 
     Args:
-        read: returns that many bytes at most, none at the end.
+        read: returns at most the requested number of bytes, and none at the end.
 
     Returns:
-        The hash in hexadecimal, or None where there is no `code`, or one that is no base64.
+        The hash in hexadecimal, or None if `code` is missing or not base64.
     """
     digest = hashlib.sha256()
     pending = b""
@@ -96,12 +96,12 @@ def sha256_of_code(read: Callable[[int], bytes]) -> str | None:
                 continue
             inside, pending = True, pending[found.end() :]
         text, quote, _rest = pending.partition(b'"')
-        whole = len(text) if quote else len(text) // 4 * 4
+        complete = len(text) if quote else len(text) // 4 * 4
         try:
-            digest.update(base64.b64decode(text[:whole], validate=True))
+            digest.update(base64.b64decode(text[:complete], validate=True))
         except binascii.Error:
             return None
         if quote:
             return digest.hexdigest()
-        pending = text[whole:]
+        pending = text[complete:]
     return None

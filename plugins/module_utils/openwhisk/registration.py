@@ -54,23 +54,23 @@ class Registration:
 
 def wanted_of(values: Mapping[str, Any], jar: Jar) -> Wanted:
     """The desired state of every deployment, from the module's arguments."""
-    own = {values["memory_parameter"]: values["memory"]} if values["memory_parameter"] else {}
+    memory = {values["memory_parameter"]: values["memory"]} if values["memory_parameter"] else {}
     return Wanted(
         kind=values["kind"],
         main=values["main_class"],
         code_sha256=jar.sha256,
         limits=limits_of({name: values[name] for name in _LIMITS}),
-        parameters={**own, **values["parameters"]},
+        parameters={**memory, **values["parameters"]},
         annotations={**web_annotations(values["web"]), **values["annotations"]},
     )
 
 
 def argument_problems(values: Mapping[str, Any]) -> list[str]:
-    """What is wrong with the arguments as such, one sentence each."""
+    """The problems with the arguments alone, one sentence each."""
     found = [
-        f"{name} is {values[name]}, expected {least} or more: change it"
-        for name, least in (("count", 0), ("first", 0), ("parallel", 1))
-        if values[name] < least
+        f"{name} is {values[name]}, expected {minimum} or more: change it"
+        for name, minimum in (("count", 0), ("first", 0), ("parallel", 1))
+        if values[name] < minimum
     ]
     longest = f"{values['prefix']}{max(values['first'] + values['count'] - 1, 0)}"
     if not NAME.fullmatch(longest):
@@ -79,7 +79,7 @@ def argument_problems(values: Mapping[str, Any]) -> list[str]:
 
 
 def jar_problems(jar: Jar, main_class: str) -> list[str]:
-    """What is wrong with the jar."""
+    """The problems with the jar."""
     if jar.encoded_size + len(main_class) <= CODE_BYTES:
         return []
     return [
@@ -88,13 +88,22 @@ def jar_problems(jar: Jar, main_class: str) -> list[str]:
     ]
 
 
-def wish_problems(values: Mapping[str, Any], platform: Platform, jar: Jar) -> list[str]:
-    """What the platform would refuse of the deployments."""
+def deployment_problems(values: Mapping[str, Any], platform: Platform, jar: Jar) -> list[str]:
+    """Why the platform would reject the deployments."""
     limits = {name: values[name] for name in _LIMITS}
     return [*jar_problems(jar, values["main_class"]), *platform_problems(platform, values["kind"], limits)]
 
 
-def _refuse(problems: Sequence[str]) -> None:
+def _parallel_requests(requested: int, jar: Jar | None) -> int:
+    """How many requests can run at once with no more code in flight than one action of the maximum size.
+
+    The controller holds several copies of an action's code during any PUT, DELETE or download of that action.
+    Eight uploads of 30 MB exhaust its heap of 2 GiB, and it exits. Without a jar, the size of the code is unknown.
+    """
+    return max(1, min(requested, CODE_BYTES // jar.encoded_size)) if jar else 1
+
+
+def _reject(problems: Sequence[str]) -> None:
     if problems:
         raise ValueError("; ".join(problems))
 
@@ -103,16 +112,16 @@ def register(client: Client, values: Mapping[str, Any], check_mode: bool) -> Reg
     """Bring the deployments to the state in the module's arguments, except in check mode.
 
     Raises:
-        ValueError: the arguments cannot be used, or the platform would refuse them; nothing was changed.
+        ValueError: the arguments cannot be used, or the platform would reject them; nothing was changed.
         WhiskError: the API cannot be queried, or rejects a request; nothing was changed.
     """
-    _refuse(argument_problems(values))
+    _reject(argument_problems(values))
     jar = read_jar(Path(values["jar"])) if values["state"] == "present" else None
     platform = read_platform(client)
     problems = namespace_problems(platform, values["namespace"])
-    _refuse(problems + (wish_problems(values, platform, jar) if jar else []))
+    _reject(problems + (deployment_problems(values, platform, jar) if jar else []))
 
-    deployments = Deployments(client, platform.namespace, values["parallel"])
+    deployments = Deployments(client, platform.namespace, _parallel_requests(values["parallel"], jar))
     present = deployments.read()
     names = names_of(values["prefix"], values["first"], values["count"])
     end = values["first"] + values["count"]
@@ -124,7 +133,7 @@ def register(client: Client, values: Mapping[str, Any], check_mode: bool) -> Reg
         else deployments.plan_removal(present, [*names, *surplus])
     )
     if check_mode or not plan.changes:
-        return Registration(plan, plan.changes, _shown(present, values["prefix"]))
+        return Registration(plan, plan.changes, _sorted_deployments(present, values["prefix"]))
 
     code = jar.encode() if jar and any(change.sends_code for change in plan.changes) else memoryview(b"")
     try:
@@ -132,15 +141,15 @@ def register(client: Client, values: Mapping[str, Any], check_mode: bool) -> Reg
     except Interrupted as interruption:
         return Registration(plan, interruption.done, [], str(interruption))
 
-    def late(now: Mapping[str, Registered]) -> str:
+    def pending(now: Mapping[str, Registered]) -> str:
         return unsettled(now, names, wanted, plan.names("remove"))
 
-    now = poll(deployments.read, lambda found: not late(found), values["settle_timeout"])
-    error = f"{late(now)}: changed, but the action list does not show it yet; run again" if late(now) else ""
-    return Registration(plan, plan.changes, _shown(now, values["prefix"]), error)
+    now = poll(deployments.read, lambda found: not pending(found), values["settle_timeout"])
+    error = f"{pending(now)}: changed, but the action list does not show it yet; run again" if pending(now) else ""
+    return Registration(plan, plan.changes, _sorted_deployments(now, values["prefix"]), error)
 
 
-def _shown(present: Mapping[str, Registered], prefix: str) -> list[Registered]:
+def _sorted_deployments(present: Mapping[str, Registered], prefix: str) -> list[Registered]:
     """The deployments among the actions, in the order of their numbers."""
     return [present[name] for name in beyond(present, prefix, 0)]
 
@@ -158,3 +167,7 @@ def result_of(registration: Registration) -> dict[str, Any]:
         "deployments": [deployment.as_result() for deployment in registration.present],
         "diff": [change.diff for change in done.changes],
     }
+
+
+# Released name
+wish_problems = deployment_problems

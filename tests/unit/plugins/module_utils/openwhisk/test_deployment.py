@@ -1,5 +1,5 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A deployment as it should be and as it is, compared."""
+"""Comparison of the desired and the actual state of a deployment."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ WANTED = Wanted(
 
 
 def action(**more: Any) -> dict[str, Any]:
-    """The action that the server makes of what is wanted."""
+    """The action that the server creates from the desired state."""
     annotations = {**WANTED.all_annotations, "provide-api-key": False, "exec": WANTED.kind}
     return {
         "name": "namenode0",
@@ -37,22 +37,22 @@ def action(**more: Any) -> dict[str, Any]:
 
 
 def listed() -> Registered:
-    """The deployment as a list shows it."""
+    """The deployment as it appears in a listing."""
     return deployment.from_list({name: value for name, value in action().items() if name not in ("exec", "parameters")})
 
 
 def read(**more: Any) -> Registered:
-    """The deployment as it is read on its own."""
+    """The deployment as it is read individually."""
     return deployment.from_action(action(**more))
 
 
-def test_what_the_server_makes_of_a_wish_is_equal_to_it() -> None:
+def test_a_created_action_equals_the_desired_state() -> None:
     assert deployment.is_equal(listed(), WANTED)
     assert deployment.is_equal(read(), WANTED)
     assert deployment.update(read(), WANTED) is None
 
 
-def test_the_order_of_pairs_and_members_does_not_count() -> None:
+def test_the_order_of_pairs_and_members_is_ignored() -> None:
     shuffled = replace(WANTED, parameters={"b": {"y": 1, "x": 2}, "a": 1})
     other = replace(WANTED, parameters={"a": 1, "b": {"x": 2, "y": 1}})
     assert shuffled.spec_sha256 == other.spec_sha256
@@ -76,11 +76,11 @@ def test_a_list_shows_every_difference(change: dict[str, Any]) -> None:
     assert not deployment.is_equal(listed(), replace(WANTED, **change))
 
 
-def test_what_is_left_to_the_platform_is_not_compared() -> None:
+def test_omitted_limits_are_not_compared() -> None:
     assert deployment.is_equal(listed(), replace(WANTED, limits={}))
 
 
-def test_more_memory_sends_neither_code_nor_what_is_equal() -> None:
+def test_more_memory_sends_neither_code_nor_unchanged_fields() -> None:
     change = deployment.update(read(), replace(WANTED, limits={"memory": 22000}, parameters={"actionMemory": 22000}))
     assert change is not None
     assert change.sends_code is False
@@ -99,20 +99,20 @@ def test_another_jar_kind_or_main_class_sends_the_code(change: dict[str, Any]) -
     assert "limits" not in made.body
 
 
-def test_annotations_that_nobody_wants_are_removed_and_those_of_the_platform_kept() -> None:
+def test_unwanted_annotations_are_removed_and_platform_annotations_kept() -> None:
     stray = read(annotations=[*action()["annotations"], {"key": "stray", "value": 1}])
     change = deployment.update(stray, WANTED)
     assert change is not None
     assert change.body == {"delAnnotations": ["stray"]}
 
 
-def test_an_annotation_that_is_null_is_not_one_that_is_absent() -> None:
+def test_a_null_annotation_differs_from_a_missing_one() -> None:
     change = deployment.update(read(), replace(WANTED, annotations={**WANTED.annotations, "none": None}))
     assert change is not None
     assert {"key": "none", "value": None} in change.body["annotations"]
 
 
-def test_the_diff_says_what_is_done() -> None:
+def test_the_diff_describes_the_change() -> None:
     shown = deployment.creation("namenode7", WANTED).diff
     assert shown["before_header"] == "namenode7 (create, with code)"
     assert shown["before"] == ""

@@ -1,5 +1,5 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The jar, the platform, and what is refused before the first change."""
+"""The jar, the platform, and validation before the first change."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def test_a_jar_is_hashed_and_encoded_block_by_block(tmp_path: Path, size: int) -
     assert bytes(jar.encode()) == base64.b64encode(content)
 
 
-def test_a_jar_that_changes_meanwhile_is_not_sent(tmp_path: Path) -> None:
+def test_a_jar_that_changes_after_hashing_is_not_sent(tmp_path: Path) -> None:
     path = tmp_path / "a.jar"
     path.write_bytes(b"before")
     jar = jars.read_jar(path)
@@ -57,7 +57,7 @@ def test_a_jar_that_changes_meanwhile_is_not_sent(tmp_path: Path) -> None:
             jar.encode()
 
 
-def test_no_jar_and_an_empty_one_are_refused(tmp_path: Path) -> None:
+def test_a_missing_or_empty_jar_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="cannot be read"):
         jars.read_jar(tmp_path / "absent.jar")
     (tmp_path / "empty.jar").touch()
@@ -66,7 +66,7 @@ def test_no_jar_and_an_empty_one_are_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("step", [1, 7, 100_000])
-def test_downloaded_code_is_hashed_piece_by_piece(step: int) -> None:
+def test_downloaded_code_is_hashed_in_blocks(step: int) -> None:
     content = os.urandom(1000)
     action = {"name": "n", "exec": {"kind": "k", "code": base64.b64encode(content).decode(), "main": "M"}, "z": 1}
     stream = io.BytesIO(json.dumps(action).encode())
@@ -74,11 +74,11 @@ def test_downloaded_code_is_hashed_piece_by_piece(step: int) -> None:
 
 
 @pytest.mark.parametrize("text", [b"", b"{}", b'{"code": "no base64!"}', b'{"code": "YWJj'])
-def test_other_code_has_no_hash(text: bytes) -> None:
+def test_missing_or_invalid_code_has_no_hash(text: bytes) -> None:
     assert jars.sha256_of_code(io.BytesIO(text).read) is None
 
 
-def test_a_platform_is_read_in_our_units() -> None:
+def test_a_platform_is_parsed_into_module_units() -> None:
     info = {
         "limits": {
             "min_action_memory": 134217728,
@@ -97,15 +97,15 @@ def test_a_platform_is_read_in_our_units() -> None:
         whisk_platform.parse_platform([], info, {})
 
 
-def test_everything_that_is_wrong_is_named_at_once() -> None:
+def test_all_problems_are_reported_at_once() -> None:
     large = Jar(Path("large.jar"), "c0de", jars.CODE_BYTES * 3 // 4)
-    problems = whisk_registration.wish_problems({**VALUES, "kind": "cobol:1", "memory": 64}, PLATFORM, large)
+    problems = whisk_registration.deployment_problems({**VALUES, "kind": "cobol:1", "memory": 64}, PLATFORM, large)
     assert [problem.partition(",")[0] for problem in problems] == [
         "jar large.jar has 36.0 MiB",
         "kind is cobol:1",
         "memory is 64",
     ]
-    assert whisk_registration.wish_problems(VALUES, PLATFORM, Jar(Path("a.jar"), "c0de", 1)) == []
+    assert whisk_registration.deployment_problems(VALUES, PLATFORM, Jar(Path("a.jar"), "c0de", 1)) == []
 
 
 def test_the_largest_jar_leaves_room_for_the_main_class() -> None:
@@ -114,7 +114,16 @@ def test_the_largest_jar_leaves_room_for_the_main_class() -> None:
     assert whisk_registration.jar_problems(jar, "Mains") != []
 
 
-def test_a_namespace_is_the_one_that_the_key_opens() -> None:
+@pytest.mark.parametrize(
+    ("requested", "size", "expected"),
+    [(8, 1_000_000, 8), (2, 1_000_000, 2), (8, 10_000_000, 3), (8, 30_000_000, 1), (8, 40_000_000, 1), (8, None, 1)],
+)
+def test_a_larger_jar_allows_fewer_parallel_requests(requested: int, size: int | None, expected: int) -> None:
+    jar = None if size is None else Jar(Path("a.jar"), "c0de", size)
+    assert whisk_registration._parallel_requests(requested, jar) == expected
+
+
+def test_the_namespace_must_match_the_key() -> None:
     assert whisk_platform.namespace_problems(PLATFORM, "_") == []
     assert whisk_platform.namespace_problems(PLATFORM, "whisk.system") == []
     (problem,) = whisk_platform.namespace_problems(PLATFORM, "guest")
@@ -122,7 +131,7 @@ def test_a_namespace_is_the_one_that_the_key_opens() -> None:
 
 
 @pytest.mark.parametrize(
-    ("change", "words"),
+    ("change", "expected"),
     [
         ({"count": -1}, "count is -1"),
         ({"first": -1}, "first is -1"),
@@ -133,13 +142,13 @@ def test_a_namespace_is_the_one_that_the_key_opens() -> None:
         ({"count": 0}, None),
     ],
 )
-def test_arguments_are_checked(change: dict[str, Any], words: str | None) -> None:
+def test_arguments_are_checked(change: dict[str, Any], expected: str | None) -> None:
     problems = whisk_registration.argument_problems({**VALUES, **change})
-    assert [words in problem for problem in problems if words] == ([True] if words else [])
-    assert bool(problems) is bool(words)
+    assert [expected in problem for problem in problems if expected] == ([True] if expected else [])
+    assert bool(problems) is bool(expected)
 
 
-def test_the_memory_is_told_to_the_namenode_unless_no_parameter_is_named() -> None:
+def test_the_memory_is_passed_to_the_namenode_unless_no_parameter_is_named() -> None:
     jar = Jar(Path("a.jar"), "c0de", 1)
     assert whisk_registration.wanted_of(VALUES, jar).parameters == {"actionMemory": 20000}
     more = {**VALUES, "memory_parameter": "", "parameters": {"a": 1}, "annotations": {"final": False}}
@@ -149,7 +158,7 @@ def test_the_memory_is_told_to_the_namenode_unless_no_parameter_is_named() -> No
     assert wanted.limits == {"memory": 20000, "concurrency": 4}
 
 
-def test_a_probe_takes_the_first_kind_that_it_has_code_for() -> None:
+def test_a_probe_selects_the_first_kind_that_it_has_code_for() -> None:
     assert whisk_probe.chosen_kind(PLATFORM, None, None)[0] == "python:3"
     assert whisk_probe.chosen_kind(PLATFORM, "generic-namenode:10", "code") == ("generic-namenode:10", "code")
     for kind in ("generic-namenode:10", "nodejs:99"):
