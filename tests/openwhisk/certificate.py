@@ -1,4 +1,4 @@
-"""A self-signed certificate of loopback, as OpenWhisk's proxy has one."""
+"""A self-signed certificate for the loopback address, like that of OpenWhisk's proxy."""
 
 from __future__ import annotations
 

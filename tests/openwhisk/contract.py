@@ -1,4 +1,4 @@
-"""Judges requests and answers by `contract.yaml`."""
+"""Validates requests and responses against `contract.yaml`."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from jsonschema import Draft7Validator
 
 BASE = "/api/v1"
 _SEGMENTS = {"NS": r"[^/]+", "NAME": r"[^/]+(?:/[^/]+)?", "ID": r"[^/]+"}
-_EVERYWHERE = {401: "error", 403: "error", 500: "error"}
+_COMMON_RESPONSES = {401: "error", 403: "error", 500: "error"}
 
 
 @dataclass(frozen=True)
@@ -27,19 +27,19 @@ class Operation:
     path: re.Pattern[str]
     query: frozenset[str]
     body: str | None
-    answers: Mapping[int, str]
+    responses: Mapping[int, str]
 
 
 @dataclass(frozen=True)
 class Exchange:
-    """A request and its answer; the bodies as they were sent."""
+    """A request and its response, with the raw bodies."""
 
     method: str
     target: str
     body: bytes
     status: int
     headers: Mapping[str, str]
-    answer: bytes
+    response: bytes
 
 
 @cache
@@ -58,7 +58,7 @@ def operations() -> tuple[Operation, ...]:
             re.compile("/".join(_SEGMENTS.get(part, part) for part in entry["path"].split("/"))),
             frozenset(entry.get("query", ())),
             entry.get("body"),
-            {**_EVERYWHERE, **entry["answers"]},
+            {**_COMMON_RESPONSES, **entry["responses"]},
         )
         for entry in document()["operations"]
     )
@@ -70,8 +70,8 @@ def validator(schema: str) -> Draft7Validator:
     return Draft7Validator({"$ref": f"#/schemas/{schema}", "schemas": document()["schemas"]})
 
 
-def _complaints(what: str, schema: str, body: bytes) -> list[str]:
-    """What of a body breaks the schema."""
+def _schema_errors(what: str, schema: str, body: bytes) -> list[str]:
+    """The schema violations of a body."""
     try:
         value = json.loads(body)
     except ValueError:
@@ -80,9 +80,9 @@ def _complaints(what: str, schema: str, body: bytes) -> list[str]:
 
 
 def violations(exchange: Exchange) -> list[str]:
-    """What of an exchange breaks the contract; nothing is said of what lies outside `BASE` and of web actions.
+    """The contract violations of an exchange. Web actions and paths outside `BASE` are not validated.
 
-    A request that the server refused with 400 or 413 may break it: that is what these answers say.
+    A request that the server rejected with 400 or 413 is allowed to be invalid.
     """
     parts = urlsplit(exchange.target)
     if not parts.path.startswith(f"{BASE}/") or parts.path.startswith(f"{BASE}/web/"):
@@ -97,9 +97,9 @@ def violations(exchange: Exchange) -> list[str]:
     if exchange.status not in (400, 413):
         problems += [f"{shown}: query has {name}" for name in sorted(query - operation.query)]
         if operation.body is not None:
-            problems += _complaints(f"{shown}: request", operation.body, exchange.body or b"{}")
-    if exchange.status not in operation.answers:
+            problems += _schema_errors(f"{shown}: request", operation.body, exchange.body or b"{}")
+    if exchange.status not in operation.responses:
         return [*problems, f"{shown}: no such status"]
     if "X-Request-ID" not in exchange.headers:
         problems.append(f"{shown}: no X-Request-ID")
-    return problems + _complaints(f"{shown}: answer", operation.answers[exchange.status], exchange.answer)
+    return problems + _schema_errors(f"{shown}: response", operation.responses[exchange.status], exchange.response)

@@ -1,8 +1,8 @@
 ---
-# What OpenWhisk's REST API promises: its requests and answers, as JSON schemas (draft 7), below /api/v1.
+# The requests and responses of OpenWhisk's REST API under /api/v1, as JSON schemas (draft 7).
 #
-# Paths and required members are those of the API's Swagger file. Where the file and the server differ, the server counts:
-# it sends times as integers, logs as a list and the outcome of an activation as `response`, answers a PUT with the whole
+# Paths and required members are those of the API's Swagger file. Where the file and the server differ, the server wins:
+# it sends times as integers, logs as a list and the outcome of an activation as `response`, responds to a PUT with the whole
 # action, and offers the kinds of its runtimes manifest.
 schemas:
   name: {type: string, minLength: 1, maxLength: 256}
@@ -14,7 +14,7 @@ schemas:
     properties:
       key: {type: string, minLength: 1}
   pairs: {type: array, items: {$ref: '#/schemas/pair'}}
-  asked_limits:
+  requested_limits:
     type: object
     additionalProperties: false
     properties:
@@ -23,7 +23,7 @@ schemas:
       logs: {type: integer, minimum: 0}
       concurrency: {type: integer, minimum: 1}
   limits:
-    allOf: [{$ref: '#/schemas/asked_limits'}]
+    allOf: [{$ref: '#/schemas/requested_limits'}]
     required: [timeout, memory, logs, concurrency]
   exec:
     type: object
@@ -78,7 +78,7 @@ schemas:
       exec: {$ref: '#/schemas/exec'}
       annotations: {$ref: '#/schemas/pairs'}
       parameters: {$ref: '#/schemas/pairs'}
-      limits: {$ref: '#/schemas/asked_limits'}
+      limits: {$ref: '#/schemas/requested_limits'}
       delAnnotations: {type: array, items: {type: string, minLength: 1}}
   package:
     allOf: [{$ref: '#/schemas/entity'}]
@@ -164,47 +164,47 @@ schemas:
   logs: {type: object, required: [logs], properties: {logs: {type: array, items: {type: string}}}}
 
 # Method and path (NS a namespace, NAME with or without a package), query, schema of the body, schema for each status.
-# Every operation may answer 401, 403 and 500 with `error`.
+# Every operation may return 401, 403 and 500 with `error`.
 operations:
-  - {method: GET, path: /namespaces, answers: {200: namespaces}}
-  - {method: GET, path: /namespaces/NS/limits, answers: {200: account_limits}}
+  - {method: GET, path: /namespaces, responses: {200: namespaces}}
+  - {method: GET, path: /namespaces/NS/limits, responses: {200: account_limits}}
   - method: GET
     path: /namespaces/NS/actions
     query: [limit, skip, count]
-    answers: {200: actions, 400: error}
+    responses: {200: actions, 400: error}
   - method: GET
     path: /namespaces/NS/actions/NAME
     query: [code]
-    answers: {200: action, 400: error, 404: error, 409: error}
+    responses: {200: action, 400: error, 404: error, 409: error}
   - method: PUT
     path: /namespaces/NS/actions/NAME
     query: [overwrite]
     body: action_put
-    answers: {200: action, 400: error, 404: error, 409: error, 413: error}
-  - {method: DELETE, path: /namespaces/NS/actions/NAME, answers: {200: action, 404: error, 409: error}}
+    responses: {200: action, 400: error, 404: error, 409: error, 413: error}
+  - {method: DELETE, path: /namespaces/NS/actions/NAME, responses: {200: action, 404: error, 409: error}}
   - method: POST
     path: /namespaces/NS/actions/NAME
     query: [blocking, result, timeout]
     body: object
-    answers: {200: object, 202: accepted, 400: error, 404: error, 413: error, 429: error, 502: object}
+    responses: {200: object, 202: accepted, 400: error, 404: error, 413: error, 429: error, 502: object}
   - method: GET
     path: /namespaces/NS/packages
     query: [limit, skip, count]
-    answers: {200: packages, 400: error}
-  - {method: GET, path: /namespaces/NS/packages/NAME, answers: {200: package, 404: error, 409: error}}
+    responses: {200: packages, 400: error}
+  - {method: GET, path: /namespaces/NS/packages/NAME, responses: {200: package, 404: error, 409: error}}
   - method: PUT
     path: /namespaces/NS/packages/NAME
     query: [overwrite]
     body: package_put
-    answers: {200: package, 400: error, 409: error, 413: error}
+    responses: {200: package, 400: error, 409: error, 413: error}
   - method: DELETE
     path: /namespaces/NS/packages/NAME
     query: [force]
-    answers: {200: package, 404: error, 409: error}
+    responses: {200: package, 404: error, 409: error}
   - method: GET
     path: /namespaces/NS/activations
     query: [limit, skip, count, docs, name, since, upto]
-    answers: {200: activations, 400: error}
-  - {method: GET, path: /namespaces/NS/activations/ID, answers: {200: activation, 400: error, 404: error}}
-  - {method: GET, path: /namespaces/NS/activations/ID/logs, answers: {200: logs, 400: error, 404: error}}
-  - {method: GET, path: /namespaces/NS/activations/ID/result, answers: {200: response, 400: error, 404: error}}
+    responses: {200: activations, 400: error}
+  - {method: GET, path: /namespaces/NS/activations/ID, responses: {200: activation, 400: error, 404: error}}
+  - {method: GET, path: /namespaces/NS/activations/ID/logs, responses: {200: logs, 400: error, 404: error}}
+  - {method: GET, path: /namespaces/NS/activations/ID/result, responses: {200: response, 400: error, 404: error}}

@@ -1,5 +1,5 @@
-// Runs calls of the official client, one JSON line each: {"call": "actions.get", "options": {...}}; answers likewise.
-// A member {"$file": PATH} of the options stands for that file's bytes.
+// Runs calls of the official client, one JSON line each: {"call": "actions.get", "options": {...}}; replies in the same format.
+// A member {"$file": PATH} of the options is replaced by that file's bytes.
 'use strict'
 
 const fs = require('fs')
@@ -24,7 +24,7 @@ function withFiles (value) {
   return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, withFiles(member)]))
 }
 
-async function answer (line) {
+async function reply (line) {
   const { call, options, quiet } = JSON.parse(line)
   const [resource, method] = call.split('.')
   try {
@@ -37,7 +37,7 @@ async function answer (line) {
 
 async function main () {
   for await (const line of readline.createInterface({ input: process.stdin })) {
-    process.stdout.write(JSON.stringify(await answer(line)) + '\n')
+    process.stdout.write(JSON.stringify(await reply(line)) + '\n')
   }
 }
 

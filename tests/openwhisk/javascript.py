@@ -19,7 +19,7 @@ MANIFESTS = ("package.json", "package-lock.json")
 
 
 class ClientError(Exception):
-    """A call of the client failed; `status` is that of HTTP, None where there was none."""
+    """A call of the client failed; `status` is the HTTP status, or None without a response."""
 
     def __init__(self, message: str, status: int | None) -> None:
         super().__init__(message)
@@ -27,7 +27,7 @@ class ClientError(Exception):
 
 
 def installed() -> Path:
-    """The directory that holds the client as package-lock.json pins it; installs it where it is another one."""
+    """The directory of the client, which is installed first unless it matches package-lock.json."""
     wanted = "".join((HERE / name).read_text(encoding="utf-8") for name in MANIFESTS)
     stamp = CACHE / "installed"
     with exclusive(CACHE):
@@ -46,7 +46,7 @@ class JavaScriptClient:
         self._process = process
 
     def call(self, name: str, options: Mapping[str, Any] | None = None, quiet: bool = False) -> Any:
-        """The result of a call such as `actions.get`, nothing where `quiet`.
+        """The result of a call such as `actions.get`, or None if `quiet`.
 
         Raises:
             ClientError: the client's own error.
@@ -55,21 +55,21 @@ class JavaScriptClient:
         assert self._process.stdout is not None
         self._process.stdin.write(json.dumps({"call": name, "options": options or {}, "quiet": quiet}) + "\n")
         self._process.stdin.flush()
-        answer = json.loads(self._process.stdout.readline())
-        if "error" in answer:
-            raise ClientError(answer["error"], answer["status"])
-        return answer["result"]
+        reply = json.loads(self._process.stdout.readline())
+        if "error" in reply:
+            raise ClientError(reply["error"], reply["status"])
+        return reply["result"]
 
 
 @contextmanager
-def javascript_client(url: str, auth: str, ca_file: Path | None = None) -> Iterator[JavaScriptClient]:
+def javascript_client(url: str, auth: str, ca_file: str | None = None) -> Iterator[JavaScriptClient]:
     """The client for the server at `url`."""
     environment = {
         "PATH": os.environ["PATH"],
         "OPENWHISK_APIHOST": url,
         "OPENWHISK_AUTH": auth,
         "OPENWHISK_CLIENT": str(installed()),
-    } | ({"NODE_EXTRA_CA_CERTS": str(ca_file)} if ca_file else {})
+    } | ({"NODE_EXTRA_CA_CERTS": ca_file} if ca_file else {})
     command = ["node", str(HERE / "driver.cjs")]
     with subprocess.Popen(
         command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
