@@ -472,10 +472,13 @@ def test_concurrent_updates_conflict_and_none_is_lost(whisk: Target) -> None:
             pool.map(lambda _: whisk.request("PUT", f"{whisk.path('shared')}?overwrite=true", {}), range(160))
         )
     versions = [body["version"] for status, body, _ in replies if status == 200]
-    errors = {(status, body["error"]) for status, body, _ in replies if status != 200}
+    # The real controller occasionally leaves a racing request unanswered, and returns 503 after 65 seconds
+    unknown = [reply.status for reply in replies].count(503)
+    errors = {(status, body["error"]) for status, body, _ in replies if status not in (200, 503)}
     assert errors <= {(409, "Concurrent modification to resource detected.")}
-    assert len(set(versions)) == len(versions)
-    assert whisk.request("GET", whisk.path("shared")).body["version"] == f"0.0.{len(versions) + 1}"
+    assert len(set(versions)) == len(versions) > 0
+    updates = int(whisk.request("GET", whisk.path("shared")).body["version"].removeprefix("0.0.")) - 1
+    assert len(versions) <= updates <= len(versions) + unknown
 
 
 @fake_only
