@@ -15,8 +15,8 @@ from lab.hadoop.errors import CONNECT, REMOTE, HadoopError
 
 _SHOWN = 300
 _FIRST_PAUSE = 0.2
-# The proxy returns these while its backend is unavailable
-_RETRYABLE_STATUSES = (429, 502, 503, 504)
+# OpenWhisk returns 400 if the container failed, and the others if it is overloaded or unavailable
+_RETRYABLE_STATUSES = (400, 429, 502, 503, 504)
 
 
 class Web:

@@ -28,7 +28,7 @@ def parameters_of(action: Document, given: Mapping[str, Any]) -> Document:
     """
     bound = actions.mapping(action["parameters"])
     annotations = actions.mapping(action["annotations"])
-    overridden = sorted(set(bound) & set(given))
+    overridden = sorted(name for name in given if bound.get(name) is not None)
     if annotations.get("final") is True and overridden:
         raise malformed(f"parameters {', '.join(overridden)} are final and cannot be overridden")
     return {**bound, **given}
