@@ -20,3 +20,11 @@
         tasks_from: sizing.yml
       vars:
         _state_sizing_stage: eks
+    # New nodes restart etcd. A run that includes OpenWhisk does this later, after it has repaired the release
+    - name: Restart the OpenWhisk pods that do not recover from replaced nodes
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.eks_openwhisk
+        tasks_from: recover.yml
+        apply:
+          tags: [eks]
+      when: "'eks' in ansible_run_tags and 'openwhisk' not in ansible_run_tags + ansible_skip_tags"

@@ -104,7 +104,7 @@
         name: lambdafs.cluster.ndb_sql
         tasks_from: rolling_restart.yml
 
-- name: Restart OpenWhisk's controllers and invokers
+- name: Restart OpenWhisk's controllers, schedulers and invokers
   hosts: localhost
   connection: local
   gather_facts: false

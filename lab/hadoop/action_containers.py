@@ -89,6 +89,10 @@ class Containers:
         except (LabError, OSError) as error:
             raise ActionFailed(f"container of {invocation.name}: {error}") from error
 
+    def stop(self, action: str) -> None:
+        """Remove the container of one action."""
+        podman.remove(f"{network_name(self.lab.name)}-{action.replace('/', '-')}")
+
     def remove(self) -> None:
         """Remove the containers of all actions."""
         podman.remove(*podman.podman("ps", "--all", "--quiet", "--filter", f"label={LABEL}={self.lab.name}").split())

@@ -19,7 +19,9 @@ from kazoo.recipe.watchers import ChildrenWatch
 from lab.hadoop.ensemble import Ensemble, deployment_path
 from lab.hadoop.errors import IO, HadoopError
 
-_LOOK_AGAIN_SECONDS = 1.0
+EXPIRY_SECONDS = 5.0
+"""How long the znode of a killed NameNode stays; half of λFS's session timeout."""
+_POLL_SECONDS = 1.0
 
 
 def outstanding(members: Collection[str], acknowledged: Collection[str], leader: str) -> list[str]:
@@ -46,6 +48,7 @@ class Membership:
     def __init__(self, ensemble: Ensemble, deployment: int, namenode_id: int) -> None:
         self._ensemble = ensemble
         self._deployment = deployment
+        self.namenode_id = namenode_id
         self._id = str(namenode_id)
         self._session: object = None
         self._terminated = False
@@ -61,7 +64,7 @@ class Membership:
             path = deployment_path(number, "permanent")
             self._ensemble.call(path, client.get_children_async)
         for node in ("guest", "INV"):
-            self._make_sure(deployment_path(self._deployment, node))
+            self._ensure(deployment_path(self._deployment, node))
         self._rejoin()
         ChildrenWatch(client, deployment_path(self._deployment, "INV"), self._acknowledge)
 
@@ -73,6 +76,12 @@ class Membership:
             if not self._terminated:
                 self._rejoin()
         return not self._terminated
+
+    def kill(self) -> None:
+        """Stop acknowledging writes. As after a real kill, the znode stays until the session would have expired."""
+        self._terminated = True
+        path = f"{deployment_path(self._deployment, 'permanent')}/{self._id}"
+        threading.Timer(EXPIRY_SECONDS, self._ensemble.client.delete_async, [path]).start()
 
     def agree(self, deployment: int, subject: str, seconds: float) -> None:
         """Tell the members of a deployment of a write and wait until all of them have acknowledged.
@@ -123,7 +132,7 @@ class Membership:
                     f"NameNodes {', '.join(waiting)} of deployment {deployment} did not acknowledge"
                     f" below {answers} within {seconds:g} s",
                 )
-            changed.wait(min(left, _LOOK_AGAIN_SECONDS))
+            changed.wait(min(left, _POLL_SECONDS))
 
     def _acknowledge(self, operations: list[str]) -> bool:
         """Acknowledge what others announced; called by the session's own thread until it returns false."""
@@ -151,9 +160,9 @@ class Membership:
         """Fail, naming the path, where a znode is missing."""
         self._ensemble.call(path, self._ensemble.client.get_async)
 
-    def _make_sure(self, path: str) -> None:
+    def _ensure(self, path: str) -> None:
         try:
-            self._ensemble.client.create_async(path, makepath=True).get(timeout=_LOOK_AGAIN_SECONDS * 10)
+            self._ensemble.client.create_async(path, makepath=True).get(timeout=_POLL_SECONDS * 10)
         except NodeExistsError:
             return
 

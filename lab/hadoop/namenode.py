@@ -1,4 +1,4 @@
-"""λFS's NameNode: one for each deployment in a worker process, made by its first invocation."""
+"""λFS's NameNode: one for each action pod in a worker process, started by its first invocation."""
 
 from __future__ import annotations
 
@@ -98,21 +98,20 @@ class NameNodes:
         self._lock = threading.Lock()
         self._ensemble: Ensemble | None = None
         self._refused: tuple[float, HadoopError] | None = None
-        self._members: dict[int, Membership] = {}
-        self.ids: dict[int, int] = {}
+        self._members: dict[tuple[int, str], Membership] = {}
 
-    def invoke(self, action: str, value: object) -> dict[str, Any]:
-        """The answer to an invocation; a failure is in its `EXCEPTIONS`."""
+    def invoke(self, action: str, value: object, pod: str = "") -> dict[str, Any]:
+        """The response of the NameNode in this pod; a failure is in its `EXCEPTIONS`."""
         answer: dict[str, Any] = {"functionName": action, "RESULT": None, "EXCEPTIONS": []}
         try:
             deployment = deployment_of(action, self._configuration.all_deployments)
             answer |= {"DEPLOYMENT_NUMBER": deployment, "DEPLOYMENTS": self._configuration.deployments}
             request = request_of(value)
             answer |= {"op": request.operation, "requestId": request.identity}
-            member = self._member(deployment)
-            answer["NAME_NODE_ID"] = self.ids[deployment]
+            member = self._member(deployment, pod)
+            answer["NAME_NODE_ID"] = member.namenode_id
             self._check_tables(deployment)
-            self._greet(request, deployment)
+            self._greet(request, deployment, member.namenode_id)
             answer["RESULT"] = self._perform(member, deployment, request)
         except HadoopError as error:
             answer["EXCEPTIONS"] = [str(error)]
@@ -128,6 +127,12 @@ class NameNodes:
             ensemble = self._session()
         terminate_member(ensemble, deployment_of(action, self._configuration.all_deployments))
 
+    def kill(self, pod: str) -> None:
+        """Kill the NameNode of a pod that was deleted."""
+        with self._lock:
+            for key in [key for key in self._members if key[1] == pod]:
+                self._members.pop(key).kill()
+
     def close(self) -> None:
         """End the session and the connections."""
         with self._lock:
@@ -137,22 +142,22 @@ class NameNodes:
             self._members = {}
         self._database.close()
 
-    def _member(self, deployment: int) -> Membership:
+    def _member(self, deployment: int, pod: str) -> Membership:
+        key = deployment, pod
         with self._lock:
             ensemble = self._session()
-            member = self._members.get(deployment)
+            member = self._members.get(key)
             if member is None:
-                identity = self.ids[deployment] = random.getrandbits(62)
                 self._database.check_memory()
-                member = Membership(ensemble, deployment, identity)
+                member = Membership(ensemble, deployment, random.getrandbits(62))
                 member.join(self._configuration.deployments)
-                self._members[deployment] = member
+                self._members[key] = member
         if member.stay():
             return member
         with self._lock:
-            if self._members.get(deployment) is member:
-                del self._members[deployment]
-        return self._member(deployment)
+            if self._members.get(key) is member:
+                del self._members[key]
+        return self._member(deployment, pod)
 
     def _session(self) -> Ensemble:
         """The session, opened if there is none; those who waited while it could not be had do not try again."""
@@ -173,10 +178,10 @@ class NameNodes:
                 STORAGE, f"{self._database.login}: table {missing[0]} does not exist, expected the schema of λFS"
             )
 
-    def _greet(self, request: Request, deployment: int) -> None:
+    def _greet(self, request: Request, deployment: int, namenode_id: int) -> None:
         """Connect to the client's TCP server, as every NameNode does that a client invokes."""
         greeting = {
-            "NAME_NODE_ID": self.ids[deployment],
+            "NAME_NODE_ID": namenode_id,
             "DEPLOYMENT_NUMBER": deployment,
             "requestId": request.identity,
         }
@@ -187,7 +192,7 @@ class NameNodes:
             except OSError as error:
                 raise HadoopError(
                     CONNECT,
-                    f"NameNode {self.ids[deployment]} of deployment {deployment} cannot reach the client's TCP server"
+                    f"NameNode {namenode_id} of deployment {deployment} cannot reach the client's TCP server"
                     f" {request.address}:{port}: {error.strerror or error}",
                 ) from error
 

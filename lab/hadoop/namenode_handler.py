@@ -1,7 +1,8 @@
 """λFS's NameNodes as actions of the lab's OpenWhisk: `--handler lab.hadoop.namenode_handler:handle`.
 
-Their configuration is in the directory that LAMBDAFS_NAMENODE_CONF names; it is read anew when its files change. Where
-the lab has somebody's own build of λFS, they are its Java programs in containers, else stand-ins in this process.
+Each revision of an action gets a pod. Its NameNode keeps the code and the configuration that it started with, and runs
+until the pod is deleted: as in OpenWhisk, neither updating nor deleting the action stops it. If the lab has the user's
+own build of λFS, NameNodes are its Java programs in containers, otherwise fakes in this process.
 """
 
 from __future__ import annotations
@@ -11,83 +12,122 @@ import os
 import threading
 from pathlib import Path
 from typing import Any
+from zlib import crc32
 
 from lab import image
 from lab.hadoop import configuration
 from lab.hadoop.action_containers import ActionFailed, Containers
 from lab.hadoop.archives import NAMENODE_IMAGE
 from lab.hadoop.errors import HadoopError
+from lab.hadoop.membership import EXPIRY_SECONDS
 from lab.hadoop.namenode import NameNodes
-from lab.kubernetes.action_pods import NO_INVOKER
+from lab.kubernetes import action_pods
 from lab.kubernetes.control_plane import MARKER
 from lab.openwhisk.handlers import Invocation, echo
+from lab.openwhisk.release import ReleaseState
 from lab.settings import LabFiles, LabSettings
 
 VARIABLE = "LAMBDAFS_NAMENODE_CONF"
 FAMILY = "generic-namenode"
-_LOOK_SECONDS = 1.0
+_POLL_SECONDS = 0.25
 _JSON = {"Content-Type": "application/json"}
-
-Signature = tuple[tuple[str, int, int], ...]
-
-
-def signature(directory: Path) -> Signature:
-    """What changes with the files of a directory: their names, sizes (bytes) and times (nanoseconds)."""
-    if not directory.is_dir():
-        return ()
-    files = sorted(path for path in directory.iterdir() if path.is_file() and not path.name.startswith("."))
-    stats = [(path.name, path.stat()) for path in files]
-    return tuple((name, stat.st_size, stat.st_mtime_ns) for name, stat in stats)
 
 
 class Workers:
-    """The NameNodes of this process, made anew for another configuration."""
+    """The fake NameNodes of this process. Those with the same configuration share their connections."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
-        self._signature: Signature = ()
-        self._namenodes: NameNodes | None = None
+        self._by_pod: dict[Path, NameNodes] = {}
+        self._by_files: dict[tuple[bytes, ...], NameNodes] = {}
 
-    def current(self, directory: Path | None) -> NameNodes:
-        """The NameNodes of the configuration as it is now.
+    def current(self, pod: Path | None) -> NameNodes:
+        """The NameNodes with the configuration that the pod of this directory started with.
 
         Raises:
             HadoopError: there is no configuration, or it cannot be read.
         """
         with self._lock:
-            found = signature(directory) if directory is not None else ()
-            if directory is None or not found:
-                where = directory or f"{VARIABLE}, which is not set"
+            if pod in self._by_pod:
+                return self._by_pod[pod]
+            files = tuple(path.read_bytes() for path in sorted(pod.glob("*"))) if pod else ()
+            if pod is None or not files:
                 raise HadoopError(
                     "java.lang.IllegalStateException",
-                    f"the NameNode has no configuration: no files in {where}, expected {configuration.SITE},"
-                    f" {configuration.CORE} and {configuration.NDB}",
+                    f"the NameNode has no configuration: expected {configuration.SITE}, {configuration.CORE} and"
+                    f" {configuration.NDB} from the invoker's pod template",
                 )
-            if self._namenodes is None or found != self._signature:
-                made = NameNodes(configuration.load(directory))
-                if self._namenodes is not None:
-                    self._namenodes.close()
-                else:
-                    threading.Thread(target=self._end_with_invokers, daemon=True).start()
-                self._namenodes, self._signature = made, found
-            return self._namenodes
+            if files not in self._by_files:
+                self._by_files[files] = NameNodes(configuration.load(pod))
+            self._by_pod[pod] = self._by_files[files]
+            return self._by_pod[pod]
 
-    def _end_with_invokers(self) -> None:
-        """An invoker that ends takes its action pods with it."""
-        while _has_invoker():
-            threading.Event().wait(_LOOK_SECONDS)
+    def kill(self, pod: Path) -> None:
+        """Kill the NameNode of a pod, and close the connections that only it used."""
         with self._lock:
-            if self._namenodes is not None:
-                self._namenodes.close()
-            self._namenodes = None
+            namenodes = self._by_pod.pop(pod, None)
+            if namenodes is None:
+                return
+            namenodes.kill(pod.name)
+            if namenodes not in self._by_pod.values():
+                self._by_files = {files: other for files, other in self._by_files.items() if other is not namenodes}
+                threading.Timer(EXPIRY_SECONDS + 1, namenodes.close).start()
 
 
-def _has_invoker() -> bool:
-    cluster = os.environ.get(MARKER)
-    return not (cluster and Path(cluster, NO_INVOKER).exists())
+class Pods:
+    """The action pods that this process has used, by action and revision."""
+
+    def __init__(self) -> None:
+        self._lock = threading.Lock()
+        self._directories: dict[tuple[str, int], Path] = {}
+        self._watcher: threading.Thread | None = None
+
+    def directory(self, cluster: Path, invocation: Invocation) -> Path:
+        """The directory of the pod that serves an invocation. The pod is created if there is none.
+
+        Raises:
+            ActionFailed: no invoker is healthy.
+        """
+        self._stop_deleted()
+        key = invocation.name, invocation.revision
+        with self._lock:
+            if key not in self._directories:
+                state = ReleaseState.load(cluster)
+                if not state.healthy_invokers:
+                    raise ActionFailed("No invokers available")
+                invoker = state.healthy_invokers[crc32(invocation.name.encode()) % len(state.healthy_invokers)]
+                action = f"{invocation.namespace}/{invocation.name}"
+                self._directories[key] = action_pods.start(
+                    cluster, state.endpoint, invoker, action, invocation.revision, _image_of(invocation.kind)
+                )
+            if self._watcher is None:
+                self._watcher = threading.Thread(target=self._watch, daemon=True)
+                self._watcher.start()
+            return self._directories[key]
+
+    def _watch(self) -> None:
+        while not threading.Event().wait(_POLL_SECONDS):
+            self._stop_deleted()
+
+    def _stop_deleted(self) -> None:
+        with self._lock:
+            for key, directory in list(self._directories.items()):
+                if directory.exists():
+                    continue
+                del self._directories[key]
+                _workers.kill(directory)
+                if key[0] not in (action for action, _ in self._directories) and (real := containers()):
+                    real.stop(key[0])
+
+
+def _image_of(kind: str) -> str:
+    families = json.loads(os.environ["RUNTIMES_MANIFEST"])["runtimes"].values()
+    (found,) = [entry["image"] for entries in families for entry in entries if entry["kind"] == kind]
+    return f"{found['prefix']}/{found['name']}:{found['tag']}"
 
 
 _workers = Workers()
+_pods = Pods()
 
 
 def containers() -> Containers | None:
@@ -113,11 +153,9 @@ def handle(invocation: Invocation) -> dict[str, Any]:
     """Answer an invocation: a NameNode's of its kind, any other's with what it was given."""
     if invocation.kind.partition(":")[0] != FAMILY:
         return echo(invocation)
-    if not _has_invoker():
-        close()
-        raise ActionFailed("No invokers available")
-    place = os.environ.get(VARIABLE)
-    conf = Path(place) if place else None
+    # The variable is set only if the invoker's pod template mounts the configuration
+    cluster = os.environ.get(MARKER) if os.environ.get(VARIABLE) else None
+    conf = _pods.directory(Path(cluster), invocation) if cluster else None
     real = containers()
     if real is not None:
         return real.invoke(invocation, conf)
@@ -126,7 +164,7 @@ def handle(invocation: Invocation) -> dict[str, Any]:
         if "TERMINATE" in invocation.parameters:  # λFS's handler calls System.exit
             namenodes.terminate(invocation.name)
             raise ActionFailed("The action did not produce a valid response and exited unexpectedly.")
-        body = namenodes.invoke(invocation.name, invocation.parameters.get("value"))
+        body = namenodes.invoke(invocation.name, invocation.parameters.get("value"), conf.name if conf else "")
     except HadoopError as error:
         body = {"functionName": invocation.name, "RESULT": None, "EXCEPTIONS": [str(error)]}
     return {"statusCode": 200, "headers": _JSON, "body": body}

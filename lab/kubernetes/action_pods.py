@@ -1,15 +1,19 @@
-"""What OpenWhisk's invoker begins the pods of actions with: the template among its options.
+"""The pods of actions, which OpenWhisk's invoker creates from the template in its options.
 
 In the lab, the pod of the API server runs the actions too, so the template's volumes are laid out beside its own.
 """
 
 from __future__ import annotations
 
+import base64
 import json
 import shlex
 from pathlib import Path
 
-from lab.kubernetes.api import Thing
+from lab.files import exclusive
+from lab.kubernetes import pki
+from lab.kubernetes.api import Api, Thing, path_of
+from lab.openwhisk.release import ACTION_PODS, Invoker
 
 OPTIONS = "INVOKER_OPTS"
 PROPERTY = "-Dwhisk.kubernetes.pod-template="
@@ -17,8 +21,8 @@ ACTION_CONTAINER = "user-action"
 NAMENODE_DIRECTORY = "LAMBDAFS_NAMENODE_CONF"
 NAMENODE_FILES = ("/conf/core-site.xml", "/conf/hdfs-site.xml", "/metadata-dal/ndb-config.properties")
 """Where the NameNodes' image has its configuration."""
-NO_INVOKER = "no-invoker"
-"""A file in the directory of a cluster that has no invoker pod, and so can run no action."""
+INVOKER = "lab.local/invoker"
+"""The annotation of an action's pod that holds the UID of its invoker's pod."""
 
 
 class TemplateError(Exception):
@@ -77,9 +81,47 @@ def variables(container: Thing, placed: dict[str, Path]) -> dict[str, str]:
     return {NAMENODE_DIRECTORY: str(placed[found.pop()])} if is_complete and len(found) == 1 else {}
 
 
-def note_invokers(pods: list[Thing], directory: Path) -> None:
-    """Write or remove the file NO_INVOKER."""
-    if any((pod["metadata"].get("labels") or {}).get("name", "").endswith("-invoker") for pod in pods):
-        (directory / NO_INVOKER).unlink(missing_ok=True)
-    else:
-        (directory / NO_INVOKER).touch()
+def action_pod(invoker: Invoker, container: Thing, action: str, revision: int, image: str) -> Thing:
+    """The pod of a revision of an action, named and labelled as by the real invoker.
+
+    Args:
+        container: the invoker's container.
+        action: `NAMESPACE/NAME`.
+    """
+    spec = template(container)["spec"]
+    suffix = action.replace(".", "").replace("/", "-").lower()
+    metadata = {
+        "name": f"wsk{invoker.name}0-{revision % 10**9}-{suffix}",
+        "labels": {"user-action-pod": "true", "release": invoker.release},
+        "annotations": {INVOKER: invoker.uid},
+    }
+    containers = [entry | {"image": image} for entry in spec["containers"]]
+    spec |= {"containers": containers, "nodeName": invoker.node}
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
+
+
+def start(cluster: Path, endpoint: str, invoker: Invoker, action: str, revision: int, image: str) -> Path:
+    """Create the pod of a revision of an action, unless it exists.
+
+    Returns:
+        A directory with the files that the pod's Secret had when the pod started. It is removed with the pod.
+
+    Raises:
+        ApiError: Kubernetes rejected a request.
+    """
+    api = Api(endpoint, pki.Files(cluster))
+    pods = path_of("api/v1/pods", invoker.namespace)
+    (container,) = api.request("GET", f"{pods}/{invoker.name}")["spec"]["containers"]
+    pod = action_pod(invoker, container, action, revision, image)
+    with exclusive(cluster / ACTION_PODS):
+        api.create(pods, pod)
+        directory: Path = (
+            cluster / ACTION_PODS / api.request("GET", f"{pods}/{pod['metadata']['name']}")["metadata"]["uid"]
+        )
+        if not directory.exists():
+            (volume,) = pod["spec"]["volumes"]
+            secret = api.request("GET", path_of("api/v1/secrets", invoker.namespace, volume["secret"]["secretName"]))
+            directory.mkdir(mode=0o700)
+            for name, content in secret["data"].items():
+                (directory / name).write_bytes(base64.b64decode(content))
+    return directory

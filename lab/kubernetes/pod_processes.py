@@ -48,6 +48,7 @@ class PodProcesses:
         directory: the pod's own directory.
         volumes: directory of the persistent volumes.
         environment: what every process of the cluster has in its environment.
+        placed: directory of each of the pod's volumes, once a process has started.
     """
 
     lab: str
@@ -57,6 +58,7 @@ class PodProcesses:
     volumes: Path
     environment: dict[str, str]
     runs: list[Run] = field(default_factory=list)
+    placed: dict[str, Path] = field(default_factory=dict)
     _refresh_at: float = 0.0
 
     def start(self, lookup: Lookup) -> None:
@@ -110,9 +112,11 @@ class PodProcesses:
         command = programs.command_of(container)
         if command is None:
             return
-        placed = pod_files.prepare(self.pod, self.directory, self.volumes, lookup)
+        placed = self.placed = pod_files.prepare(self.pod, self.directory, self.volumes, lookup)
         mounts = container.get("volumeMounts") or []
         arguments = [*(container.get("command") or []), *(container.get("args") or [])]
+        for name, value in self.environment.items():
+            arguments = [argument.replace(f"$({name})", value) for argument in arguments]
         variables = pod_files.variables(container, self.pod, lookup)
         place = programs.Place(self.address, programs.ports_of(container))
         self.directory.mkdir(parents=True, exist_ok=True, mode=0o700)

@@ -5,12 +5,14 @@ from __future__ import annotations
 import threading
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from pathlib import Path
 from typing import Any
 
-from lab.kubernetes import action_pods, nodes, pod_files, pod_status, programs, scheduling
+from lab.kubernetes import nodes, pod_files, pod_status, programs, scheduling
 from lab.kubernetes.api import Api, Thing, path_of
 from lab.kubernetes.control_plane import ControlPlane
 from lab.kubernetes.events import Events
+from lab.kubernetes.openwhisk import OpenWhisk
 from lab.kubernetes.pod_files import Lookup, Missing
 from lab.kubernetes.pod_processes import PodProcesses
 from lab.kubernetes.volumes import SELECTED_NODE, zone_of
@@ -44,13 +46,15 @@ class Pods:
         self._lock = lock
         self._events = Events(api, "lab")
         self._held: dict[str, Held] = {}
+        self._openwhisk = OpenWhisk(api, plane.directory, plane.endpoint, self._volumes_of)
 
     def round(self) -> None:
         """Look once, and do what is to do."""
+        directories = self._openwhisk.action_pod_directories()
         pods = self._api.list_all(path_of(_PODS))
         if not pods and not self._held:
             return
-        action_pods.note_invokers(pods, self._plane.directory)
+        self._openwhisk.update(pods, directories)
         known = self._api.list_all(path_of(_NODES))
         by_name = {node["metadata"]["name"]: node for node in known}
         for pod in pods:
@@ -70,7 +74,7 @@ class Pods:
             self._let_go(metadata["uid"])
         elif not pod["spec"].get("nodeName"):
             self._schedule(pod, pods, list(by_name.values()))
-        elif pod["spec"]["nodeName"] in by_name:
+        elif pod["spec"]["nodeName"] in by_name and self._openwhisk.may_start(pod):
             node = by_name[pod["spec"]["nodeName"]]
             if phase == "Pending" or metadata["uid"] not in self._held:
                 self._start(pod, node)
@@ -206,6 +210,9 @@ class Pods:
             with self._lock:
                 held.subnet.del_subnet_ip(held.address)
         self._events.forget(uid)
+
+    def _volumes_of(self, uid: str) -> dict[str, Path]:
+        return self._held[uid].processes.placed if uid in self._held else {}
 
     def _lookup(self, namespace: str) -> Lookup:
         return lambda collection, name: self._api.get(path_of(f"api/v1/{collection}", namespace, name))

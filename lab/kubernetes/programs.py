@@ -39,7 +39,12 @@ def _openwhisk(place: Place, arguments: list[str]) -> list[str]:
     return [sys.executable, "-m", "lab.openwhisk", *own, *arguments]
 
 
-PROGRAMS: dict[str, Command] = {"lab.local/openwhisk-controller": _openwhisk}
+def _couchdb(place: Place, arguments: list[str]) -> list[str]:
+    own = ["--bind", place.address, "--port", str(place.ports["couchdb"])]
+    return [sys.executable, "-m", "lab.openwhisk.couchdb", *own, *arguments]
+
+
+PROGRAMS: dict[str, Command] = {"lab.local/openwhisk-controller": _openwhisk, "lab.local/couchdb": _couchdb}
 
 
 def name_of(image: str) -> str:

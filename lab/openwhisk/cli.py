@@ -16,6 +16,8 @@ from lab.openwhisk.activations import Activations
 from lab.openwhisk.api import Api
 from lab.openwhisk.connection import Front, connection_class
 from lab.openwhisk.invokers import Invokers
+from lab.openwhisk.release import ReleaseState
+from lab.openwhisk.request import Request, Response
 from lab.openwhisk.store import Store
 
 _PAYLOAD_FLAG = "CONFIG_whisk_featureFlags_requireResponsePayload"
@@ -46,6 +48,7 @@ def parser() -> argparse.ArgumentParser:
         "--handler", default="lab.openwhisk.handlers:echo", help="what answers invocations (%(default)s)"
     )
     options.add_argument("--invokers", type=int, default=1, help="number of healthy invokers (%(default)s)")
+    options.add_argument("--cluster", type=Path, help="directory of the lab's cluster that runs the other pods")
     options.add_argument(
         "--proxy-max-body",
         type=int,
@@ -62,15 +65,26 @@ def build(arguments: argparse.Namespace) -> Api:
     store.prepare()
     allowed = limits.from_environment(os.environ)
     payload = os.environ.get(_PAYLOAD_FLAG, "true")
-    return Api(
+    return (_in_cluster(arguments.cluster) if arguments.cluster else Api)(
         store=store,
         keys=auth.load(arguments.auth),
         allowed=allowed,
         runtimes=runtimes.parse(os.environ.get("RUNTIMES_MANIFEST")),
-        invokers=Invokers(arguments.state, arguments.invokers),
+        invokers=Invokers(arguments.state, arguments.invokers, arguments.cluster),
         activations=Activations(store, handlers.load(arguments.handler), allowed),
         echoes=payload.lower() != "false",
     )
+
+
+def _in_cluster(cluster: Path) -> type[Api]:
+    """The class of an API that fails when the pods that it needs are broken."""
+
+    class InCluster(Api):
+        def answer(self, request: Request) -> Response:
+            ReleaseState.load(cluster).check(request)
+            return super().answer(request)
+
+    return InCluster
 
 
 def tls_context(arguments: argparse.Namespace) -> ssl.SSLContext | None:

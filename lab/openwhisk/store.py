@@ -24,6 +24,7 @@ from lab.openwhisk.names import EntityName
 
 ACTION = "actions"
 PACKAGE = "packages"
+_FILE = "openwhisk.sqlite"
 _BUSY_SECONDS = 60.0
 _SCHEMA = """
 CREATE TABLE IF NOT EXISTS entities (
@@ -64,12 +65,23 @@ def now_ms() -> int:
     return time.time_ns() // 1_000_000
 
 
+def stored_names(directory: Path) -> list[str]:
+    """The full names of the entities in a state directory, which may be empty."""
+    if not (directory / _FILE).exists():
+        return []
+    with closing(sqlite3.connect(directory / _FILE, timeout=_BUSY_SECONDS)) as database:
+        if not database.execute("SELECT 1 FROM sqlite_master WHERE name = 'entities'").fetchone():
+            return []
+        rows = database.execute("SELECT namespace, package, name FROM entities").fetchall()
+    return sorted("/".join(filter(None, row)) for row in rows)
+
+
 class Store:
     """The state directory."""
 
     def __init__(self, directory: Path) -> None:
         self._code = directory / "code"
-        self._database = directory / "openwhisk.sqlite"
+        self._database = directory / _FILE
         self._local = threading.local()
         self._code.mkdir(parents=True, exist_ok=True, mode=0o700)
 

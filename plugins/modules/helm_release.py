@@ -12,9 +12,9 @@ description:
   - Installs a chart or upgrades its release, and waits until every pod is ready and every Job has completed.
   - If the values and the chart are unchanged, no new revision is created. The chart is compared by its files, not by
     its version.
-  - Unlike M(kubernetes.core.helm), it recovers from an interrupted run (C(pending-install), C(pending-upgrade)),
-    recreates objects with immutable fields (Jobs, StatefulSets), adds files to a chart, avoids repeating the work of a
-    first install, and reports why a release did not become ready before it rolls back.
+  - Unlike M(kubernetes.core.helm), it recovers from an interrupted run (C(pending-install), C(pending-upgrade),
+    C(uninstalling)), recreates objects with immutable fields (Jobs, StatefulSets), adds files to a chart, avoids
+    repeating the work of a first install, and reports why a release did not become ready before it rolls back.
   - Values are passed to Helm on standard input, never in a file or an argument.
   - Helm's environment variables are ignored, except those that locate its repositories, registry logins, caches and
     plugins. The release is always recorded in Secrets.
@@ -136,6 +136,13 @@ options:
         StatefulSets exists. The module then adopts the existing objects, and does not uninstall them after a failure.
     type: dict
     default: {}
+  initialized:
+    description:
+      - Whether the work of O(first_values) is done, if that is known.
+      - V(false) applies them to an existing release too, in a revision of their own.
+      - With V(true), an interrupted or failed first install is not uninstalled.
+    type: bool
+    version_added: 0.3.0
   timeout:
     description: Seconds to wait for pods and Jobs.
     type: int
@@ -164,6 +171,7 @@ action:
   description:
     - The action that was taken, or would be in check mode. V(take over) finishes an interrupted upgrade, and
       V(start over) an interrupted install. V(adopt) records a release whose objects already existed.
+      V(initialize) applies O(first_values) to an existing release.
   returned: success
   type: str
   sample: upgrade
@@ -250,6 +258,7 @@ ARGUMENT_SPEC = {
     "values": {"type": "dict", "default": {}},
     "secret_values": {"type": "dict", "default": {}, "no_log": True},
     "first_values": {"type": "dict", "default": {}},
+    "initialized": {"type": "bool"},
     "timeout": {"type": "int", "default": 900},
 }
 
@@ -280,7 +289,16 @@ def run(module: AnsibleModule) -> Outcome:
         values = with_chart(merged(plain, given["secret_values"]), digest(chart), given["origin"])
         services = [Replacement("Service", name, keep_pods=False) for name in given["recreate_services"]]
         cluster = KubernetesCluster(given["kubeconfig"], target)
-        wanted = Wanted(chart, values, given["first_values"], services, cluster.drift, cluster.has_data)
+        wanted = Wanted(
+            chart,
+            values,
+            given["first_values"],
+            services,
+            cluster.drift,
+            cluster.has_data,
+            given["initialized"],
+            cluster.wait_for_deletions,
+        )
         outcome = ensure(helm, cluster, wanted, module.check_mode)
         return replace(outcome, chart=title(chart))
 

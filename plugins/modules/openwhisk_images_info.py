@@ -196,7 +196,7 @@ def clone(module: AnsibleModule, url: str, version: str, folder: Path) -> None:
             )
 
 
-def told(findings: Sequence[Finding], state: str) -> str:
+def _describe(findings: Sequence[Finding], state: str) -> str:
     """List the images in a state, grouped by reason."""
     by_reason: dict[str, list[str]] = {}
     for finding in findings:
@@ -214,13 +214,13 @@ def main() -> None:
     except (ChartError, HelmError) as error:
         module.fail_json(msg=f"the OpenWhisk chart cannot be rendered: {error}")
     findings = ask_all(images_of(manifest, frozenset(module.params["kinds"])), module.params["timeout"])
-    if missing := told(findings, MISSING):
+    if missing := _describe(findings, MISSING):
         module.fail_json(
             msg=f"OpenWhisk images cannot be pulled: {missing}; expected all {len(findings)} required images; set "
             "eks_openwhisk_image_registry to a mirror that has them, or set other images in "
             "eks_openwhisk_values and eks_openwhisk_runtimes"
         )
-    if unknown := told(findings, UNKNOWN):
+    if unknown := _describe(findings, UNKNOWN):
         module.warn(f"could not check whether these images can be pulled: {unknown}")
     module.exit_json(changed=False, images=[asdict(finding) for finding in findings])
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import base64
+import gzip
 import json
 import os
 import ssl
@@ -37,7 +38,7 @@ class Platform:
 
     @property
     def keys(self) -> dict[str, str]:
-        """Keys and passwords that were made."""
+        """The generated keys and passwords."""
         found: dict[str, str] = json.loads((self.state / "openwhisk" / "keys.json").read_text(encoding="utf-8"))
         return found
 
@@ -56,6 +57,16 @@ class Platform:
         listed = json.loads(self.run("helm", "history", "owdev", "--namespace", "openwhisk", "--output", "json"))
         return [(entry["revision"], entry["status"]) for entry in listed]
 
+    def set_status(self, status: str) -> None:
+        """Write a status to Helm's record of the latest revision, as Helm does before it starts an operation."""
+        name = f"sh.helm.release.v1.owdev.v{self.revisions()[-1][0]}"
+        stored = base64.b64decode(base64.b64decode(self.kubectl("get", "secret", name)["data"]["release"]))
+        record = json.loads(gzip.decompress(stored))
+        record["info"]["status"] = status
+        content = base64.b64encode(gzip.compress(json.dumps(record).encode())).decode()
+        patch = {"metadata": {"labels": {"status": status}}, "stringData": {"release": content}}
+        self.kubectl("patch", "secret", name, "--patch", json.dumps(patch))
+
     def host(self) -> str:
         """The load balancer's host name."""
         (ingress,) = self.kubectl("get", "service", "owdev-nginx")["status"]["loadBalancer"]["ingress"]
@@ -63,18 +74,18 @@ class Platform:
         return name
 
     def get(self, path: str) -> Any:
-        """The answer of the API."""
+        """The response of the API."""
         return self.send("GET", path)
 
     def send(self, method: str, path: str, body: Mapping[str, Any] | None = None) -> Any:
-        """The answer of the API, whose certificate is checked, to a request with a JSON body."""
+        """The response of the API, whose certificate is checked, to a request with a JSON body."""
         context = ssl.create_default_context(cafile=str(self.state / "openwhisk" / "tls.crt"))
         credentials = base64.b64encode(self.keys["system"].encode()).decode()
         headers = {"Authorization": f"Basic {credentials}", "Content-Type": "application/json"}
         data = None if body is None else json.dumps(body).encode()
         request = Request(f"https://{self.host()}{path}", data=data, headers=headers, method=method)
-        with urlopen(request, context=context, timeout=30) as answer:  # noqa: S310
-            return json.load(answer)
+        with urlopen(request, context=context, timeout=30) as response:  # noqa: S310
+            return json.load(response)
 
     def actions(self) -> dict[str, dict[str, Any]]:
         """All actions by name."""
@@ -101,7 +112,7 @@ def helm_4(site: Site) -> dict[str, str]:
 
 @contextmanager
 def command_lines() -> Iterator[set[str]]:
-    """The command lines of all processes that run meanwhile, as far as a look every few milliseconds sees them."""
+    """The command lines of all processes that run meanwhile, sampled every few milliseconds."""
     seen: set[str] = set()
     first_seen: dict[str, float] = {}
 

@@ -45,8 +45,8 @@ SETTINGS = (
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """A deployment with a client, which came by a count that later runs do not give."""
-    folder = tmp_path_factory.mktemp("power")
-    with running_site("power", folder, *SETTINGS) as made:
+    directory = tmp_path_factory.mktemp("power")
+    with running_site("power", directory, *SETTINGS) as made:
         made.play("site.yml", "-e", "lambdafs_client_count=1").succeeded()
         yield made
 
@@ -141,14 +141,14 @@ def test_vms_with_edited_tags_are_stopped_or_named(site: Site) -> None:
     site.play(START, "--tags", "ndb").succeeded()
 
 
-def test_a_vm_that_somebody_stopped_by_hand_is_started(site: Site) -> None:
+def test_a_manually_stopped_vm_is_started(site: Site) -> None:
     site.client("ec2").stop_instances(InstanceIds=[site.instance("ndb-datanode-type2-1")[0]])
     wait_for(lambda: stopped(site) == {"NDB_DataNodeVM"}, "a data node's VM that is stopped")
     site.play(START, "--tags", "ndb").succeeded()
     assert {node["state"] for node in site.report()["ndb"]["nodes"]} == {"started", "connected"}
 
 
-def test_no_certificate_is_made_that_openwhisk_cannot_be_given(site: Site) -> None:
+def test_no_certificate_is_generated_if_openwhisk_cannot_be_updated(site: Site) -> None:
     certificate = Platform(site).state / "openwhisk" / "tls.crt"
     before = certificate.read_bytes()
     refused = site.play("playbooks/renew.yml", "-e", "renew_now=certificate eks_openwhisk_namenode_concurrency=99999")
@@ -188,25 +188,26 @@ def test_certificate_and_key_are_renewed_while_the_driver_uses_them(site: Site) 
 
 
 def openwhisk_pods(platform: Platform) -> set[tuple[str, str]]:
-    """Name and identity of each controller and invoker."""
-    found = platform.kubectl("get", "pods", "--selector", "name in (owdev-controller, owdev-invoker)")["items"]
+    """Name and identity of each controller, scheduler and invoker."""
+    selector = "name in (owdev-controller, owdev-scheduler, owdev-invoker)"
+    found = platform.kubectl("get", "pods", "--selector", selector)["items"]
     return {(pod["metadata"]["name"], pod["metadata"]["uid"]) for pod in found}
 
 
-def test_a_restart_of_openwhisk_that_is_interrupted_continues_with_the_invoker(site: Site) -> None:
+def test_a_restart_of_openwhisk_that_is_interrupted_continues_with_the_next_pod(site: Site) -> None:
     platform = Platform(site)
     before, actions = openwhisk_pods(platform), platform.versions()
-    # The first proof comes before the first restart, the second after that of the controller
+    # The first test action runs before the first restart, the second after that of the controller
     assert site.play_until_task(RESTART, 2, 0, "--tags", "openwhisk", task=Task("Invoke a test action on OpenWhisk"))
     halfway = openwhisk_pods(platform)
     assert {name for name, _ in before - halfway} == {"owdev-controller-0"}
     site.shell("ansible-playbook playbooks/rolling_restart.yml --tags openwhisk").succeeded()
     after = openwhisk_pods(platform)
-    assert {name for name, _ in halfway - after} == {"owdev-invoker-0"}
+    assert {name for name, _ in halfway - after} == {"owdev-scheduler-0", "owdev-invoker-0"}
     assert platform.versions() == actions
 
 
-def test_openwhisk_goes_to_a_chart_from_git_and_stays_there(site: Site, tmp_path: Path) -> None:
+def test_openwhisk_is_upgraded_to_a_chart_from_git_once(site: Site, tmp_path: Path) -> None:
     chart = shutil.copytree(CHECKOUT / "lab" / "charts" / "openwhisk", tmp_path / "openwhisk") / "Chart.yaml"
     chart.write_text(chart.read_text(encoding="utf-8").replace("version: 1.0.1", "version: 1.0.2"), encoding="utf-8")
     git = ["git", "-C", str(tmp_path), "-c", "user.name=test", "-c", "user.email=test@localhost"]

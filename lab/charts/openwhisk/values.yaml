@@ -68,6 +68,7 @@ etcd:
   external: false
   imageName: coreos/etcd
   imageTag: v3.4.0
+  leaseTimeout: 1
   persistence: {size: 256Mi}
 
 invoker:

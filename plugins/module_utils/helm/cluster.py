@@ -4,17 +4,16 @@
 
 from __future__ import annotations
 
-import threading
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import cached_property
-from time import monotonic
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._drift import drifted_objects
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import HelmError, Target
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.diagnosis import diagnosis
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import Replacement, by_key, parse
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import Key, Replacement, by_key, parse
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 POLL_SECONDS = 0.5
 REQUEST_SECONDS = 30
@@ -53,6 +52,10 @@ class KubernetesCluster:
             "DaemonSet": (apps.delete_namespaced_daemon_set, apps.read_namespaced_daemon_set),
             "Deployment": (apps.delete_namespaced_deployment, apps.read_namespaced_deployment),
             "Job": (self._batch.delete_namespaced_job, self._batch.read_namespaced_job),
+            "PersistentVolumeClaim": (
+                self._core.delete_namespaced_persistent_volume_claim,
+                self._core.read_namespaced_persistent_volume_claim,
+            ),
             "Service": (self._core.delete_namespaced_service, self._core.read_namespaced_service),
             "StatefulSet": (apps.delete_namespaced_stateful_set, apps.read_namespaced_stateful_set),
         }
@@ -61,17 +64,28 @@ class KubernetesCluster:
         """See `Cluster`."""
         for item in objects:
             delete, _read = self._kinds[item.kind]
-            self._ask(delete, item.name, propagation_policy="Orphan" if item.keep_pods else "Foreground")
-        left = list(objects)
-        deadline = monotonic() + self._target.timeout
-        never = threading.Event()
-        while left:
-            left = [item for item in left if self._ask(self._kinds[item.kind][1], item.name) is not None]
-            if left and monotonic() > deadline:
-                names = ", ".join(f"{item.kind} {item.name}" for item in left)
-                raise HelmError(f"{names} still existed {self._target.timeout} s after deletion; check the finalizers")
-            if left:
-                never.wait(POLL_SECONDS)
+            self._request(delete, item.name, propagation_policy="Orphan" if item.keep_pods else "Foreground")
+        self._wait_until_gone([(item.kind, item.name) for item in objects])
+
+    def wait_for_deletions(self, manifest: str) -> None:
+        """See `Wanted.wait_for_deletions`."""
+        objects = {key: self._read(*key) for key in by_key(parse(manifest)) if key[0] in self._kinds}
+        self._wait_until_gone([key for key, live in objects.items() if live and live.metadata.deletion_timestamp])
+
+    def _wait_until_gone(self, objects: Sequence[Key]) -> None:
+        left = poll(
+            lambda: [f"{kind} {name}" for kind, name in objects if self._read(kind, name) is not None],
+            lambda names: not names,
+            self._target.timeout,
+            POLL_SECONDS,
+        )
+        if left:
+            raise HelmError(
+                f"{', '.join(left)} still existed {self._target.timeout} s after deletion; check the finalizers"
+            )
+
+    def _read(self, kind: str, name: str) -> Any:
+        return self._request(self._kinds[kind][1], name)
 
     def drift(self, manifest: str) -> list[str]:
         """See `Wanted.find_drift`."""
@@ -80,14 +94,12 @@ class KubernetesCluster:
 
     def has_data(self, manifest: str) -> bool:
         """See `Wanted.has_data`. Without persistence, the data is in the pods of a Deployment or StatefulSet."""
-        readers = {kind: self._kinds[kind][1] for kind in ("Deployment", "StatefulSet")}
-        readers["PersistentVolumeClaim"] = self._core.read_namespaced_persistent_volume_claim
-        objects = by_key(parse(manifest))
-        return any(self._ask(readers[kind], name) is not None for kind, name in objects if kind in readers)
+        kinds = ("Deployment", "PersistentVolumeClaim", "StatefulSet")
+        return any(self._read(kind, name) is not None for kind, name in by_key(parse(manifest)) if kind in kinds)
 
     def forget_revision(self, number: int) -> None:
         """See `Cluster`; Helm keeps each revision in a secret of this name."""
-        self._ask(self._core.delete_namespaced_secret, f"sh.helm.release.v1.{self._target.release}.v{number}")
+        self._request(self._core.delete_namespaced_secret, f"sh.helm.release.v1.{self._target.release}.v{number}")
 
     def diagnosis(self) -> list[str]:
         """See `Cluster`."""
@@ -105,7 +117,7 @@ class KubernetesCluster:
         items: list[dict[str, Any]] = self._api.sanitize_for_serialization(found)["items"]
         return items
 
-    def _ask(self, call: Callable[..., Any], name: str, **options: Any) -> Any:
+    def _request(self, call: Callable[..., Any], name: str, **options: Any) -> Any:
         """The response, or None if the object does not exist."""
         from kubernetes.client import ApiException
 

@@ -126,6 +126,12 @@ def images_of(manifest: str, kinds: frozenset[str]) -> list[str]:
     return sorted(found)
 
 
+def runtime_images(workload: Mapping[str, Any]) -> list[str]:
+    """The images of all runtimes that the containers of a workload know."""
+    entries = [entry for container in _containers(workload) for _family, entry in _runtime_entries(container)]
+    return sorted({runtime_image(entry) for entry in entries})
+
+
 def _containers(item: Any) -> Iterator[Mapping[str, Any]]:
     """The containers of an object, wherever its pods' specification is."""
     if isinstance(item, Mapping):
@@ -137,10 +143,13 @@ def _containers(item: Any) -> Iterator[Mapping[str, Any]]:
 
 
 def _runtimes(container: Mapping[str, Any], kinds: frozenset[str]) -> Iterator[str]:
+    for family, entry in _runtime_entries(container):
+        if entry["kind"] in kinds or (entry.get("default") and f"{family}:default" in kinds):
+            yield runtime_image(entry)
+
+
+def _runtime_entries(container: Mapping[str, Any]) -> Iterator[tuple[str, Mapping[str, Any]]]:
     for variable in container.get("env") or []:
         if variable["name"] == RUNTIMES and variable.get("value"):
             for family, entries in json.loads(variable["value"])["runtimes"].items():
-                for entry in entries:
-                    is_default = entry.get("default") and f"{family}:default" in kinds
-                    if is_default or entry["kind"] in kinds:
-                        yield runtime_image(entry)
+                yield from ((family, entry) for entry in entries)

@@ -12,7 +12,9 @@ from typing import Any, Protocol
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import Helm, HelmError, Revision
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import (
     Replacement,
+    by_key,
     claim_problems,
+    parse,
     replacements,
     shown,
 )
@@ -21,6 +23,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values impor
 DEPLOYED = "deployed"
 GOOD = {DEPLOYED, "superseded"}
 ORIGIN = "origin"
+# Statuses that Helm cannot upgrade from, besides the pending ones
+_UNINSTALLED = {"uninstalling", "uninstalled"}
+_UNKNOWN = "unknown"
 
 
 class ReleaseFailed(Exception):
@@ -54,6 +59,15 @@ class Wanted:
     """Returns a phrase for each live object that differs from a manifest. An upgrade then repairs them."""
     has_data: Callable[[str], bool] | None = None
     """Returns whether an object of a manifest that can hold data exists. The first values are then not used."""
+    initialized: bool | None = None
+    """Whether the work of the first values is known to be done, or known to be missing. None if it is not known."""
+    wait_for_deletions: Callable[[str], None] | None = None
+    """Waits until no object of a manifest is terminating."""
+
+    @property
+    def needs_first_values(self) -> bool:
+        """Whether the first values must be applied, even to an existing release."""
+        return bool(self.first_values) and self.initialized is False
 
 
 @dataclass
@@ -81,9 +95,9 @@ def action_for(live: Revision | None) -> str:
 
     ``take over`` and ``start over`` apply to an upgrade or install that never finished, as after an interrupted run.
     """
-    if live is None:
+    if live is None or live.status in _UNINSTALLED:
         return "install"
-    if not live.pending:
+    if not live.pending and live.status != _UNKNOWN:
         return "upgrade"
     return "start over" if live.status == "pending-install" else "take over"
 
@@ -97,7 +111,7 @@ def ensure(helm: Helm, cluster: Cluster, wanted: Wanted, check_mode: bool) -> Ou
     """
     live = helm.revision()
     drift: list[str] = []
-    if live is not None and is_current(live, wanted) and not wanted.recreate:
+    if live is not None and is_current(live, wanted) and not wanted.recreate and not wanted.needs_first_values:
         drift = wanted.find_drift(live.manifest) if wanted.find_drift else []
         if not drift:
             return Outcome(False, "none", live.number)
@@ -106,38 +120,77 @@ def ensure(helm: Helm, cluster: Cluster, wanted: Wanted, check_mode: bool) -> Ou
 
 def _change(helm: Helm, cluster: Cluster, wanted: Wanted, live: Revision | None, check_mode: bool) -> Outcome:
     action = action_for(live)
-    if action == "start over" and live is not None and _may_hold_data(live, wanted.first_values):
+    if action == "start over" and live is not None and _may_hold_data(live, wanted):
         action = "take over"
     if check_mode:
-        if live is None and _has_unrecorded_data(helm, wanted):
-            action = "adopt"
-        values = merged(wanted.values, wanted.first_values) if action == "install" else wanted.values
-        planned = _planned(helm, action, live, wanted.chart, values)
-        planned.replaced = list(dict.fromkeys([*planned.replaced, *_names(wanted.recreate if live else [])]))
-        return planned
-    manifests = [live.manifest] if live else []
+        return _preview(helm, wanted, action, live)
+    manifests = [live.manifest] if live and action in {"upgrade", "take over"} else []
     if action == "start over":
         helm.uninstall()
-        live, manifests = None, []
+        live = None
     elif action == "take over" and live is not None:
         cluster.forget_revision(live.number)
         live = helm.revision()
         manifests += [live.manifest] if live else []
-    if live is None and _has_unrecorded_data(helm, wanted):
-        action = "adopt"
-    elif live is None:
-        values = merged(wanted.values, wanted.first_values)
-        first = _apply(helm, cluster, wanted.chart, values, [], wanted.first_values)
+    elif action == "install" and live is not None:
+        _forget_release(helm, cluster, wanted, live)
+        live = None
+    exists = live is not None
+    if not exists and _has_unrecorded_data(helm, wanted):
+        action, exists = "adopt", True
+    before = shown(manifests[0]) if action in {"upgrade", "take over"} else ""
+    replaced = list(wanted.recreate) if exists else []
+    if not exists:
+        first = _apply(helm, cluster, wanted, merged(wanted.values, wanted.first_values), [])
         if not wanted.first_values:
             return Outcome(True, action, first.number, "", shown(first.manifest))
         manifests = [first.manifest]
     new = helm.upgrade(wanted.chart, wanted.values, dry_run=True).manifest
     _refuse_lost_claims(manifests, new)
-    changed = [item for old in manifests for item in replacements(old, new)]
-    replaced = list(dict.fromkeys([*changed, *(wanted.recreate if live or action == "adopt" else [])]))
-    done = _apply(helm, cluster, wanted.chart, wanted.values, replaced, wanted.first_values)
-    before = "" if action in {"install", "start over", "adopt"} else shown(manifests[0])
+    if exists and wanted.needs_first_values:
+        action, manifests = "initialize", [_initialize(helm, cluster, wanted, manifests, new).manifest]
+    replaced = list(dict.fromkeys([*(item for old in manifests for item in replacements(old, new)), *replaced]))
+    done = _apply(helm, cluster, wanted, wanted.values, replaced)
     return Outcome(True, action, done.number, before, shown(done.manifest), _names(replaced))
+
+
+def _preview(helm: Helm, wanted: Wanted, action: str, live: Revision | None) -> Outcome:
+    """The outcome for check mode."""
+    if live is None and _has_unrecorded_data(helm, wanted):
+        action = "adopt"
+    if action in {"upgrade", "take over", "adopt"} and wanted.needs_first_values:
+        action = "initialize"
+    # Helm cannot do a dry run on such a release
+    if live is not None and action_for(live) != "upgrade":
+        planned = Outcome(True, action, live.number, f"revision {live.number}: {live.status}\n", "deployed\n")
+    else:
+        values = merged(wanted.values, wanted.first_values) if action in {"install", "initialize"} else wanted.values
+        new = helm.upgrade(wanted.chart, values, dry_run=True)
+        old = live.manifest if live else ""
+        _refuse_lost_claims([old], new.manifest)
+        replaced = _names(replacements(old, new.manifest))
+        planned = Outcome(True, action, new.number, shown(old), shown(new.manifest), replaced)
+    planned.replaced = list(dict.fromkeys([*planned.replaced, *_names(wanted.recreate if live else [])]))
+    return planned
+
+
+def _forget_release(helm: Helm, cluster: Cluster, wanted: Wanted, live: Revision) -> None:
+    """Drop the records of an uninstalled release. Finishing the uninstall would delete the data that is left."""
+    if wanted.wait_for_deletions:
+        wanted.wait_for_deletions(live.manifest)
+    while history := helm.history() if helm.revision() else []:
+        for number, _status in history:
+            cluster.forget_revision(number)
+
+
+def _initialize(helm: Helm, cluster: Cluster, wanted: Wanted, manifests: Sequence[str], final: str) -> Revision:
+    """Apply the first values to existing objects. Their Jobs are recreated, because a Job runs only once."""
+    values = merged(wanted.values, wanted.first_values)
+    first = helm.upgrade(wanted.chart, values, dry_run=True).manifest
+    own = sorted(by_key(parse(first)).keys() - by_key(parse(final)).keys())
+    jobs = [Replacement(kind, name, keep_pods=False) for kind, name in own if kind == "Job"]
+    changed = [item for old in manifests for item in replacements(old, first)]
+    return _apply(helm, cluster, wanted, values, list(dict.fromkeys([*jobs, *changed])))
 
 
 def _has_unrecorded_data(helm: Helm, wanted: Wanted) -> bool:
@@ -147,9 +200,11 @@ def _has_unrecorded_data(helm: Helm, wanted: Wanted) -> bool:
     return wanted.has_data(helm.upgrade(wanted.chart, wanted.values, dry_run=True).manifest)
 
 
-def _may_hold_data(revision: Revision, first_values: Values) -> bool:
-    """Whether the objects of a revision can be older than it. Only one with the first values started from nothing."""
-    return bool(first_values) and not contains(revision.values, first_values)
+def _may_hold_data(revision: Revision, wanted: Wanted) -> bool:
+    """Whether the objects of a revision can hold data. Only one with the first values started from nothing."""
+    return bool(wanted.first_values) and (
+        bool(wanted.initialized) or not contains(revision.values, wanted.first_values)
+    )
 
 
 def remove(helm: Helm, check_mode: bool) -> Outcome:
@@ -166,42 +221,24 @@ def remove(helm: Helm, check_mode: bool) -> Outcome:
     return Outcome(True, "remove", live.number, shown(live.manifest), "")
 
 
-def _planned(helm: Helm, action: str, live: Revision | None, chart: Path, values: Values) -> Outcome:
-    """The outcome for check mode. Helm cannot do a dry run on a pending release."""
-    if live is not None and live.pending:
-        return Outcome(True, action, live.number, f"revision {live.number}: {live.status}\n", "deployed\n")
-    new = helm.upgrade(chart, values, dry_run=True)
-    old = live.manifest if live else ""
-    _refuse_lost_claims([old], new.manifest)
-    return Outcome(True, action, new.number, shown(old), shown(new.manifest), _names(replacements(old, new.manifest)))
-
-
 def _refuse_lost_claims(manifests: Sequence[str], new: str) -> None:
     problems = [problem for old in manifests for problem in claim_problems(old, new)]
     if problems:
         raise ReleaseFailed(f"nothing was changed: {'; '.join(problems)}")
 
 
-def _apply(
-    helm: Helm,
-    cluster: Cluster,
-    chart: Path,
-    values: Values,
-    replaced: Sequence[Replacement],
-    first_values: Values,
-) -> Revision:
+def _apply(helm: Helm, cluster: Cluster, wanted: Wanted, values: Values, replaced: Sequence[Replacement]) -> Revision:
     """Create a revision. If it fails, report why and revert it."""
     cluster.remove(replaced)
     try:
-        return helm.upgrade(chart, values)
+        return helm.upgrade(wanted.chart, values)
     except HelmError as error:
         reasons = cluster.diagnosis()
-        undone = _undo(helm, cluster, first_values)
-        told = "; ".join([*reasons, undone])
-        raise ReleaseFailed(f"the release did not become ready: {error}: {told}") from error
+        details = "; ".join([*reasons, _undo(helm, cluster, wanted)])
+        raise ReleaseFailed(f"the release did not become ready: {error}: {details}") from error
 
 
-def _undo(helm: Helm, cluster: Cluster, first_values: Values) -> str:
+def _undo(helm: Helm, cluster: Cluster, wanted: Wanted) -> str:
     """Roll back to the last good revision, or uninstall a first install. Return a phrase that says what was done."""
     try:
         live = helm.revision()
@@ -210,11 +247,11 @@ def _undo(helm: Helm, cluster: Cluster, first_values: Values) -> str:
         if live.status == DEPLOYED:
             return f"revision {live.number} is unchanged"
         if not any(status in GOOD for _number, status in helm.history()):
-            if _may_hold_data(live, first_values):
+            if _may_hold_data(live, wanted):
                 return "it was not uninstalled, because its objects may hold data"
             helm.uninstall()
             return "it was uninstalled"
-        good = _back_to_a_good_revision(helm, cluster, first_values)
+        good = _roll_back(helm, cluster, wanted.first_values)
         if good is None:
             return "it was not rolled back, since that would repeat the work of a first install"
     except HelmError as error:
@@ -222,7 +259,7 @@ def _undo(helm: Helm, cluster: Cluster, first_values: Values) -> str:
     return f"it was rolled back to revision {good.number}"
 
 
-def _back_to_a_good_revision(helm: Helm, cluster: Cluster, first_values: Values) -> Revision | None:
+def _roll_back(helm: Helm, cluster: Cluster, first_values: Values) -> Revision | None:
     """Roll back to the newest good revision that does not hold a first install's values; None where there is none."""
     newest = helm.revision()
     for number, status in reversed(helm.history()):

@@ -49,11 +49,9 @@ def pod_template(release: str) -> dict[str, Any]:
         {"name": CONFIGURATION, "mountPath": path, "subPath": key, "readOnly": True} for key, path in FILES.items()
     ]
     volume = {"name": CONFIGURATION, "secret": {"secretName": f"{release}-{CONFIGURATION}"}}
-    return {
-        "apiVersion": "v1",
-        "kind": "Pod",
-        "spec": {"containers": [{"name": ACTION_CONTAINER, "volumeMounts": mounts}], "volumes": [volume]},
-    }
+    # With the tag latest, Kubernetes would otherwise query the registry at every cold start
+    container = {"name": ACTION_CONTAINER, "imagePullPolicy": "IfNotPresent", "volumeMounts": mounts}
+    return {"apiVersion": "v1", "kind": "Pod", "spec": {"containers": [container], "volumes": [volume]}}
 
 
 def _cpu_scaling(memory_mb: int, millicpus: int) -> dict[str, str]:

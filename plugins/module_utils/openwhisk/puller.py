@@ -21,11 +21,13 @@ def image_puller(runtimes: Mapping[str, Sequence[Mapping[str, Any]]], settings: 
         settings: `release`, `affinity`, `invoker_label`, `image_registry` and `image_digests`, as the role has them.
     """
     source = Source(settings["image_registry"], settings["image_digests"])
-    images = sorted({runtime_image(entry) for entries in runtimes.values() for entry in entries})
+    names = sorted({runtime_image(entry) for entries in runtimes.values() for entry in entries})
+    images = [":".join(source.named(*name.rsplit(":", 1))) for name in names]
     containers = [
         {
             "name": f"image-{number}",
-            "image": ":".join(source.named(*image.rsplit(":", 1))),
+            "image": image,
+            **({"imagePullPolicy": "IfNotPresent"} if "@" in image else {}),
             "command": ["tail", "-f", "/dev/null"],
             "resources": {"requests": LITTLE, "limits": {"memory": LITTLE["memory"]}},
         }

@@ -23,6 +23,8 @@ CHART_ANNOTATIONS = ("backend-protocol", "internal", "ssl-cert", "ssl-ports")
 """Load balancer annotations that λFS's chart sets for its publishers' own environment."""
 ETCD_TAG = "v3.4.33"
 """OpenWhisk's own choice; the chart's v3.4.0 is published in a form that containerd 2.1 and newer refuse."""
+# OpenWhisk's own default. With the chart's 1 s, a pause for garbage collection unregisters a scheduler or invoker
+_ETCD_LEASE_SECONDS = 10
 # Longer than the 60 s that a blocking invocation may take and the 75 s that the chart's nginx waits for one
 IDLE_SECONDS = 120
 
@@ -163,7 +165,7 @@ def _services(settings: Settings) -> Values:
             "inProgressJobRetention": f"{settings['pod_start_timeout']} seconds",
         },
         # Without a scheduler the chart would still claim a volume that no pod uses
-        "etcd": {"imageTag": ETCD_TAG, "external": not settings["scheduler"]},
+        "etcd": {"imageTag": ETCD_TAG, "leaseTimeout": _ETCD_LEASE_SECONDS, "external": not settings["scheduler"]},
         "nginx": {"replicaCount": settings["nginx_replicas"]},
         "providers": {
             "alarm": {"enabled": settings["event_providers"]},

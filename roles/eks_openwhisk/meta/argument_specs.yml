@@ -408,10 +408,26 @@ argument_specs:
     options: {}
   rolling_restart:
     version_added: 0.2.0
-    short_description: Restart OpenWhisk's controllers and invokers, one pod at a time
+    short_description: Restart OpenWhisk's controllers, schedulers and invokers, one pod at a time
     description:
       - Restarts the pods that started before C(eks_openwhisk_restart_asked). Before each restart, a test action must respond
-        and all invokers must be healthy. Runs on the control node.
+        and all invokers must be healthy. If OpenWhisk runs no action at all, that is checked only after the last restart.
+        Runs on the control node.
+    author: *author
+    options: {}
+  recover:
+    version_added: 0.3.0
+    short_description: Restart the OpenWhisk pods that do not recover by themselves
+    description:
+      - Restarts the pods that are older than etcd, nginx if it is older than the controller's Service, and invokers that stay
+        unhealthy. Runs on the control node.
+    author: *author
+    options: {}
+  stop_namenodes:
+    version_added: 0.3.0
+    short_description: Stop the NameNodes of surplus deployments
+    description:
+      - Deletes their pods, and waits until ZooKeeper has dropped them. Runs on the control node.
     author: *author
     options: {}
   client:

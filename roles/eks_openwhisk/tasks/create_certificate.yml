@@ -5,7 +5,7 @@
     type: RSA
     size: 4096
     mode: "0600"
-    force: "{{ __eks_openwhisk_another_key }}"
+    force: "{{ __eks_openwhisk_new_tls_key }}"
   register: __eks_openwhisk_tls_key
   no_log: true
 
@@ -15,7 +15,7 @@
     privatekey_path: "{{ __eks_openwhisk_key_path }}"
     common_name: "{{ __eks_openwhisk_service }}"
     organizational_unit_name: >-
-      {{ __eks_openwhisk_tls_key.fingerprint.sha256 | replace(':', '') if __eks_openwhisk_earlier_path is file else omit }}
+      {{ __eks_openwhisk_tls_key.fingerprint.sha256 | replace(':', '') if __eks_openwhisk_previous_path is file else omit }}
     subject_alt_name: "{{ __eks_openwhisk_names | map('regex_replace', '^', 'DNS:') }}"
     basic_constraints: ["CA:TRUE", "pathlen:0"]
     basic_constraints_critical: true

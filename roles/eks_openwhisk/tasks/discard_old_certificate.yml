@@ -3,6 +3,6 @@
 - name: Mark the certificate rotation as finished
   ansible.builtin.copy:
     content: "finished\n"
-    dest: "{{ __eks_openwhisk_earlier_path }}"
+    dest: "{{ __eks_openwhisk_previous_path }}"
     mode: "0644"
   when: _eks_openwhisk_renewing

@@ -11,8 +11,7 @@
     kubeconfig: "{{ lambdafs_kubeconfig }}"
     kind: Secret
     namespace: "{{ lambdafs_openwhisk_namespace }}"
-    name: "{{ lambdafs_openwhisk_release }}-{{ item }}"
-  loop: [whisk.auth, db.auth]
+    label_selectors: ["release={{ lambdafs_openwhisk_release }}"]
   register: __eks_openwhisk_secrets
   no_log: true
   when: __eks_openwhisk_has_cluster
@@ -22,13 +21,13 @@
     __eks_openwhisk_keys:
       system: >-
         {{ eks_openwhisk_auth_system or __eks_openwhisk_live.system | default('') | b64decode
-           or __eks_openwhisk_kept.system | default(__eks_openwhisk_new_key, true) }}
+           or __eks_openwhisk_saved_keys.system | default(__eks_openwhisk_new_key, true) }}
       guest: >-
         {{ eks_openwhisk_auth_guest or __eks_openwhisk_live.guest | default('') | b64decode
-           or __eks_openwhisk_kept.guest | default(__eks_openwhisk_new_key, true) }}
+           or __eks_openwhisk_saved_keys.guest | default(__eks_openwhisk_new_key, true) }}
       database: >-
         {{ eks_openwhisk_database_password or __eks_openwhisk_live.db_password | default('') | b64decode
-           or __eks_openwhisk_kept.database | default(__eks_openwhisk_random, true) }}
+           or __eks_openwhisk_saved_keys.database | default(__eks_openwhisk_random, true) }}
   no_log: true
 
 - name: Check that the credentials match the installed release

@@ -5,11 +5,29 @@
 - name: Create the TLS certificate
   ansible.builtin.import_tasks: certificate.yml
 
-- name: Label the invoker nodes
-  ansible.builtin.import_tasks: labels.yml
+- name: Inspect the cluster
+  ansible.builtin.import_tasks: inspect_cluster.yml
+
+- name: Create the node labels, namespace and Secrets that the release needs
+  ansible.builtin.include_tasks:
+    file: prepare.yml
+    apply: &tags
+      tags: [openwhisk, install]
+  when:
+    - __eks_openwhisk_has_cluster
+    - >-
+      __eks_openwhisk_cluster.unlabeled_nodes | length > 0 or not __eks_openwhisk_cluster.has_configuration
+      or __eks_openwhisk_tls_differs
 
 - name: Install or upgrade OpenWhisk
-  ansible.builtin.import_tasks: release.yml
+  ansible.builtin.import_tasks: chart.yml
 
-- name: Restart invokers before their tokens expire
-  ansible.builtin.import_tasks: renew.yml
+- name: Initialize an empty database, and restart the pods that need it
+  ansible.builtin.include_tasks:
+    file: after_release.yml
+    apply: *tags
+  when:
+    - __eks_openwhisk_has_cluster
+    - >-
+      _eks_openwhisk_release is changed or __eks_openwhisk_cluster.needs_recovery or __eks_openwhisk_iam is skipped
+      or __eks_openwhisk_has_old_invokers

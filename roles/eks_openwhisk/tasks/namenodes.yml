@@ -9,7 +9,7 @@
   ansible.builtin.import_role:
     name: lambdafs.cluster.file_system
     tasks_from: namenode_config.yml
-  when: __eks_openwhisk_answers and __lambdafs_ndb_mgmd_hosts | length > 0
+  when: __eks_openwhisk_responds and __lambdafs_ndb_mgmd_hosts | length > 0
   tags: [openwhisk, service, namenodes]
 
 - name: Read the version of the NameNode configuration Secret
@@ -20,11 +20,11 @@
     name: "{{ __eks_openwhisk_configuration }}"
   register: __eks_openwhisk_configured
   no_log: true
-  when: __eks_openwhisk_answers and (_file_system_kept | default({})).result.metadata.resourceVersion is not defined
+  when: __eks_openwhisk_responds and (_file_system_kept | default({})).result.metadata.resourceVersion is not defined
   tags: [openwhisk, service, namenodes]
 
 - name: Register the NameNode deployments
-  when: __eks_openwhisk_answers
+  when: __eks_openwhisk_responds
   connection: "{{ __eks_openwhisk_client_connection }}"
   delegate_to: "{{ eks_openwhisk_client }}"
   tags: [openwhisk, service, namenodes]
@@ -83,10 +83,15 @@
         concurrency: "{{ eks_openwhisk_namenode_concurrency }}"
         timeout: "{{ eks_openwhisk_namenode_timeout_ms }}"
         log_limit: "{{ eks_openwhisk_namenode_logs_mb }}"
-        # A new configuration updates the action, which stops the NameNodes that use the old one
+        # A new configuration updates the action, which marks the running NameNodes as outdated
         annotations:
           lambdafs.cluster/configuration: "{{ __eks_openwhisk_configuration_version }}"
+      register: __eks_openwhisk_registration
       when: _driver_vm_jar.jar | length > 0
+
+- name: Stop the NameNodes that have an old jar, image or configuration
+  ansible.builtin.import_tasks: stop_namenodes.yml
+  tags: [openwhisk, service, namenodes]
 
 - name: Finish the certificate rotation
   ansible.builtin.include_tasks:

@@ -46,7 +46,10 @@
   ansible.builtin.import_tasks: upload_certificate.yml
   check_mode: true
 
+- name: Inspect the cluster
+  ansible.builtin.import_tasks: inspect_cluster.yml
+
 - name: Preview the Helm upgrade
   ansible.builtin.import_tasks: chart.yml
   vars:
-    __eks_openwhisk_only_asks: true
+    __eks_openwhisk_preview: true

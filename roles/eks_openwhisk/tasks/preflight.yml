@@ -11,11 +11,11 @@
 
 - name: Validate the OpenWhisk settings
   ansible.builtin.assert:
-    that: __eks_openwhisk_wrong | length == 0
-    fail_msg: "{{ __eks_openwhisk_wrong | join('; ') }}"
+    that: __eks_openwhisk_problems | length == 0
+    fail_msg: "{{ __eks_openwhisk_problems | join('; ') }}"
     quiet: true
   vars:
-    __eks_openwhisk_wrong: "{{ __eks_openwhisk_checks | rejectattr('ok') | map(attribute='message') }}"
+    __eks_openwhisk_problems: "{{ __eks_openwhisk_checks | rejectattr('ok') | map(attribute='message') }}"
     __eks_openwhisk_checks:
       - ok: "{{ __eks_openwhisk_helm.stdout | default('') is match('v[34]\\.') }}"
         message: >-
@@ -87,6 +87,7 @@
     kinds: ["{{ eks_openwhisk_namenode_kind }}", "nodejs:default"]
     kubernetes_version: "{{ lambdafs_eks_version }}"
     timeout: "{{ eks_openwhisk_image_check_timeout }}"
+  register: __eks_openwhisk_images
   when:
     - eks_openwhisk_image_check | bool
     - ansible_run_tags | intersect(['all', 'preflight', 'eks', 'openwhisk', 'install']) | length > 0

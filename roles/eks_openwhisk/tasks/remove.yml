@@ -35,5 +35,5 @@
   register: __eks_openwhisk_volumes
   retries: "{{ (eks_openwhisk_timeout | int / 5) | round(0, 'ceil') | int }}"
   delay: 5
-  until: ansible_check_mode or __eks_openwhisk_left | length == 0
+  until: ansible_check_mode or __eks_openwhisk_remaining_volumes | length == 0
   when: __eks_openwhisk_has_cluster and __eks_openwhisk_driver_nodes.resources | length > 0

@@ -3,10 +3,10 @@
 - name: Keep the old certificate so that clients trust both
   ansible.builtin.copy:
     src: "{{ __eks_openwhisk_certificate_path }}"
-    dest: "{{ __eks_openwhisk_earlier_path }}"
+    dest: "{{ __eks_openwhisk_previous_path }}"
     mode: "0644"
 
 - name: Generate a new TLS key and certificate
   ansible.builtin.import_tasks: certificate.yml
   vars:
-    __eks_openwhisk_another_key: true
+    __eks_openwhisk_new_tls_key: true

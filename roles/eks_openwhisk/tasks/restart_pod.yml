@@ -23,7 +23,7 @@
 # During an installation, pods are restarted before the API's host name is known
 - name: Wait for the OpenWhisk API to respond
   ansible.builtin.import_tasks: wait_for_api.yml
-  when: __eks_openwhisk_answers
+  when: __eks_openwhisk_responds
 
 - name: Invoke a test action
   ansible.builtin.import_tasks: test_action.yml

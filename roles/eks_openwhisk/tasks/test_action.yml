@@ -8,4 +8,4 @@
     timeout: "{{ eks_openwhisk_probe_timeout }}"
   connection: "{{ __eks_openwhisk_client_connection }}"
   delegate_to: "{{ eks_openwhisk_client }}"
-  when: __eks_openwhisk_answers
+  when: __eks_openwhisk_responds

@@ -29,7 +29,7 @@
   register: _eks_openwhisk_registered
   connection: "{{ __eks_openwhisk_client_connection }}"
   delegate_to: "{{ eks_openwhisk_client }}"
-  when: __eks_openwhisk_answers
+  when: __eks_openwhisk_responds
   tags: [openwhisk, health]
 
 - name: List OpenWhisk's PersistentVolumeClaims
@@ -47,16 +47,16 @@
     fail_msg: "{{ item.found | join(', ') }} {{ item.message }}"
     quiet: true
   loop:
-    - found: "{{ __eks_openwhisk_lacking }}"
+    - found: "{{ __eks_openwhisk_missing }}"
       message: "not registered, expected {{ eks_openwhisk_namenodes }} deployments: run --tags namenodes"
     - found: "{{ __eks_openwhisk_surplus }}"
       message: >-
         registered, expected {{ eks_openwhisk_namenodes }} deployments: run --tags namenodes -e lambdafs_namenode_prune=true
-    - found: "{{ __eks_openwhisk_unreached }}"
+    - found: "{{ __eks_openwhisk_unresponsive }}"
       message: "did not respond as a web action, expected every deployment to respond: run --tags namenodes"
     - found: "{{ __eks_openwhisk_unbound }}"
       message: "not bound to a volume, expected every claim to be bound: see kubectl describe pvc"
   loop_control:
     label: "{{ item.message }}"
-  when: __eks_openwhisk_answers and not ansible_check_mode
+  when: __eks_openwhisk_responds and not ansible_check_mode
   tags: [openwhisk, health]

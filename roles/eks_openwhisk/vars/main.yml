@@ -10,22 +10,22 @@ __eks_openwhisk_client_connection: "{{ 'local' if eks_openwhisk_client == 'local
 _eks_openwhisk_own_certificate: "{{ eks_openwhisk_tls_certificate_file | length > 0 }}"
 __eks_openwhisk_key_path: "{{ eks_openwhisk_tls_key_file or __eks_openwhisk_dir ~ '/tls.key' }}"
 __eks_openwhisk_certificate_path: "{{ eks_openwhisk_tls_certificate_file or __eks_openwhisk_dir ~ '/tls.crt' }}"
-__eks_openwhisk_another_key: false
+__eks_openwhisk_new_tls_key: false
 # Whether the self-signed certificate exists and is current, so that the tasks that generate it can be skipped
-__eks_openwhisk_certified: >-
+__eks_openwhisk_certificate_is_current: >-
   {{ __eks_openwhisk_key_path is file and __eks_openwhisk_certificate_path is file
      and lookup('ansible.builtin.file', __eks_openwhisk_certificate_path) | community.crypto.x509_certificate_info
          | lambdafs.cluster._certificate_is_current(
              lookup('ansible.builtin.file', __eks_openwhisk_key_path) | community.crypto.openssl_privatekey_info,
              __eks_openwhisk_names) }}
 # The old certificate during a rotation: clients trust both until the load balancer serves the new one
-__eks_openwhisk_earlier_path: "{{ __eks_openwhisk_dir }}/tls.crt.earlier"
-__eks_openwhisk_earlier: >-
-  {{ lookup('ansible.builtin.file', __eks_openwhisk_earlier_path, rstrip=false) if __eks_openwhisk_earlier_path is file
+__eks_openwhisk_previous_path: "{{ __eks_openwhisk_dir }}/tls.crt.earlier"
+__eks_openwhisk_previous: >-
+  {{ lookup('ansible.builtin.file', __eks_openwhisk_previous_path, rstrip=false) if __eks_openwhisk_previous_path is file
      else '' }}
 _eks_openwhisk_renewing: >-
-  {{ not _eks_openwhisk_own_certificate and __eks_openwhisk_earlier is match('-----BEGIN')
-     and __eks_openwhisk_earlier != __eks_openwhisk_chain }}
+  {{ not _eks_openwhisk_own_certificate and __eks_openwhisk_previous is match('-----BEGIN')
+     and __eks_openwhisk_previous != __eks_openwhisk_chain }}
 # Whether this run found IAM certificates that the current one replaces
 __eks_openwhisk_has_old_certificates: "{{ (__eks_openwhisk_iam | default({})).certificate.others | default([]) | length > 0 }}"
 __eks_openwhisk_vm_ca: /etc/lambdafs/openwhisk.crt
@@ -35,7 +35,7 @@ __eks_openwhisk_ca: >-
 __eks_openwhisk_client_access:
   ca_file: "{{ __eks_openwhisk_vm_ca }}"
   certificate: "{{ __eks_openwhisk_chain if not ansible_check_mode or __eks_openwhisk_certificate_path is exists else none }}"
-  old_certificate: "{{ __eks_openwhisk_earlier if _eks_openwhisk_renewing else '' }}"
+  old_certificate: "{{ __eks_openwhisk_previous if _eks_openwhisk_renewing else '' }}"
   user: "{{ lambdafs_ssh_user }}"
   wskprops: >-
     {{ lookup('ansible.builtin.template', 'wskprops.j2')
@@ -97,7 +97,15 @@ __eks_openwhisk_settings:
   core_label: "{{ eks_openwhisk_core_label }}"
   invoker_label: "{{ eks_openwhisk_invoker_label }}"
   image_registry: "{{ eks_openwhisk_image_registry }}"
-  image_digests: "{{ eks_openwhisk_image_digests }}"
+  image_digests: "{{ __eks_openwhisk_image_digests }}"
+# The configured digests, and those that the preflight checks resolved for the NameNodes' images
+__eks_openwhisk_image_digests: >-
+  {{ (eks_openwhisk_runtimes
+      | lambdafs.cluster._openwhisk_image_digests(eks_openwhisk_image_registry,
+                                                  (__eks_openwhisk_images | default({})).images | default([]),
+                                                  (__eks_openwhisk_cluster | default({})).runtime_images | default([]))
+      if eks_openwhisk_image_check | bool else {})
+     | combine(eks_openwhisk_image_digests) }}
 __eks_openwhisk_values: >-
   {{ __eks_openwhisk_settings | lambdafs.cluster.openwhisk_values(eks_openwhisk_values)
      | combine({'db': {'wipeAndInit': false}}, recursive=true) }}
@@ -114,7 +122,7 @@ __eks_openwhisk_secret_values:
   db:
     auth:
       password: "{{ __eks_openwhisk_keys.database }}"
-# The chart's Job that initializes the database also wipes it, so it runs only with the first revision. An external
+# The chart's Job that initializes the database also wipes it, so it runs only for a new or empty one. An external
 # database may hold data, and is initialized only on request
 __eks_openwhisk_first_values: >-
   {{ {'db': {'wipeAndInit': true}}
@@ -129,23 +137,39 @@ __eks_openwhisk_json_files:
 __eks_openwhisk_chart_path: >-
   {{ __eks_openwhisk_checkout ~ '/' ~ eks_openwhisk_chart if eks_openwhisk_chart_git else eks_openwhisk_chart }}
 
-# The state of the cluster, as read by inspect.yml
+# The state of the cluster, as read by inspect.yml and inspect_cluster.yml
 __eks_openwhisk_has_cluster: "{{ lambdafs_kubeconfig is file }}"
 __eks_openwhisk_live: >-
-  {{ __eks_openwhisk_secrets.results | default([]) | map(attribute='resources', default=[]) | flatten
+  {{ __eks_openwhisk_secrets.resources | default([]) | selectattr('metadata.name', 'search', '-(whisk|db)[.]auth$')
      | map(attribute='data', default={}) | combine }}
-__eks_openwhisk_kept: >-
+__eks_openwhisk_database: "{{ __eks_openwhisk_cluster.database | default('unknown') }}"
+__eks_openwhisk_found_empty: "{{ (__eks_openwhisk_recovery | default({})).database | default('') == 'empty' }}"
+__eks_openwhisk_was_initialized: false
+__eks_openwhisk_tls_data:
+  tls.crt: "{{ __eks_openwhisk_chain | b64encode }}"
+  tls.key: "{{ lookup('ansible.builtin.file', __eks_openwhisk_key_path, rstrip=false) | b64encode }}"
+__eks_openwhisk_tls_differs: >-
+  {{ __eks_openwhisk_certificate_path is file
+     and __eks_openwhisk_tls_data.values() | join | hash('sha256') != __eks_openwhisk_cluster.tls_sha256 }}
+__eks_openwhisk_saved_keys: >-
   {{ lookup('ansible.builtin.file', __eks_openwhisk_keys_file) | from_json if __eks_openwhisk_keys_file is file else {} }}
 __eks_openwhisk_invoker: "{{ lambdafs_openwhisk_release }}-invoker"
 __eks_openwhisk_controller: "{{ lambdafs_openwhisk_release }}-controller"
+__eks_openwhisk_scheduler: "{{ lambdafs_openwhisk_release }}-scheduler"
 # StatefulSets whose pods are restarted when they are too old or predate a requested restart
 __eks_openwhisk_restarting: ["{{ __eks_openwhisk_invoker }}"]
 __eks_openwhisk_oldest: >-
   {{ '%Y-%m-%dT%H:%M:%SZ' | strftime([now().timestamp() - eks_openwhisk_invoker_days | int * 86400,
                                       eks_openwhisk_restart_asked | int] | max, utc=true) }}
-__eks_openwhisk_old_pods: >-
+__eks_openwhisk_has_old_invokers: >-
+  {{ __eks_openwhisk_cluster.invokers_created | select('lt', __eks_openwhisk_oldest) | length > 0 }}
+__eks_openwhisk_old_names: >-
   {{ __eks_openwhisk_pods.resources | default([])
      | selectattr('metadata.creationTimestamp', 'lt', __eks_openwhisk_oldest) | map(attribute='metadata.name') | sort }}
+# The invokers come last, because they connect to the others
+__eks_openwhisk_old_pods: >-
+  {{ __eks_openwhisk_old_names | reject('match', __eks_openwhisk_invoker)
+     + __eks_openwhisk_old_names | select('match', __eks_openwhisk_invoker) }}
 # A replacement pod has the same name but a new UID
 __eks_openwhisk_succeeded: >-
   {{ __eks_openwhisk_successor.resources | default([])
@@ -157,18 +181,18 @@ __eks_openwhisk_free_nodes: >-
   {{ __eks_openwhisk_nodes.resources
      | lambdafs.cluster._invoker_nodes(eks_openwhisk_invoker_label, __eks_openwhisk_invoker_group) }}
 # Whether the upgrade is only previewed
-__eks_openwhisk_only_asks: false
+__eks_openwhisk_preview: false
 __eks_openwhisk_random: "{{ lookup('ansible.builtin.password', '/dev/null', length=64, chars=['ascii_letters', 'digits']) }}"
 __eks_openwhisk_new_key: "{{ __eks_openwhisk_random | to_uuid }}:{{ __eks_openwhisk_random }}"
 # The API's Service, as last read
 __eks_openwhisk_services: >-
   {{ (__eks_openwhisk_balancer | default({})).resources
-     | default((__eks_openwhisk_service_before | default({})).resources) | default([]) }}
+     | default((__eks_openwhisk_cluster | default({})).services) | default([]) }}
 __eks_openwhisk_service_is_known: >-
-  {{ (__eks_openwhisk_service_before | default({})).resources is defined and _eks_openwhisk_release is not changed
+  {{ (__eks_openwhisk_cluster | default({})).services is defined and _eks_openwhisk_release is not changed
      and _eks_openwhisk_found_host | length > 0 }}
 __eks_openwhisk_must_recreate: >-
-  {{ __eks_openwhisk_service_before.resources is defined and __eks_openwhisk_service_before.resources
+  {{ __eks_openwhisk_cluster.services is defined and __eks_openwhisk_cluster.services
      | lambdafs.cluster._scheme_problem(__eks_openwhisk_values.whisk.ingress) | length > 0 }}
 _eks_openwhisk_found_host: >-
   {{ (__eks_openwhisk_services | first | default({})).status.loadBalancer.ingress
@@ -182,17 +206,18 @@ __eks_openwhisk_chain: >-
      ~ (lookup('ansible.builtin.file', eks_openwhisk_tls_chain_file, rstrip=false) if eks_openwhisk_tls_chain_file else '') }}
 
 # The NameNode deployments
-__eks_openwhisk_answers: "{{ (__eks_openwhisk_api.status | default(0)) == 200 }}"
+__eks_openwhisk_responds: "{{ (__eks_openwhisk_api.status | default(0)) == 200 }}"
 _eks_openwhisk_jar_is_url: "{{ eks_openwhisk_namenode_jar is match('https?://') }}"
 __eks_openwhisk_jar: >-
   {{ '/var/tmp/lambdafs/' ~ eks_openwhisk_namenode_jar_checksum[:12] ~ '.jar' if _eks_openwhisk_jar_is_url
      else eks_openwhisk_namenode_jar }}
+__eks_openwhisk_zookeeper: "{{ hostvars[__lambdafs_zookeeper_staying | first] }}"
 __eks_openwhisk_wanted: >-
   {{ range(eks_openwhisk_namenodes | int) | map('regex_replace', '^', eks_openwhisk_namenode_prefix) }}
 __eks_openwhisk_names_found: "{{ _eks_openwhisk_registered.deployments | map(attribute='name') }}"
 __eks_openwhisk_surplus: "{{ __eks_openwhisk_names_found | reject('in', __eks_openwhisk_wanted) }}"
-__eks_openwhisk_lacking: "{{ __eks_openwhisk_wanted | reject('in', __eks_openwhisk_names_found) }}"
-__eks_openwhisk_unreached: >-
+__eks_openwhisk_missing: "{{ __eks_openwhisk_wanted | reject('in', __eks_openwhisk_names_found) }}"
+__eks_openwhisk_unresponsive: >-
   {{ _eks_openwhisk_registered.deployments | selectattr('web_status', 'defined') | rejectattr('web_status', 'in', [200, 204])
      | map(attribute='name') }}
 __eks_openwhisk_unbound: >-
@@ -201,7 +226,7 @@ __eks_openwhisk_unbound: >-
 __eks_openwhisk_given_keys: "{{ [eks_openwhisk_auth_system, eks_openwhisk_auth_guest] | select }}"
 __eks_openwhisk_values_with_keys: >-
   {{ [eks_openwhisk_values.whisk, eks_openwhisk_values.db] | select('defined') | selectattr('auth', 'defined') }}
-__eks_openwhisk_left: >-
+__eks_openwhisk_remaining_volumes: >-
   {{ __eks_openwhisk_volumes.resources | default([])
      | selectattr('spec.claimRef.namespace', 'defined')
      | selectattr('spec.claimRef.namespace', 'eq', lambdafs_openwhisk_namespace)

@@ -1,4 +1,4 @@
-"""What the role eks_openwhisk makes of its settings."""
+"""The values that the role eks_openwhisk derives from its settings."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def test_the_chart_takes_every_value_of_the_role() -> None:
         ({"eks_openwhisk_values": {"invoker": {"containerFactory": {"impl": "docker"}}}}, False),
     ],
 )
-def test_it_is_seen_whether_namenodes_get_the_deployments_configuration(given: dict[str, Any], expected: bool) -> None:
+def test_an_override_of_the_pod_template_is_detected(given: dict[str, Any], expected: bool) -> None:
     assert role(**given).value(CONFIGURED) is expected
 
 
@@ -65,10 +65,10 @@ def test_a_requested_wipe_applies_only_to_the_first_revision(external: bool) -> 
     assert found.value("__eks_openwhisk_values")["db"]["wipeAndInit"] is False
 
 
-def test_invokers_are_renewed_before_their_tokens_end() -> None:
+def test_invokers_are_restarted_before_their_tokens_expire() -> None:
     def pod(name: str, days: int) -> dict[str, Any]:
-        made = datetime.now(UTC) - timedelta(days=days)
-        return {"metadata": {"name": name, "creationTimestamp": made.strftime("%Y-%m-%dT%H:%M:%SZ")}}
+        created = datetime.now(UTC) - timedelta(days=days)
+        return {"metadata": {"name": name, "creationTimestamp": created.strftime("%Y-%m-%dT%H:%M:%SZ")}}
 
     pods = {"resources": [pod("b", 61), pod("young", 59), pod("a", 89)]}
     assert role(__eks_openwhisk_pods=pods).value("__eks_openwhisk_old_pods") == ["a", "b"]
@@ -113,3 +113,39 @@ def test_the_images_of_the_runtimes_are_kept_on_the_invoker_nodes() -> None:
     found = role(eks_openwhisk_image_registry="mirror.example").value("__eks_openwhisk_puller")
     containers = yaml.safe_load(json.dumps(found))["spec"]["template"]["spec"]["containers"]
     assert [container["image"] for container in containers] == ["mirror.example/scusemua/java8action:latest"]
+
+
+IMAGE = "scusemua/java8action:latest"
+
+
+@pytest.mark.parametrize(
+    ("given", "resolved", "installed", "expected"),
+    [
+        ({}, "sha256:new", f"{IMAGE}@sha256:old", "sha256:new"),
+        ({}, "", f"{IMAGE}@sha256:old", "sha256:old"),
+        ({}, "", "scusemua/java8action:other@sha256:old", None),
+        ({}, "", IMAGE, None),
+        ({"eks_openwhisk_image_digests": {IMAGE: "sha256:own"}}, "sha256:new", IMAGE, "sha256:own"),
+        ({"eks_openwhisk_image_check": False}, "", f"{IMAGE}@sha256:old", None),
+        ({"eks_openwhisk_image_registry": "mirror.example"}, "", f"mirror.example/{IMAGE}@sha256:old", "sha256:old"),
+    ],
+)
+def test_the_namenode_image_is_pinned_to_its_digest(given, resolved, installed, expected) -> None:
+    findings = [{"image": IMAGE, "digest": resolved}, {"image": "nginx:1.21.1", "digest": "sha256:nginx"}]
+    found = role(
+        __eks_openwhisk_images={"images": findings}, __eks_openwhisk_cluster={"runtime_images": [installed]}, **given
+    )
+    assert found.value("__eks_openwhisk_image_digests") == ({IMAGE: expected} if expected else {})
+    (container,) = found.value("__eks_openwhisk_puller")["spec"]["template"]["spec"]["containers"]
+    assert container["image"].endswith(f"@{expected}" if expected else IMAGE)
+    assert container.get("imagePullPolicy") == ("IfNotPresent" if expected else None)
+
+
+def test_etcd_leases_last_as_long_as_openwhisks_default() -> None:
+    assert role().value("__eks_openwhisk_values.etcd.leaseTimeout") == 10
+
+
+def test_invokers_are_restarted_after_controllers_and_schedulers() -> None:
+    names = ["owdev-controller-0", "owdev-scheduler-0", "owdev-invoker-0"]
+    pods = [{"metadata": {"name": name, "creationTimestamp": "2000-01-01T00:00:00Z"}} for name in reversed(names)]
+    assert role(__eks_openwhisk_pods={"resources": pods}).value("__eks_openwhisk_old_pods") == names

@@ -23,3 +23,18 @@ storageClassName: {{ .Values.k8s.persistence.explicitStorageClass }}
 {{- end }}
 {{- end }}
 {{- end -}}
+
+{{/* Init containers. The lab's kubelet starts the pod when the components in their names are ready */}}
+{{- define "openwhisk.waitFor" -}}
+initContainers:
+{{- range . }}
+  - name: wait-for-{{ . }}
+    image: busybox:latest
+{{- end }}
+{{- end -}}
+
+{{/* As in the real chart, only a release that wipes the database waits for it */}}
+{{- define "openwhisk.waitForStores" -}}
+{{- $etcd := and .Values.scheduler.enabled (not .Values.etcd.external) | ternary "etcd" "" }}
+{{- include "openwhisk.waitFor" (list $etcd (.Values.db.wipeAndInit | ternary "couchdb" "") | compact) }}
+{{- end -}}

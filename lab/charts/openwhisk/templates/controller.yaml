@@ -1,4 +1,4 @@
-# A real process in the lab: nginx, controller and database of OpenWhisk in one
+# A real process in the lab. It also does the work of nginx and the invokers, and stores its data in CouchDB's volume
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -19,15 +19,16 @@ spec:
         name: {{ .Release.Name }}-controller
 {{ include "openwhisk.labels" . | indent 8 }}
     spec:
+{{ include "openwhisk.waitForStores" . | indent 6 }}
       containers:
         - name: controller
           image: "{{ .Values.controller.imageName }}:{{ .Values.controller.imageTag }}"
           args:
-            - --state=/var/lib/openwhisk
+            - --cluster=$(LAMBDAFS_LAB_CLUSTER)
+            - --state=$(LAMBDAFS_LAB_CLUSTER)/couchdb
             - --auth=/etc/whisk-auth
             - --tls-cert=/etc/nginx/certs/tls.crt
             - --tls-key=/etc/nginx/certs/tls.key
-            - --invokers={{ .Values.invoker.containerFactory.kubernetes.replicaCount }}
             - --handler=lab.hadoop.namenode_handler:handle
           ports:
             - name: http
@@ -46,8 +47,6 @@ spec:
               mountPath: /etc/whisk-auth
             - name: nginx-certs
               mountPath: /etc/nginx/certs
-            - name: database-storage
-              mountPath: /var/lib/openwhisk
       volumes:
         - name: whisk-auth
           secret:
@@ -55,10 +54,3 @@ spec:
         - name: nginx-certs
           secret:
             secretName: {{ .Release.Name }}-nginx
-        - name: database-storage
-{{- if .Values.k8s.persistence.enabled }}
-          persistentVolumeClaim:
-            claimName: {{ .Release.Name }}-couchdb-pvc
-{{- else }}
-          emptyDir: {}
-{{- end }}

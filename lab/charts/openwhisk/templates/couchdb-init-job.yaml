@@ -19,6 +19,8 @@ spec:
         - name: init-couchdb
           image: openwhisk/ow-utils:ef725a6
           env:
+            - name: DB_HOST
+              value: {{ .Release.Name }}-couchdb
             - name: API_HOST
               value: {{ .Values.whisk.ingress.apiHostName | quote }}
 {{- end }}

@@ -29,12 +29,15 @@ spec:
                     operator: In
                     values: [{{ .Values.affinity.invokerNodeLabel }}]
       {{- end }}
+{{ include "openwhisk.waitFor" (list "controller") | indent 6 }}
       containers:
         - name: invoker
           image: "{{ .Values.invoker.imageName }}:{{ .Values.invoker.imageTag }}"
           env:
             - name: INVOKER_OPTS
               value: "{{ .Values.invoker.options }}"
+            - name: RUNTIMES_MANIFEST
+              value: {{ .Files.Get .Values.whisk.runtimes | quote }}
             - name: USER_MEMORY
               value: {{ .Values.whisk.containerPool.userMemory | quote }}
 ---
@@ -94,9 +97,40 @@ spec:
         name: {{ .Release.Name }}-nginx
 {{ include "openwhisk.labels" . | indent 8 }}
     spec:
+{{ include "openwhisk.waitFor" (list "controller") | indent 6 }}
       containers:
         - name: nginx
           image: nginx:1.21.1
+{{- if .Values.scheduler.enabled }}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ .Release.Name }}-scheduler
+  labels:
+    name: {{ .Release.Name }}-scheduler
+{{ include "openwhisk.labels" . | indent 4 }}
+spec:
+  serviceName: {{ .Release.Name }}-scheduler
+  podManagementPolicy: Parallel
+  replicas: 1
+  selector:
+    matchLabels:
+      name: {{ .Release.Name }}-scheduler
+  template:
+    metadata:
+      labels:
+        name: {{ .Release.Name }}-scheduler
+{{ include "openwhisk.labels" . | indent 8 }}
+    spec:
+{{ include "openwhisk.waitForStores" . | indent 6 }}
+      containers:
+        - name: scheduler
+          image: openwhisk/scheduler:ef725a6
+          env:
+            - name: CONFIG_whisk_etcd_lease_timeout
+              value: {{ .Values.etcd.leaseTimeout | quote }}
+{{- end }}
 {{- if and .Values.scheduler.enabled (not .Values.etcd.external) }}
 ---
 apiVersion: apps/v1
@@ -121,9 +155,7 @@ spec:
         - name: etcd
           image: "{{ .Values.etcd.imageName }}:{{ .Values.etcd.imageTag }}"
 {{- if .Values.k8s.persistence.enabled }}
-          volumeMounts:
-            - name: etcd-dir
-              mountPath: /etcd
+      # As in the real chart, the container does not mount it
       volumes:
         - name: etcd-dir
           persistentVolumeClaim:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 from pathlib import Path
 from typing import Any
 
@@ -84,16 +83,16 @@ def test_without_configuration_a_namenode_says_so(
     assert "the NameNode has no configuration" in body["EXCEPTIONS"][0]
 
 
-def test_namenodes_are_made_anew_for_another_configuration(tmp_path: Path) -> None:
+def test_a_pod_keeps_its_configuration_and_shares_connections_with_equal_ones(tmp_path: Path) -> None:
     workers = namenode_handler.Workers()
-    write_configuration(tmp_path, database="one")
-    first = workers.current(tmp_path)
-    assert workers.current(tmp_path) is first
-    write_configuration(tmp_path, database="other")
-    second = workers.current(tmp_path)
-    assert second is not first
-    os.utime(tmp_path / "core-site.xml", ns=(1, 1))
-    assert workers.current(tmp_path) is not second
+    old, equal, new = (tmp_path / name for name in ("old", "equal", "new"))
+    for pod, database in ((old, "one"), (equal, "one"), (new, "other")):
+        pod.mkdir()
+        write_configuration(pod, database=database)
+    first = workers.current(old)
+    write_configuration(old, database="other")
+    assert workers.current(old) is workers.current(equal) is first
+    assert workers.current(new) is not first
 
 
 def test_what_cannot_be_reached_is_named(tmp_path: Path) -> None:

@@ -19,7 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.release impo
     remove,
     with_chart,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import contains, merged
 
 FIRST = {"db": {"wipeAndInit": True}}
 VALUES = {"db": {"wipeAndInit": False}, "size": 1}
@@ -41,7 +41,8 @@ class MemoryHelm(Helm):
             "metadata": {"name": "it"},
             "spec": {"class": values.get("storageClass")},
         }
-        return Revision(number, status, dict(values), yaml.safe_dump_all([job, claim]))
+        init = [{"kind": "Job", "metadata": {"name": "init"}, "spec": {}}] if contains(values, FIRST) else []
+        return Revision(number, status, dict(values), yaml.safe_dump_all([job, claim, *init]))
 
     def revision(self, number: int | None = None) -> Revision | None:
         return self.revisions.get(max(self.revisions, default=0) if number is None else number)
@@ -53,6 +54,8 @@ class MemoryHelm(Helm):
         newest = self.revision()
         if newest is not None and newest.pending:
             raise HelmError("another operation (install/upgrade/rollback) is in progress")
+        if newest is not None and newest.status in ("uninstalling", "unknown"):
+            raise HelmError("it has no deployed releases")
         number = max(self.revisions, default=0) + 1
         if dry_run:
             return self._made(number, "pending-upgrade", values)
@@ -121,7 +124,7 @@ def test_changed_values_are_one_more_revision_and_replace_the_job() -> None:
     assert outcome.before != outcome.after
 
 
-def test_check_mode_asks_and_changes_nothing() -> None:
+def test_check_mode_changes_nothing() -> None:
     for helm in (
         MemoryHelm(),
         MemoryHelm(("deployed", {"size": 0})),
@@ -148,14 +151,14 @@ def test_a_claim_that_would_lose_its_data_is_refused_before_anything_changes(che
     assert helm.log == []
 
 
-def test_an_install_that_never_ended_starts_over() -> None:
+def test_an_interrupted_install_starts_over() -> None:
     helm = MemoryHelm(("pending-install", merged(VALUES, FIRST)))
     assert run(helm)[0].action == "start over"
     assert helm.log[0] == "uninstall"
     assert newest(helm).values == VALUES
 
 
-def test_an_upgrade_that_never_ended_is_taken_over_without_repeating_the_first_work() -> None:
+def test_an_interrupted_upgrade_is_taken_over_without_repeating_the_first_work() -> None:
     helm = MemoryHelm(("deployed", merged(VALUES, FIRST)), ("pending-upgrade", VALUES))
     assert run(helm)[0].action == "take over"
     assert helm.log == ["upgrade 2"]
@@ -230,6 +233,66 @@ def test_a_failed_revision_is_upgraded() -> None:
     assert newest(helm).status == "deployed"
 
 
+def with_database(helm: MemoryHelm, initialized: bool, check_mode: bool = False) -> tuple[Outcome, list[str]]:
+    cluster = MemoryCluster(helm)
+    wanted = Wanted(Path("chart"), VALUES, FIRST, has_data=lambda _manifest: True, initialized=initialized)
+    return ensure(helm, cluster, wanted, check_mode), cluster.removed
+
+
+@pytest.mark.parametrize(
+    "revisions",
+    [
+        [],
+        [("deployed", VALUES)],
+        [("failed", merged(VALUES, FIRST))],
+        [("deployed", VALUES), ("pending-upgrade", merged(VALUES, FIRST))],
+    ],
+)
+def test_an_empty_database_is_initialized_by_a_new_job(revisions: list[Any]) -> None:
+    helm = MemoryHelm(*revisions)
+    assert (with_database(helm, False, check_mode=True)[0].action, helm.log) == ("initialize", [])
+    outcome, removed = with_database(helm, False)
+    assert (outcome.action, removed[0]) == ("initialize", "init")
+    assert [helm.revisions[outcome.revision - back].values for back in (1, 0)] == [merged(VALUES, FIRST), VALUES]
+
+
+def test_a_failed_initialization_is_rolled_back() -> None:
+    helm = MemoryHelm(("deployed", VALUES))
+    helm.fails = 1
+    with pytest.raises(ReleaseFailed, match="rolled back to revision 1"):
+        with_database(helm, False)
+
+
+@pytest.mark.parametrize(
+    "status",
+    [
+        "failed",
+        "pending-install",
+        "pending-upgrade",
+        "pending-rollback",
+        "superseded",
+        "uninstalling",
+        "uninstalled",
+        "unknown",
+    ],
+)
+def test_every_status_is_recovered_from_without_losing_data(status: str) -> None:
+    helm = MemoryHelm((status, merged(VALUES, FIRST)))
+    assert (with_database(helm, True, check_mode=True)[0].changed, helm.log) == (True, [])
+    with_database(helm, True)
+    assert [entry.split()[0] for entry in helm.log] == ["upgrade"]
+    assert (newest(helm).status, newest(helm).values) == ("deployed", VALUES)
+
+
+def test_an_uninstall_that_left_nothing_is_followed_by_an_install() -> None:
+    helm = MemoryHelm(("superseded", VALUES), ("uninstalling", VALUES))
+    awaited: list[str] = []
+    manifest = newest(helm).manifest
+    wanted = Wanted(Path("chart"), VALUES, FIRST, has_data=lambda _: False, wait_for_deletions=awaited.append)
+    assert (ensure(helm, MemoryCluster(helm), wanted, False).action, awaited) == ("install", [manifest])
+    assert helm.revisions[1].values == merged(VALUES, FIRST)
+
+
 def test_a_release_is_removed_once() -> None:
     helm = MemoryHelm(("deployed", VALUES))
     assert remove(helm, check_mode=True).changed
@@ -260,7 +323,7 @@ def client(*answers: tuple[int, str, str]) -> tuple[Helm, Recorder]:
     return Helm(recorder, Target("owdev", "openwhisk", 60)), recorder
 
 
-def test_helm_tells_a_release_and_that_there_is_none() -> None:
+def test_helm_reports_a_release_or_none() -> None:
     helm, _ = client((0, STATUS, ""), (1, "", "Error: release: not found\n"))
     assert helm.revision() == Revision(3, "deployed", {"a": 1}, "kind: Job")
     assert helm.revision() is None

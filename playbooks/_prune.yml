@@ -1,0 +1,15 @@
+---
+# Must precede the removal of the znodes and tables that these NameNodes use
+- name: Stop the NameNodes of surplus deployments
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tags: [namenodes]
+  tasks:
+    - name: Stop the NameNodes if deployments are pruned
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.eks_openwhisk
+        tasks_from: stop_namenodes.yml
+        apply:
+          tags: [namenodes]
+      when: lambdafs_namenode_prune | default(false) | bool

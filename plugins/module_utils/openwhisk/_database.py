@@ -1,0 +1,50 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Finds out what OpenWhisk's CouchDB holds, because the chart's Job that initializes it also wipes it."""
+
+from __future__ import annotations
+
+import base64
+from collections.abc import Callable, Iterable, Sequence
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import (
+    KubernetesError,
+    Object,
+    Release,
+    is_ready,
+)
+
+INITIALIZED, EMPTY, UNKNOWN = "initialized", "empty", "unknown"
+_MARKER = "ow_kube_couchdb_initialized_marker"
+_ACTIONS = "whisks"
+# Documents that OpenWhisk writes by itself
+_GENERATED = ("_design/", "whisk.system/invokerHealthTestAction")
+
+
+def state_of(databases: Sequence[str], documents: Callable[[str], Iterable[str]]) -> str:
+    """EMPTY if the Job has not finished and no user has stored an entity, otherwise INITIALIZED.
+
+    Args:
+        databases: the names of all databases. The Job creates its marker last.
+        documents: returns the IDs of a database's documents.
+    """
+    stored = (name for database in databases if database.endswith(_ACTIONS) for name in documents(database))
+    return INITIALIZED if _MARKER in databases or any(not name.startswith(_GENERATED) for name in stored) else EMPTY
+
+
+def read_state(release: Release, pods: Sequence[Object]) -> tuple[str, str]:
+    """The state of the database in CouchDB's pods, and the reason if it is UNKNOWN."""
+    secret = release.get(f"secrets/{release.name}-db.auth")
+    if secret is None or len(pods) != 1 or not is_ready(pods[0]):
+        return UNKNOWN, "it has no ready pod or no credentials"
+    name, password = (base64.b64decode(secret["data"][key]).decode() for key in ("db_username", "db_password"))
+    try:
+        # The API server's proxy removes the Authorization header, but passes cookies on
+        _session, cookie = release.proxy(pods[0], "_session", {"name": name, "password": password})
+
+        def documents(database: str) -> list[str]:
+            return [row["id"] for row in release.proxy(pods[0], f"{database}/_all_docs", cookie=cookie)[0]["rows"]]
+
+        return state_of(release.proxy(pods[0], "_all_dbs", cookie=cookie)[0], documents), ""
+    except KubernetesError as error:
+        return UNKNOWN, str(error)

@@ -1,0 +1,31 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Pins the images of the NameNodes' runtimes, so that nodes can cache them and a moved tag is a change."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source, runtime_image
+
+
+def image_digests(
+    runtimes: Mapping[str, Sequence[Mapping[str, Any]]],
+    registry: str,
+    findings: Sequence[Mapping[str, str]],
+    installed: Sequence[str],
+) -> dict[str, str]:
+    """The digest of each runtime's image by its name. If the registry did not report one, the installed one is kept.
+
+    Args:
+        runtimes: families of runtimes, as in OpenWhisk's manifest.
+        registry: the registry that replaces each image's own, or empty.
+        findings: as `openwhisk_images_info` returns them.
+        installed: the images of the installed release's runtimes.
+    """
+    known = dict(image.split("@") for image in installed if "@" in image)
+    known |= {finding["image"]: finding["digest"] for finding in findings if finding["digest"]}
+    images = [runtime_image(entry) for entries in runtimes.values() for entry in entries]
+    pulled = {image: ":".join(Source(registry).named(*image.rsplit(":", 1))) for image in images if "@" not in image}
+    return {image: known[name] for image, name in pulled.items() if name in known}

@@ -1,0 +1,65 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Reads everything that decides which tasks an installation of OpenWhisk needs."""
+
+from __future__ import annotations
+
+import hashlib
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import runtime_images
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import COUCHDB, INVOKER
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._database import read_state
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import (
+    KubernetesError,
+    Object,
+    Release,
+    name_of,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._recovery import (
+    needs_recovery,
+    read_components,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import CONFIGURATION
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+
+
+def inspect(release: Release, node_group: str, timeout: float) -> dict[str, Any]:
+    """The result of the module `_openwhisk_info`.
+
+    Raises:
+        KubernetesError: a request failed, or the namespace is still terminating after the timeout.
+    """
+    has_namespace = _has_namespace(release, timeout)
+    components = read_components(release)
+    tls = (release.get(f"secrets/{release.name}-nginx") or {}).get("data", {})
+    service = release.get(f"services/{release.name}-nginx")
+    unlabeled = release.select("/api/v1/nodes", f"!openwhisk-role,eks.amazonaws.com/nodegroup={node_group}")
+    return {
+        "has_namespace": has_namespace,
+        "has_configuration": release.get(f"secrets/{release.name}-{CONFIGURATION}") is not None,
+        "tls_sha256": hashlib.sha256((tls.get("tls.crt", "") + tls.get("tls.key", "")).encode()).hexdigest(),
+        "services": [service] if service else [],
+        "unlabeled_nodes": [name_of(node) for node in unlabeled],
+        "runtime_images": runtime_images(components.workloads.get(INVOKER, {})),
+        "invokers_created": [pod["metadata"]["creationTimestamp"] for pod in components.of(INVOKER)],
+        "database": read_state(release, components.of(COUCHDB))[0],
+        "needs_recovery": needs_recovery(release, components),
+    }
+
+
+def _has_namespace(release: Release, timeout: float) -> bool:
+    """Whether the namespace exists. Waits for a terminating one, which rejects new objects, to be deleted."""
+    found = poll(lambda: release.get(f"/api/v1/namespaces/{release.namespace}"), _is_settled, timeout, 2)
+    if found is not None and not _is_settled(found):
+        conditions = found["status"].get("conditions") or []
+        reasons = ", ".join(entry["message"] for entry in conditions if entry["status"] == "True")
+        raise KubernetesError(
+            f"namespace {release.namespace} is still terminating after {timeout:g} s ({reasons or 'no reason given'}), "
+            "expected it to be deleted before it is created again; resolve what blocks the deletion and run again"
+        )
+    return found is not None
+
+
+def _is_settled(namespace: Object | None) -> bool:
+    return namespace is None or namespace["status"]["phase"] != "Terminating"

@@ -1,0 +1,114 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Requests to the Kubernetes API about an OpenWhisk release, without the cost of API discovery."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any
+
+Object = Mapping[str, Any]
+
+_REQUEST_SECONDS = 30
+_PROXY_SECONDS = 5
+_NOT_FOUND = 404
+
+
+class KubernetesError(Exception):
+    """A request failed, or an object did not reach its state in time. The message is one line."""
+
+    def __init__(self, message: str, status: int = 0) -> None:
+        super().__init__(message)
+        self.status = status
+
+
+class Release:
+    """The namespace of a release."""
+
+    def __init__(self, kubeconfig: str, namespace: str, name: str) -> None:
+        from kubernetes import config
+        from kubernetes.dynamic import DynamicClient
+
+        connect: Any = config.new_client_from_config
+        client: Any = DynamicClient
+        self._client = client(connect(kubeconfig, persist_config=False), discoverer=lambda *_: None)
+        self.namespace = namespace
+        self.name = name
+
+    def get(self, path: str) -> Object | None:
+        """The object at a path of the API, or None. A relative path is one of the namespace's core objects."""
+        try:
+            found: Object = self._request("GET", path)[0]
+        except KubernetesError as error:
+            if error.status != _NOT_FOUND:
+                raise
+            return None
+        return found
+
+    def select(self, path: str, selector: str) -> list[Object]:
+        """The objects of a collection that match a label selector."""
+        found: list[Object] = self._request("GET", path, label_selector=selector)[0]["items"]
+        return found
+
+    def delete_pod(self, pod: Object) -> None:
+        """Delete a pod if it still exists, without waiting."""
+        try:
+            self._request("DELETE", f"pods/{name_of(pod)}")
+        except KubernetesError as error:
+            if error.status != _NOT_FOUND:
+                raise
+
+    def proxy(self, pod: Object, path: str, body: Object | None = None, cookie: str = "") -> tuple[Any, str]:
+        """Send a GET, or a POST with a body, to a pod's first port. Return the JSON response and its cookie."""
+        port = pod["spec"]["containers"][0]["ports"][0]["containerPort"]
+        found, headers = self._request(
+            "GET" if body is None else "POST",
+            f"pods/{name_of(pod)}:{port}/proxy/{path}",
+            body=body,
+            header_params={"Cookie": cookie} if cookie else {},
+            _request_timeout=_PROXY_SECONDS,
+        )
+        return found, (headers.get("Set-Cookie") or "").partition(";")[0]
+
+    def _request(self, method: str, path: str, **options: Any) -> tuple[Any, Mapping[str, str]]:
+        from kubernetes.client import ApiException
+        from urllib3.exceptions import HTTPError
+
+        path = path if path.startswith("/") else f"/api/v1/namespaces/{self.namespace}/{path}"
+        options.setdefault("_request_timeout", _REQUEST_SECONDS)
+        try:
+            response = self._client.request(method, path, serialize=False, **options)
+            return json.loads(response.data), response.headers
+        except ApiException as error:
+            raise KubernetesError(f"{method} {path}: HTTP {error.status} {error.reason}", error.status or 0) from error
+        except (HTTPError, ValueError) as error:
+            raise KubernetesError(f"{method} {path}: {error}") from error
+
+
+def name_of(item: Object) -> str:
+    """The name of an object."""
+    return str(item["metadata"]["name"])
+
+
+def created(item: Object) -> float:
+    """When an object was created, in whole seconds since 1970."""
+    return _seconds(item["metadata"]["creationTimestamp"])
+
+
+def started(pod: Object) -> float | None:
+    """When the pod's container last started, or None if it is not running or the pod is terminating."""
+    statuses = pod.get("status", {}).get("containerStatuses") or [{}]
+    running = statuses[0].get("state", {}).get("running")
+    return _seconds(running["startedAt"]) if running and not pod["metadata"].get("deletionTimestamp") else None
+
+
+def is_ready(pod: Object) -> bool:
+    """Whether a pod is ready and not terminating."""
+    conditions = {entry["type"]: entry["status"] for entry in pod.get("status", {}).get("conditions") or []}
+    return conditions.get("Ready") == "True" and started(pod) is not None
+
+
+def _seconds(timestamp: str) -> float:
+    return datetime.strptime(timestamp, "%Y-%m-%dT%H:%M:%S%z").timestamp()

@@ -1,0 +1,92 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Stops outdated NameNodes. OpenWhisk keeps the containers of an updated or deleted action until they are idle."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import (
+    KubernetesError,
+    Object,
+    Release,
+    created,
+    name_of,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+
+# The invoker cuts a pod's name at 63 characters, and then removes trailing hyphens
+_TRUNCATED = 62
+
+
+@dataclass(frozen=True)
+class Cutoffs:
+    """Which NameNodes are outdated.
+
+    Attributes:
+        prefix: name of the actions without the deployment number.
+        count: number of deployments. NameNodes of higher ones are outdated.
+        updated: when each deployment's action was updated, in seconds since 1970. Older NameNodes are outdated.
+    """
+
+    prefix: str
+    count: int
+    updated: Mapping[int, float]
+
+    def is_outdated(self, pod: Object) -> bool:
+        """Whether an action's pod is an outdated NameNode. With the scheduler, only its name shows the action."""
+        if len(name_of(pod)) >= _TRUNCATED:
+            return created(pod) < max(self.updated.values(), default=0)
+        action = re.sub(r"\W", "", self.prefix).replace("_", "-").lower()
+        found = re.search(rf"-whisksystem-{action}(0|[1-9][0-9]*)$", name_of(pod))
+        return found is not None and (int(found[1]) >= self.count or created(pod) < self.updated.get(int(found[1]), 0))
+
+
+def cutoffs_of(prefix: str, count: int, deployments: Sequence[Object], invokers: Sequence[Object]) -> Cutoffs:
+    """The cutoffs for registered deployments. A NameNode also ends with its invoker, as after a change of the image.
+
+    Args:
+        deployments: as `whisk_deployments` returns them.
+        invokers: the invokers' pods.
+    """
+    oldest = min(map(created, invokers), default=0)
+    updated = {int(one["name"].removeprefix(prefix)): max(one["updated"] / 1000, oldest) for one in deployments}
+    return Cutoffs(prefix, count, updated)
+
+
+def stop_outdated(
+    release: Release, prefix: str, count: int, deployments: Sequence[Object], timeout: float, check_mode: bool
+) -> tuple[list[str], list[float]]:
+    """Delete the pods of outdated NameNodes, and wait until they are gone.
+
+    Returns:
+        The names of the pods, and the time before which no live NameNode has started: one for each deployment, and a
+        last one for all surplus deployments.
+
+    Raises:
+        KubernetesError: a request failed, or a pod was not deleted in time.
+    """
+    cutoffs = cutoffs_of(prefix, count, deployments, release.select("pods", f"name={release.name}-invoker"))
+
+    def action_pods() -> list[Object]:
+        return release.select("pods", f"user-action-pod=true,release={release.name}")
+
+    now = time.time()
+    outdated = {pod["metadata"]["uid"]: pod for pod in action_pods() if cutoffs.is_outdated(pod)}
+    if outdated and not check_mode:
+        for pod in outdated.values():
+            release.delete_pod(pod)
+        left = poll(
+            lambda: [name_of(pod) for pod in action_pods() if pod["metadata"]["uid"] in outdated],
+            lambda names: not names,
+            timeout,
+        )
+        if left:
+            raise KubernetesError(
+                f"{', '.join(left)} still existed {timeout:g} s after deletion, expected outdated NameNodes to stop; "
+                "check their nodes with kubectl get nodes, and run again"
+            )
+    return sorted(map(name_of, outdated.values())), [*(cutoffs.updated.get(number, 0) for number in range(count)), now]

@@ -1,0 +1,31 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The common frame of the private modules that work on the Kubernetes objects of an OpenWhisk release."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule, missing_required_lib
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import KubernetesError, Release
+
+RELEASE_OPTIONS: dict[str, dict[str, Any]] = {
+    "kubeconfig": {"type": "path", "required": True},
+    "namespace": {"type": "str", "required": True},
+    "release": {"type": "str", "required": True},
+    "timeout": {"type": "float", "required": True},
+}
+
+
+def run_on_release(module: AnsibleModule, work: Callable[[Release], Mapping[str, Any]]) -> None:
+    """Connect to the cluster, and end the module with the result of the work or with its error."""
+    try:
+        import kubernetes  # noqa: F401
+    except ImportError:
+        module.fail_json(msg=missing_required_lib("kubernetes"))
+    try:
+        result = work(Release(module.params["kubeconfig"], module.params["namespace"], module.params["release"]))
+    except KubernetesError as error:
+        module.fail_json(msg=str(error))
+    module.exit_json(**result)

@@ -1,0 +1,65 @@
+---
+- name: Report Kubernetes objects that drifted from the Helm release
+  ansible.builtin.debug:
+    msg: "{{ _eks_openwhisk_release.drift }}"
+  when: _eks_openwhisk_release.drift | default([]) | length > 0
+
+- name: Restart the pods that do not recover by themselves
+  ansible.builtin.include_tasks:
+    file: recover.yml
+    apply: &tags
+      tags: [openwhisk, install]
+  vars:
+    __eks_openwhisk_was_initialized: "{{ _eks_openwhisk_release.action | default('') == 'initialize' }}"
+  when: _eks_openwhisk_release is changed or __eks_openwhisk_cluster.needs_recovery
+
+# CouchDB could not be queried before the upgrade, for example because its claim was deleted
+- name: Initialize OpenWhisk's empty database
+  ansible.builtin.include_tasks:
+    file: "{{ __eks_openwhisk_step }}"
+    apply: *tags
+  loop: "{{ ['helm.yml', 'recover.yml'] if __eks_openwhisk_found_empty and not ansible_check_mode else [] }}"
+  loop_control:
+    loop_var: __eks_openwhisk_step
+  vars:
+    __eks_openwhisk_database: empty
+    __eks_openwhisk_must_recreate: false
+    __eks_openwhisk_was_initialized: true
+
+- name: Check that OpenWhisk's database is initialized
+  ansible.builtin.assert:
+    that: not __eks_openwhisk_found_empty
+    fail_msg: >-
+      OpenWhisk's CouchDB is empty, expected the chart's Job {{ lambdafs_openwhisk_release }}-init-couchdb to initialize it;
+      check that the chart supports the value db.wipeAndInit
+    quiet: true
+  when: not ansible_check_mode
+
+# nginx reads its certificate only at startup. If the load balancer has one from IAM, clients never see nginx's
+- name: Restart nginx if its certificate changed
+  kubernetes.core.k8s:
+    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    state: patched
+    api_version: apps/v1
+    kind: Deployment
+    namespace: "{{ lambdafs_openwhisk_namespace }}"
+    name: "{{ __eks_openwhisk_service }}"
+    definition:
+      spec:
+        template:
+          metadata:
+            annotations:
+              lambdafs.cluster/certificate: >-
+                {{ lookup('ansible.builtin.file', __eks_openwhisk_certificate_path, rstrip=false) | hash('sha256') }}
+    wait: true
+    wait_timeout: "{{ eks_openwhisk_timeout }}"
+  when:
+    - __eks_openwhisk_certificate_path is file
+    - __eks_openwhisk_iam is skipped
+    - not (ansible_check_mode and _eks_openwhisk_release is changed)
+
+- name: Restart invokers before their tokens expire
+  ansible.builtin.include_tasks:
+    file: renew.yml
+    apply: *tags
+  when: __eks_openwhisk_has_old_invokers

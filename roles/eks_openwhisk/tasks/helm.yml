@@ -1,0 +1,30 @@
+---
+- name: Install or upgrade the OpenWhisk Helm release
+  lambdafs.cluster.helm_release:
+    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    release: "{{ lambdafs_openwhisk_release }}"
+    namespace: "{{ lambdafs_openwhisk_namespace }}"
+    chart: "{{ __eks_openwhisk_chart_path }}"
+    repository: "{{ eks_openwhisk_chart_repository }}"
+    version: "{{ eks_openwhisk_chart_version }}"
+    checksum: "{{ eks_openwhisk_chart_checksum }}"
+    origin: "{{ _eks_openwhisk_git.after | default('') }}"
+    json_files: "{{ __eks_openwhisk_json_files }}"
+    objects: "{{ [__eks_openwhisk_puller] if eks_openwhisk_image_pull_ahead | bool else [] }}"
+    # The chart has no switch for this Job, which needs GitHub and npm. Only the event providers need what it installs
+    skip_templates: >-
+      {{ [] if eks_openwhisk_event_providers | bool else ['install-packages-job.yaml', 'install-packages-cm.yaml'] }}
+    recreate_services: "{{ [__eks_openwhisk_service] if __eks_openwhisk_must_recreate else [] }}"
+    image_registry: "{{ eks_openwhisk_image_registry }}"
+    image_digests: "{{ __eks_openwhisk_image_digests }}"
+    values: "{{ __eks_openwhisk_values }}"
+    secret_values: "{{ __eks_openwhisk_secret_values }}"
+    first_values: "{{ __eks_openwhisk_first_values }}"
+    initialized: "{{ omit if __eks_openwhisk_database == 'unknown' else __eks_openwhisk_database == 'initialized' }}"
+    timeout: "{{ eks_openwhisk_timeout }}"
+  register: _eks_openwhisk_release
+  check_mode: "{{ ansible_check_mode or __eks_openwhisk_preview }}"
+  changed_when: _eks_openwhisk_release is changed and not __eks_openwhisk_preview
+  when:
+    - __eks_openwhisk_has_cluster
+    - not (ansible_check_mode and _eks_openwhisk_git is changed)
