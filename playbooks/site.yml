@@ -30,6 +30,9 @@
 - name: Resize VMs and file systems
   ansible.builtin.import_playbook: _resize.yml
 
+- name: Stop the NameNodes of surplus deployments
+  ansible.builtin.import_playbook: _prune.yml
+
 - name: Configure ZooKeeper and NDB
   ansible.builtin.import_playbook: configure.yml
 

@@ -32,6 +32,7 @@ class Invocation:
         parameters: its bound parameters, overridden by those of the request.
         activation_id: 32 hexadecimal digits.
         code: file with its code's text (base64 for a jar), named by the text's hash.
+        revision: when the action was last updated, in milliseconds since 1970.
     """
 
     namespace: str
@@ -44,6 +45,7 @@ class Invocation:
     parameters: Mapping[str, Any]
     activation_id: str
     code: Path
+    revision: int = 0
 
 
 # The result is validated, since any function can be a handler

@@ -12,7 +12,7 @@ description:
   - Creates, updates and deletes the OpenWhisk actions that serve as NameNode deployments, through the REST API.
   - The module plans its changes from one listing of all actions. Annotations on each deployment store hashes of its
     code and of the settings that the listing omits, so an unchanged deployment is not touched. This matters because
-    every PUT of an action stops its warm containers, and therefore all of its NameNodes.
+    every PUT of an action makes later invocations start new NameNodes. It does not stop the running ones.
   - The jar is uploaded only to deployments that have a different jar, kind or main class.
   - Requests run in parallel and share one copy of the jar in memory.
   - After a concurrent modification or a lost response, the module reads the deployment again and recomputes the change,

@@ -19,7 +19,6 @@ MAY_BE_OVERWRITTEN = {
     "_driver_vm_jar": "its readers are skipped with it",
     "__driver_vm_inspected": "`skipped` means that the files were not compared, so they are written",
     "__eks_openwhisk_api": "skipped only if the earlier result is no response either",
-    "__eks_openwhisk_configured": "skipped only without a cluster, or if the Secret's version is already known",
     "__eks_openwhisk_iam": "registered earlier only if the certificate is due, and then this is not skipped",
     "_file_system_kept": "skipped only if the API does not respond, and then nothing is registered with it",
     "__file_system_namespace": "read only by the tasks that follow the same import",
