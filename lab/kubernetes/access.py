@@ -19,7 +19,7 @@ class Access:
         self._api = api
 
     def round(self) -> None:
-        """Look once, and do what is to do."""
+        """Reconcile once."""
         wanted = namespaced(self._cluster)
         if not wanted:
             return

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from lab.files import exclusive
 from lab.kubernetes import pki
-from lab.kubernetes.api import Api, Thing, path_of
+from lab.kubernetes.api import Api, Object, path_of
 from lab.openwhisk.release import ACTION_PODS, Invoker
 
 OPTIONS = "INVOKER_OPTS"
@@ -29,7 +29,7 @@ class TemplateError(Exception):
     """The invoker cannot make pods of its template."""
 
 
-def template(container: Thing) -> Thing:
+def template(container: Object) -> Object:
     """The pod template in a container's options, empty where there is none.
 
     Raises:
@@ -48,7 +48,7 @@ def template(container: Thing) -> Thing:
     return found
 
 
-def volumes(pod: Thing) -> list[Thing]:
+def volumes(pod: Object) -> list[Object]:
     """The volumes of a pod and of the actions that run in it.
 
     Raises:
@@ -60,7 +60,7 @@ def volumes(pod: Thing) -> list[Thing]:
     return found
 
 
-def variables(container: Thing, placed: dict[str, Path]) -> dict[str, str]:
+def variables(container: Object, placed: dict[str, Path]) -> dict[str, str]:
     """Where the NameNodes of a container find their configuration.
 
     It is there only if the template puts every file of it where the image reads it.
@@ -81,7 +81,7 @@ def variables(container: Thing, placed: dict[str, Path]) -> dict[str, str]:
     return {NAMENODE_DIRECTORY: str(placed[found.pop()])} if is_complete and len(found) == 1 else {}
 
 
-def action_pod(invoker: Invoker, container: Thing, action: str, revision: int, image: str) -> Thing:
+def action_pod(invoker: Invoker, container: Object, action: str, revision: int, image: str) -> Object:
     """The pod of a revision of an action, named and labelled as by the real invoker.
 
     Args:

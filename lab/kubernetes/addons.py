@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import threading
 
-from lab.kubernetes.api import Api, Thing, path_of
+from lab.kubernetes.api import Api, Object, path_of
 from lab.kubernetes.timing import CHANGE_SECONDS
 from lab.kubernetes.volumes import ACCOUNT, ROLE_ANNOTATION
 from lab.moto_fixes import eks_store
@@ -41,7 +41,7 @@ class Addons:
         self._lock = lock
 
     def round(self) -> None:
-        """Look once, and do what is to do."""
+        """Reconcile once."""
         for addon in list(self._cluster.addons.values()):
             match addon.shown["status"]:
                 case "CREATING" | "UPDATING":
@@ -100,7 +100,7 @@ class Addons:
                 self._cluster.addons.pop(addon.name, None)
 
 
-def accounts_of(addon: Addon) -> list[Thing]:
+def accounts_of(addon: Addon) -> list[Object]:
     """The service accounts of an add-on, annotated with its role."""
     names = list(CATALOGUE[addon.name]["accounts"])
     role = addon.shown["serviceAccountRoleArn"]
@@ -118,16 +118,16 @@ def accounts_of(addon: Addon) -> list[Thing]:
     ]
 
 
-def workload(addon: Addon, kind: str, name: str, replicas: int) -> Thing:
+def workload(addon: Addon, kind: str, name: str, replicas: int) -> Object:
     """The DaemonSet or Deployment of an add-on."""
     labels = {"app.kubernetes.io/name": addon.name, "k8s-app": name}
     account = ACCOUNT if name == "ebs-csi-controller" else next(iter(CATALOGUE[addon.name]["accounts"]), "default")
-    pod: Thing = {
+    pod: Object = {
         "serviceAccountName": account if name != "ebs-csi-node" else "default",
         "containers": [{"name": name, "image": f"eks/{name}:{addon.shown['addonVersion']}"}],
         "priorityClassName": "system-cluster-critical",
     }
-    spec: Thing = {
+    spec: Object = {
         "selector": {"matchLabels": labels},
         "template": {"metadata": {"labels": labels}, "spec": pod},
     }

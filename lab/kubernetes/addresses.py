@@ -1,6 +1,6 @@
-"""Addresses of a lab that this machine itself answers at: those of control planes and load balancers.
+"""Addresses of a lab that this machine itself responds at: those of control planes and load balancers.
 
-They lie in the lab's subnet, as network interfaces of the cloud's network, and hang on the loopback device: so they are
+They are in the lab's subnet, as network interfaces of the cloud's network, and hang on the loopback device: so they are
 reached from the machine at all times, and from the VMs through the lab's bridge. A label tells whose they are.
 """
 
@@ -21,7 +21,7 @@ def label(lab: str) -> str:
 
 
 def held(lab: str) -> list[str]:
-    """The lab's addresses that the machine answers at."""
+    """The lab's addresses that the machine responds at."""
     shown = json.loads(
         commands.output("ip", "-json", "-4", "address", "show", "dev", _DEVICE, "label", label(lab)) or "[]"
     )
@@ -29,12 +29,12 @@ def held(lab: str) -> list[str]:
 
 
 def hold(lab: str, address: str) -> None:
-    """Answer at an address from now on."""
+    """Respond at an address from now on."""
     if address not in held(lab):
         commands.output("ip", "address", "add", f"{address}/32", "dev", _DEVICE, "label", label(lab))
 
 
 def release(lab: str, *addresses: str) -> None:
-    """Answer at these addresses no more, as far as they are held."""
+    """Respond at these addresses no more, as far as they are held."""
     for address in set(addresses) & set(held(lab)):
         commands.output("ip", "address", "del", f"{address}/32", "dev", _DEVICE)

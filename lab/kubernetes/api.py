@@ -13,15 +13,15 @@ from lab.kubernetes.pki import Files
 TIMEOUT_SECONDS = 10.0
 MERGE = "application/merge-patch+json"
 
-Thing = dict[str, Any]
+Object = dict[str, Any]
 """A Kubernetes object, or another JSON document of the API."""
 
 
 class ApiError(Exception):
-    """An answer other than success.
+    """A response other than success.
 
     Attributes:
-        code: HTTP status code; 0 where nothing answered.
+        code: HTTP status code; 0 where nothing responded.
     """
 
     def __init__(self, code: int, message: str) -> None:
@@ -53,10 +53,10 @@ class Api:
         found: requests.Session = self._local.session
         return found
 
-    def request(self, method: str, path: str, body: Thing | None = None, kind: str = "application/json") -> Thing:
-        """One request; an answer of 4xx or 5xx, or none, is an ApiError."""
+    def request(self, method: str, path: str, body: Object | None = None, kind: str = "application/json") -> Object:
+        """One request; a response of 4xx or 5xx, or none, is an ApiError."""
         try:
-            answer = self._session().request(
+            response = self._session().request(
                 method,
                 f"{self._endpoint}{path}",
                 data=None if body is None else json.dumps(body),
@@ -65,17 +65,17 @@ class Api:
             )
         except requests.RequestException as error:
             raise ApiError(0, str(error)) from error
-        if answer.status_code >= 400:
-            raise ApiError(answer.status_code, f"{method} {path}: {_message(answer)}")
-        found: Thing = answer.json()
+        if response.status_code >= 400:
+            raise ApiError(response.status_code, f"{method} {path}: {_message(response)}")
+        found: Object = response.json()
         return found
 
-    def list_all(self, path: str) -> list[Thing]:
+    def list_all(self, path: str) -> list[Object]:
         """The objects of a collection."""
-        items: list[Thing] = self.request("GET", path).get("items") or []
+        items: list[Object] = self.request("GET", path).get("items") or []
         return items
 
-    def get(self, path: str) -> Thing | None:
+    def get(self, path: str) -> Object | None:
         """One object, or None where there is none."""
         try:
             return self.request("GET", path)
@@ -84,8 +84,8 @@ class Api:
                 return None
             raise
 
-    def create(self, collection: str, body: Thing) -> bool:
-        """Make an object; False where it is there already."""
+    def create(self, collection: str, body: Object) -> bool:
+        """Create an object; False where it is there already."""
         try:
             self.request("POST", collection, body)
         except ApiError as error:
@@ -94,7 +94,7 @@ class Api:
             raise
         return True
 
-    def patch(self, path: str, body: Thing, kind: str = MERGE) -> bool:
+    def patch(self, path: str, body: Object, kind: str = MERGE) -> bool:
         """Change an object; False where it is gone or has changed meanwhile."""
         try:
             self.request("PATCH", path, body, kind)
@@ -116,7 +116,7 @@ class Api:
         return True
 
     def revision(self) -> str:
-        """The number of the latest change in the cluster, or an empty text where nothing answers."""
+        """The number of the latest change in the cluster, or an empty string where nothing responds."""
         try:
             return str(self.request("GET", "/api/v1/namespaces?limit=1")["metadata"]["resourceVersion"])
         except ApiError:
@@ -130,7 +130,7 @@ class Api:
             return False
 
     def is_populated(self) -> bool:
-        """Whether the controllers have begun: the default namespace has its service account."""
+        """Whether the controllers have started: the default namespace has its service account."""
         try:
             return self.get("/api/v1/namespaces/default/serviceaccounts/default") is not None
         except ApiError:
@@ -149,8 +149,8 @@ def path_of(collection: str, namespace: str = "", name: str = "") -> str:
     return f"/{group}/{inside}{resource}{end}"
 
 
-def _message(answer: requests.Response) -> str:
+def _message(response: requests.Response) -> str:
     try:
-        return str(answer.json().get("message") or answer.text)
+        return str(response.json().get("message") or response.text)
     except ValueError:
-        return answer.text
+        return response.text

@@ -27,7 +27,7 @@ class User:
 
 
 def reviewed(cluster: Cluster, api: Api, review: dict[str, Any]) -> dict[str, Any]:
-    """The answer to a TokenReview."""
+    """The response to a TokenReview."""
     status: dict[str, Any]
     try:
         token = tokens.read(review["spec"]["token"], now())

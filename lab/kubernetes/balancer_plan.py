@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from lab.kubernetes.api import Thing
+from lab.kubernetes.api import Object
 
 PREFIX = "service.beta.kubernetes.io/aws-load-balancer-"
 _SOURCE_RANGES = "service.beta.kubernetes.io/load-balancer-source-ranges"
@@ -22,7 +22,7 @@ class Port:
     Attributes:
         name: the service port's name.
         node_port: the port of the nodes to which AWS would send.
-        certificate: ARN of the certificate with which the listener speaks TLS, or an empty text.
+        certificate: ARN of the certificate with which the listener speaks TLS, or an empty string.
         is_backend_tls: whether the pods are spoken to by TLS again.
     """
 
@@ -34,22 +34,22 @@ class Port:
     is_backend_tls: bool
 
 
-def annotation(service: Thing, name: str, default: str = "") -> str:
+def annotation(service: Object, name: str, default: str = "") -> str:
     """The value of one of the provider's annotations."""
     return str((service["metadata"].get("annotations") or {}).get(f"{PREFIX}{name}", default))
 
 
-def name_of(service: Thing) -> str:
+def name_of(service: Object) -> str:
     """The name of the service's load balancer."""
     return f"a{service['metadata']['uid'].replace('-', '')}"[:NAME_LENGTH]
 
 
-def is_internal(service: Thing) -> bool:
+def is_internal(service: Object) -> bool:
     """Whether the load balancer has no public address."""
     return annotation(service, "internal") not in ("", "false")
 
 
-def ports_of(service: Thing) -> list[Port]:
+def ports_of(service: Object) -> list[Port]:
     """The listeners."""
     certificate = annotation(service, "ssl-cert")
     backend = annotation(service, "backend-protocol", "tcp")
@@ -70,7 +70,7 @@ def ports_of(service: Thing) -> list[Port]:
     return found
 
 
-def sources_of(service: Thing) -> list[str]:
+def sources_of(service: Object) -> list[str]:
     """The address ranges from which the load balancer may be reached."""
     annotated = (service["metadata"].get("annotations") or {}).get(_SOURCE_RANGES, "").strip() or "0.0.0.0/0"
     ranges: list[str] = service["spec"].get("loadBalancerSourceRanges") or [
@@ -79,7 +79,7 @@ def sources_of(service: Thing) -> list[str]:
     return ranges
 
 
-def tags_of(service: Thing, cluster_tag: str, owned: str) -> dict[str, str]:
+def tags_of(service: Object, cluster_tag: str, owned: str) -> dict[str, str]:
     """The tags of the load balancer."""
     metadata = service["metadata"]
     extra = dict(
@@ -92,7 +92,7 @@ def tags_of(service: Thing, cluster_tag: str, owned: str) -> dict[str, str]:
     }
 
 
-def targets_of(endpoints: Thing | None, port_name: str) -> list[list[str | int]]:
+def targets_of(endpoints: Object | None, port_name: str) -> list[list[str | int]]:
     """Address and port of every ready pod behind a port of the service."""
     found: list[list[str | int]] = []
     for subset in (endpoints or {}).get("subsets") or []:

@@ -19,9 +19,9 @@ from lab.errors import LabError
 from lab.gateway import WEBHOOK_PATH
 from lab.kubernetes import authentication, defaults
 from lab.kubernetes.api import Api
-from lab.kubernetes.caretaker import Caretaker
 from lab.kubernetes.control_plane import ControlPlane
 from lab.kubernetes.parts import parts_of
+from lab.kubernetes.reconciler import Reconciler
 from lab.kubernetes.timing import CHANGE_SECONDS, CREATION_SECONDS
 from lab.moto_fixes import eks_store
 from lab.moto_fixes.eks_store import Cluster, now
@@ -39,7 +39,7 @@ class Running:
 
     plane: ControlPlane
     api: Api
-    caretaker: Caretaker
+    reconciler: Reconciler
 
 
 class Clusters(threading.Thread):
@@ -69,10 +69,10 @@ class Clusters(threading.Thread):
         self._updating_since: dict[str, Any] = {}
 
     def wake(self) -> None:
-        """Look again now."""
+        """Reconcile again now."""
         self._wake.set()
         for running in list(self._running.values()):
-            running.caretaker.wake()
+            running.reconciler.wake()
 
     def stop(self) -> None:
         """End the thread and everything that runs for clusters."""
@@ -80,13 +80,13 @@ class Clusters(threading.Thread):
         self._wake.set()
         self._workers.shutdown(wait=True, cancel_futures=True)
         for running in list(self._running.values()):
-            running.caretaker.stop()
+            running.reconciler.stop()
             running.plane.stop()
 
     def run(self) -> None:
         while not self._stopped.is_set():
             for cluster in eks_store.clusters():
-                self._look_at(cluster)
+                self._reconcile(cluster)
             self._wake.wait(TICK_SECONDS)
             self._wake.clear()
 
@@ -104,7 +104,7 @@ class Clusters(threading.Thread):
         ]
 
     def answer(self, path: str, review: dict[str, Any]) -> dict[str, Any] | None:
-        """The answer to a cluster's question who the bearer of a token is, or None for a path that is no cluster's."""
+        """The response to a TokenReview, or None for a path that belongs to no cluster."""
         cluster = eks_store.by_key(path.removeprefix(WEBHOOK_PATH))
         running = self._running.get(cluster.key) if cluster else None
         if cluster is None or running is None:
@@ -123,7 +123,7 @@ class Clusters(threading.Thread):
         """The names of all load balancers, with their addresses."""
         return {name: address for found in list(self._names.values()) for name, address in found.items()}
 
-    def _look_at(self, cluster: Cluster) -> None:
+    def _reconcile(self, cluster: Cluster) -> None:
         if cluster.key in self._busy:
             return
         if cluster.status == "CREATING":
@@ -164,14 +164,14 @@ class Clusters(threading.Thread):
         api = Api(plane.endpoint, plane.files)
         plane.start(self._stopped.wait, api)
         defaults.apply(api)
-        caretaker = Caretaker(
+        reconciler = Reconciler(
             cluster.name,
             parts_of(self._settings, cluster, plane, api, self._lock, self.publish),
             api.revision,
             self._note,
         )
-        self._running[cluster.key] = Running(plane, api, caretaker)
-        caretaker.start()
+        self._running[cluster.key] = Running(plane, api, reconciler)
+        reconciler.start()
         with self._lock:
             cluster.shown["endpoint"] = plane.endpoint
             data = base64.b64encode(plane.files.ca.read_bytes()).decode("ascii")
@@ -182,7 +182,7 @@ class Clusters(threading.Thread):
     def _end(self, cluster: Cluster) -> None:
         running = self._running.pop(cluster.key, None)
         if running is not None:
-            running.caretaker.stop()
+            running.reconciler.stop()
         self._plane(cluster).stop()
         try:
             self.publish(cluster.key, {})

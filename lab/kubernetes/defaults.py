@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from lab.kubernetes.api import Api, Thing, path_of
+from lab.kubernetes.api import Api, Object, path_of
 from lab.moto_fixes.eks_access import POLICY_ROLES
 
 POLICY_GROUP = "eks-access-policy"
@@ -20,7 +20,7 @@ def apply(api: Api) -> None:
         api.create(path_of("apis/rbac.authorization.k8s.io/v1/clusterrolebindings"), binding(policy, role))
 
 
-def storage_class() -> Thing:
+def storage_class() -> Object:
     """The class gp2 of the in-tree provisioner; it is not the default one (as since Kubernetes 1.30 on EKS)."""
     return {
         "apiVersion": "storage.k8s.io/v1",
@@ -33,7 +33,7 @@ def storage_class() -> Thing:
     }
 
 
-def binding(policy: str, role: str, namespace: str = "") -> Thing:
+def binding(policy: str, role: str, namespace: str = "") -> Object:
     """What permits to the holders of an access policy what a cluster role permits."""
     name = f"eks:access:{policy}".lower()
     return {

@@ -1,31 +1,31 @@
-"""Events about objects, each told once."""
+"""Events about objects, each recorded once."""
 
 from __future__ import annotations
 
 import uuid
 from datetime import UTC, datetime
 
-from lab.kubernetes.api import Api, Thing, path_of
+from lab.kubernetes.api import Api, Object, path_of
 
 
 class Events:
-    """Tells events about the objects of one cluster.
+    """Records events about the objects of one cluster.
 
     Args:
-        source: the component in whose name they are told.
+        source: the component in whose name they are recorded.
     """
 
     def __init__(self, api: Api, source: str) -> None:
         self._api = api
         self._source = source
-        self._told: dict[str, tuple[str, str]] = {}
+        self._recorded: dict[str, tuple[str, str]] = {}
 
-    def tell(self, thing: Thing, reason: str, message: str, is_warning: bool = True) -> None:
-        """Tell an event, unless it is the last one that was told about the object."""
-        metadata = thing["metadata"]
-        if self._told.get(metadata["uid"]) == (reason, message):
+    def record(self, item: Object, reason: str, message: str, is_warning: bool = True) -> None:
+        """Record an event, unless it repeats the object's last one."""
+        metadata = item["metadata"]
+        if self._recorded.get(metadata["uid"]) == (reason, message):
             return
-        self._told[metadata["uid"]] = (reason, message)
+        self._recorded[metadata["uid"]] = (reason, message)
         now = datetime.now(UTC).isoformat(timespec="seconds").replace("+00:00", "Z")
         namespace = metadata.get("namespace", "default")
         self._api.create(
@@ -35,8 +35,8 @@ class Events:
                 "kind": "Event",
                 "metadata": {"name": f"{metadata['name']}.{uuid.uuid4().hex[:16]}", "namespace": namespace},
                 "involvedObject": {
-                    "kind": thing.get("kind"),
-                    "apiVersion": thing.get("apiVersion"),
+                    "kind": item.get("kind"),
+                    "apiVersion": item.get("apiVersion"),
                     "name": metadata["name"],
                     "namespace": metadata.get("namespace"),
                     "uid": metadata["uid"],
@@ -53,4 +53,4 @@ class Events:
 
     def forget(self, uid: str) -> None:
         """The object is gone."""
-        self._told.pop(uid, None)
+        self._recorded.pop(uid, None)

@@ -99,7 +99,7 @@ class Forwarder:
 
 
 async def _forward(listener: Listener, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-    """Carry one connection; one for which no target answers is closed at once, as AWS's load balancers do it."""
+    """Carry one connection; one for which no target responds is closed at once, as AWS's load balancers do it."""
     backend = await _connect(listener)
     if backend is None:
         writer.close()
@@ -111,7 +111,7 @@ async def _forward(listener: Listener, reader: asyncio.StreamReader, writer: asy
 
 
 async def _connect(listener: Listener) -> tuple[asyncio.StreamReader, asyncio.StreamWriter] | None:
-    """A connection to the next target that answers, or None."""
+    """A connection to the next target that responds, or None."""
     context = None
     if listener.is_backend_tls:
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)

@@ -1,4 +1,4 @@
-"""Stands in for the cloud's service controller: a LoadBalancer service gets a load balancer that really answers."""
+"""Emulates the cloud's service controller: a LoadBalancer service gets a load balancer that carries traffic."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from moto.iam.models import iam_backends
 
 from lab.files import write_atomically
 from lab.kubernetes import addresses, balancer_plan
-from lab.kubernetes.api import Api, Thing, path_of
+from lab.kubernetes.api import Api, Object, path_of
 from lab.kubernetes.balancer_plan import Port
 from lab.kubernetes.control_plane import ControlPlane
 from lab.kubernetes.events import Events
@@ -33,11 +33,11 @@ _ENDPOINTS = "api/v1/endpoints"
 
 
 class Obstacle(Exception):
-    """Why a load balancer cannot be made, in the words of an event."""
+    """Why a load balancer cannot be created, in the words of an event."""
 
 
 class LoadBalancers:
-    """Looks after the LoadBalancer services of a cluster.
+    """Reconciles the LoadBalancer services of a cluster.
 
     Args:
         lock: guards moto's data.
@@ -63,10 +63,10 @@ class LoadBalancers:
         self._published: dict[str, str] = {}
 
     def round(self) -> None:
-        """Look once, and do what is to do."""
-        listeners: list[Thing] = []
+        """Reconcile once."""
+        listeners: list[Object] = []
         names: dict[str, str] = {}
-        shown: list[tuple[Thing, str]] = []
+        shown: list[tuple[Object, str]] = []
         for service in self._api.list_all(path_of(_SERVICES)):
             service.setdefault("kind", "Service")
             service.setdefault("apiVersion", "v1")
@@ -79,7 +79,7 @@ class LoadBalancers:
                 balancer, opened = self._ensure(service)
             except Obstacle as obstacle:
                 message = f"Error syncing load balancer: failed to ensure load balancer: {obstacle}"
-                self._events.tell(service, "SyncLoadBalancerFailed", message)
+                self._events.record(service, "SyncLoadBalancerFailed", message)
                 continue
             listeners += opened
             names[balancer.dns_name] = address_of(balancer)
@@ -89,10 +89,10 @@ class LoadBalancers:
             self._publish(self._cluster.key, names)
             self._published = names
         for service, name in shown:
-            self._show(service, name)
+            self._write_status(service, name)
 
-    def _ensure(self, service: Thing) -> tuple[Any, list[Thing]]:
-        """The load balancer of a service, made or changed as needed, and its listeners for the forwarder."""
+    def _ensure(self, service: Object) -> tuple[Any, list[Object]]:
+        """The load balancer of a service, created or updated as needed, and its listeners for the forwarder."""
         metadata = service["metadata"]
         finalizers = metadata.get("finalizers") or []
         if FINALIZER not in finalizers:
@@ -117,7 +117,7 @@ class LoadBalancers:
         ]
         return balancer, listeners
 
-    def _balancer(self, service: Thing, ports: list[Port]) -> Any:
+    def _balancer(self, service: Object, ports: list[Port]) -> Any:
         """The load balancer in moto's data. As in Kubernetes, an existing one never changes its scheme."""
         cluster, name = self._cluster, balancer_plan.name_of(service)
         elb = elb_backends[cluster.account][cluster.region]
@@ -134,7 +134,7 @@ class LoadBalancers:
                 subnets=subnets,
                 security_groups=[group_id],
             )
-            self._events.tell(service, "EnsuredLoadBalancer", "Ensured load balancer", is_warning=False)
+            self._events.record(service, "EnsuredLoadBalancer", "Ensured load balancer", is_warning=False)
         elif _listed(balancer) != _described(ports):
             balancer.listeners = []
             elb.create_load_balancer_listeners(name, _described(ports))
@@ -149,7 +149,7 @@ class LoadBalancers:
         self._permit(balancer.security_groups[0], service, ports)
         return balancer
 
-    def _group(self, service: Thing, name: str) -> str:
+    def _group(self, service: Object, name: str) -> str:
         """The security group of a new load balancer, from which the nodes may be reached."""
         cluster, metadata = self._cluster, service["metadata"]
         ec2 = ec2_backends[cluster.account][cluster.region]
@@ -165,7 +165,7 @@ class LoadBalancers:
         ec2.authorize_security_group_ingress(cluster.group_id, "-1", "", "", [], source_groups=[{"GroupId": group.id}])
         return str(group.id)
 
-    def _permit(self, group_id: str, service: Thing, ports: list[Port]) -> None:
+    def _permit(self, group_id: str, service: Object, ports: list[Port]) -> None:
         """Let the load balancer's security group say who may reach which port."""
         ec2 = ec2_backends[self._cluster.account][self._cluster.region]
         group = ec2.get_security_group_from_id(group_id)
@@ -204,7 +204,7 @@ class LoadBalancers:
         return [str(subnet.id) for subnet in chosen.values()]
 
     def _certificate(self, arn: str) -> str:
-        """The path of a file with an IAM server certificate and its key; an empty text for no certificate."""
+        """The path of a file with an IAM server certificate and its key; an empty string for no certificate."""
         if not arn:
             return ""
         found = iam_backends[self._cluster.account]["aws"].get_certificate_by_arn(arn)
@@ -216,7 +216,7 @@ class LoadBalancers:
             write_atomically(path, text)
         return str(path)
 
-    def _remove(self, service: Thing) -> None:
+    def _remove(self, service: Object) -> None:
         """Remove the load balancer of a service that wants none any more."""
         metadata, cluster = service["metadata"], self._cluster
         name = balancer_plan.name_of(service)
@@ -236,14 +236,14 @@ class LoadBalancers:
         self._api.patch(path, {"metadata": {"finalizers": finalizers}})
         self._events.forget(metadata["uid"])
 
-    def _show(self, service: Thing, name: str) -> None:
+    def _write_status(self, service: Object, name: str) -> None:
         """Write the load balancer's name into the service's status."""
         metadata, wanted = service["metadata"], {"loadBalancer": {"ingress": [{"hostname": name}]}}
         if (service.get("status") or {}).get("loadBalancer") != wanted["loadBalancer"]:
             path = path_of(_SERVICES, metadata["namespace"], metadata["name"])
             self._api.patch(f"{path}/status", {"status": wanted})
 
-    def _forward(self, listeners: list[Thing]) -> None:
+    def _forward(self, listeners: list[Object]) -> None:
         """Hand the listeners to the forwarder; it is started when it is first needed."""
         text = json.dumps(sorted(listeners, key=lambda entry: (entry["address"], entry["port"])))
         is_running = self._forwarder is not None and self._forwarder.poll() is None

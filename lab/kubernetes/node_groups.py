@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 
 from lab.kubernetes import nodes
-from lab.kubernetes.api import Api, Thing, path_of
+from lab.kubernetes.api import Api, Object, path_of
 from lab.kubernetes.nodes import Node
 from lab.kubernetes.packages import VERSION
 from lab.kubernetes.timing import CHANGE_SECONDS
@@ -32,13 +32,13 @@ class NodeGroups:
         self._lock = lock
 
     def round(self) -> None:
-        """Look once, and do what is to do."""
+        """Reconcile once."""
         with self._lock:
             node_instances.settle()
             wanted = {node.name: node for group in self._groups() for node in self._size(group)}
         current = {node["metadata"]["name"]: node for node in self._api.list_all(path_of(_NODES))}
-        for name, thing in current.items():
-            if name not in wanted and nodes.GROUP_LABEL in (thing["metadata"].get("labels") or {}):
+        for name, item in current.items():
+            if name not in wanted and nodes.GROUP_LABEL in (item["metadata"].get("labels") or {}):
                 self._remove(name)
         for name, node in wanted.items():
             if name not in current:
@@ -76,7 +76,7 @@ class NodeGroups:
     def _remove(self, name: str) -> None:
         """Remove a Node object and what ran on the node."""
         for pod in self._api.list_all(f"{path_of(_PODS)}?fieldSelector=spec.nodeName%3D{name}"):
-            metadata: Thing = pod["metadata"]
+            metadata: Object = pod["metadata"]
             self._api.delete(path_of(_PODS, metadata["namespace"], metadata["name"]), grace_seconds=0)
         self._api.delete(path_of(_NODES, name=name))
 

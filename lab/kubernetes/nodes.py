@@ -7,7 +7,7 @@ import json
 from dataclasses import dataclass
 from typing import Any
 
-from lab.kubernetes.api import Thing
+from lab.kubernetes.api import Object
 
 INSTANCE_ANNOTATION = "lab/instance-id"
 APPLIED_ANNOTATION = "lab/applied"
@@ -72,7 +72,7 @@ def labels_of(node: Node) -> dict[str, str]:
     }
 
 
-def as_object(node: Node, version: str) -> Thing:
+def as_object(node: Node, version: str) -> Object:
     """The Node object of a node that joins.
 
     Args:
@@ -97,7 +97,7 @@ def as_object(node: Node, version: str) -> Thing:
     }
 
 
-def status(node: Node, version: str) -> Thing:
+def status(node: Node, version: str) -> Object:
     """The status of a node that is ready."""
     cpus, memory = capacity(node.instance_type)
     amounts = {
@@ -123,7 +123,7 @@ def status(node: Node, version: str) -> Thing:
             "systemUUID": node.instance_id,
             "bootID": node.instance_id,
             "kernelVersion": "lab",
-            "osImage": f"{release} (a stand-in of the lab)",
+            "osImage": f"{release} (emulated)",
             "containerRuntimeVersion": "lab://1",
             "kubeletVersion": version,
             "kubeProxyVersion": version,
@@ -134,13 +134,13 @@ def status(node: Node, version: str) -> Thing:
     }
 
 
-def change(node: Node, current: Thing) -> Thing | None:
+def change(node: Node, current: Object) -> Object | None:
     """The patch for a Node object whose group changed its labels or taints, or None.
 
     Labels and taints that somebody else set on the node stay: only what the group says otherwise than before changes.
     """
     metadata = current["metadata"]
-    before: Thing = json.loads((metadata.get("annotations") or {}).get(APPLIED_ANNOTATION) or "{}")
+    before: Object = json.loads((metadata.get("annotations") or {}).get(APPLIED_ANNOTATION) or "{}")
     wanted = applied(node)
     if before == wanted:
         return None
@@ -155,7 +155,7 @@ def change(node: Node, current: Thing) -> Thing | None:
     }
 
 
-def applied(node: Node) -> Thing:
+def applied(node: Node) -> Object:
     """What of a node comes from its group and may change."""
     return {"labels": dict(node.labels), "taints": _taints(node)}
 

@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from lab.kubernetes import action_pods
-from lab.kubernetes.api import Api, Thing, path_of
+from lab.kubernetes.api import Api, Object, path_of
 from lab.openwhisk import couchdb
 from lab.openwhisk.release import ACTION_PODS, Invoker, ReleaseState
 
@@ -38,7 +38,7 @@ class Start:
     has_database: bool
 
 
-def component_of(pod: Thing) -> str:
+def component_of(pod: Object) -> str:
     """The part of OpenWhisk that a pod belongs to, or an empty string."""
     labels = pod["metadata"].get("labels") or {}
     component = str(labels.get("name", "")).removeprefix(f"{labels.get('release')}-")
@@ -62,7 +62,7 @@ class OpenWhisk:
         self._starts: dict[str, Start] = {}
         self._published: ReleaseState | None = None
 
-    def may_start(self, pod: Thing) -> bool:
+    def may_start(self, pod: Object) -> bool:
         """Whether a pod's init containers have finished."""
         return not component_of(pod) or pod["metadata"]["uid"] in self._starts
 
@@ -70,7 +70,7 @@ class OpenWhisk:
         """The directories of the action pods. Call it before the pods are listed, so that the list has all of them."""
         return list((self._directory / ACTION_PODS).glob("*"))
 
-    def update(self, pods: list[Thing], directories: list[Path]) -> None:
+    def update(self, pods: list[Object], directories: list[Path]) -> None:
         """Let the pods start whose dependencies are ready, and publish the state of the release."""
         live = [pod for pod in pods if not pod["metadata"].get("deletionTimestamp")]
         own = [pod for pod in live if component_of(pod) and pod["spec"].get("nodeName")]
@@ -95,7 +95,7 @@ class OpenWhisk:
         self._stop_action_pods(live, directories)
         self._publish([pod for pod in own if _uid(pod) in self._starts], now, volume is not None)
 
-    def _controller_service(self, pods: list[Thing]) -> str:
+    def _controller_service(self, pods: list[Object]) -> str:
         for pod in pods:
             name = f"{pod['metadata']['labels']['release']}-controller"
             service = self._api.get(path_of("api/v1/services", pod["metadata"]["namespace"], name))
@@ -111,7 +111,7 @@ class OpenWhisk:
             new.symlink_to(target)
             new.replace(link)
 
-    def _stop_action_pods(self, live: list[Thing], directories: list[Path]) -> None:
+    def _stop_action_pods(self, live: list[Object], directories: list[Path]) -> None:
         """Delete the action pods of invokers that are gone. A NameNode stops when its pod's directory is removed."""
         for pod in live:
             invoker = (pod["metadata"].get("annotations") or {}).get(action_pods.INVOKER)
@@ -121,8 +121,8 @@ class OpenWhisk:
             if directory.name not in map(_uid, live):
                 shutil.rmtree(directory, ignore_errors=True)
 
-    def _publish(self, started: list[Thing], now: Start, has_couchdb: bool) -> None:
-        def of(*components: str) -> list[tuple[Thing, Start]]:
+    def _publish(self, started: list[Object], now: Start, has_couchdb: bool) -> None:
+        def of(*components: str) -> list[tuple[Object, Start]]:
             return [(pod, self._starts[_uid(pod)]) for pod in started if component_of(pod) in components]
 
         uses_etcd = bool(of("scheduler"))
@@ -152,22 +152,22 @@ class OpenWhisk:
             self._published = state
 
 
-def _uid(thing: Thing) -> str:
-    return str(thing["metadata"]["uid"])
+def _uid(item: Object) -> str:
+    return str(item["metadata"]["uid"])
 
 
-def _is_ready(pod: Thing) -> bool:
+def _is_ready(pod: Object) -> bool:
     conditions = (pod.get("status") or {}).get("conditions") or []
     return any(entry["type"] == "Ready" and entry["status"] == "True" for entry in conditions)
 
 
-def _awaited(pod: Thing) -> set[str]:
+def _awaited(pod: Object) -> set[str]:
     """The components that a pod's init containers wait for."""
     names = [container["name"] for container in pod["spec"].get("initContainers") or []]
     return {name.removeprefix(_WAIT_FOR) for name in names if name.startswith(_WAIT_FOR)}
 
 
-def _initializes_database(pod: Thing) -> bool:
+def _initializes_database(pod: Object) -> bool:
     is_pending = (pod.get("status") or {}).get("phase", "Pending") == "Pending"
     variables = [entry["name"] for entry in pod["spec"]["containers"][0].get("env") or []]
     return component_of(pod) == _INIT and is_pending and "DB_HOST" in variables

@@ -122,15 +122,15 @@ def _download(session: requests.Session, package: Package) -> bytes:
     channels = os.environ.get("CONDA_CHANNEL_ALIAS", "https://conda.anaconda.org").rstrip("/")
     url = f"{channels}/{_CHANNEL}/{package.file}"
     try:
-        answer = session.get(url, timeout=_TIMEOUT_SECONDS)
-        answer.raise_for_status()
+        response = session.get(url, timeout=_TIMEOUT_SECONDS)
+        response.raise_for_status()
     except requests.RequestException as error:
         raise LabError(
             f"{url} could not be fetched: {error}; let this machine reach it, or name a mirror in CONDA_CHANNEL_ALIAS"
         ) from error
-    if (found := hashlib.sha256(answer.content).hexdigest()) != package.sha256:
+    if (found := hashlib.sha256(response.content).hexdigest()) != package.sha256:
         raise LabError(f"{url} has the SHA-256 {found}, expected {package.sha256}; ask whoever runs that mirror")
-    return answer.content
+    return response.content
 
 
 def unpack(package: Package, content: bytes, target: Path) -> None:

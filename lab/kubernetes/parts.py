@@ -1,4 +1,4 @@
-"""What a caretaker looks after."""
+"""The parts that a reconciler runs."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from collections.abc import Callable, Mapping
 from lab.kubernetes.access import Access
 from lab.kubernetes.addons import Addons
 from lab.kubernetes.api import Api
-from lab.kubernetes.caretaker import Part
 from lab.kubernetes.control_plane import ControlPlane
 from lab.kubernetes.load_balancers import LoadBalancers
 from lab.kubernetes.node_groups import NodeGroups
 from lab.kubernetes.pods import Pods
+from lab.kubernetes.reconciler import Part
 from lab.kubernetes.volumes import Volumes
 from lab.moto_fixes.eks_store import Cluster
 from lab.settings import LabSettings
@@ -26,7 +26,7 @@ def parts_of(
     lock: threading.RLock,
     publish: Callable[[str, Mapping[str, str]], None],
 ) -> list[Part]:
-    """The parts of one cluster's caretaker, in the order in which they are looked after."""
+    """The parts of one cluster's reconciler, in the order in which they run."""
     return [
         plane,
         NodeGroups(cluster, api, lock),

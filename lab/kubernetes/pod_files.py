@@ -9,9 +9,9 @@ from pathlib import Path
 
 from lab.files import write_atomically
 from lab.kubernetes import action_pods
-from lab.kubernetes.api import Thing
+from lab.kubernetes.api import Object
 
-Lookup = Callable[[str, str], Thing | None]
+Lookup = Callable[[str, str], Object | None]
 """Gives the object of a collection (`configmaps`, `secrets`, `persistentvolumeclaims`) and a name, or None."""
 
 
@@ -19,7 +19,7 @@ class Missing(Exception):
     """What the pod needs and the namespace does not have."""
 
 
-def prepare(pod: Thing, directory: Path, volumes: Path, lookup: Lookup) -> dict[str, Path]:
+def prepare(pod: Object, directory: Path, volumes: Path, lookup: Lookup) -> dict[str, Path]:
     """Lay out the volumes of a pod.
 
     Args:
@@ -47,7 +47,7 @@ def prepare(pod: Thing, directory: Path, volumes: Path, lookup: Lookup) -> dict[
     return placed
 
 
-def refresh(pod: Thing, directory: Path, lookup: Lookup) -> None:
+def refresh(pod: Object, directory: Path, lookup: Lookup) -> None:
     """Bring the files of mounted secrets and config maps up to date, as a kubelet does while the pod runs.
 
     Args:
@@ -55,7 +55,7 @@ def refresh(pod: Thing, directory: Path, lookup: Lookup) -> None:
     """
     for volume in _volumes(pod):
         target = directory / "volumes" / volume["name"]
-        if volume.get("persistentVolumeClaim") or not _is_made_of_objects(volume):
+        if volume.get("persistentVolumeClaim") or not _is_projected(volume):
             continue
         try:
             wanted = _content(volume, lookup)
@@ -71,8 +71,8 @@ def refresh(pod: Thing, directory: Path, lookup: Lookup) -> None:
                 _write_file(path, content)
 
 
-def check(pod: Thing, lookup: Lookup) -> None:
-    """Look for everything that the pod needs, without writing it.
+def check(pod: Object, lookup: Lookup) -> None:
+    """Check that everything that the pod needs exists, without writing it.
 
     Raises:
         Missing: a secret, a config map or a bound claim is not there.
@@ -88,7 +88,7 @@ def check(pod: Thing, lookup: Lookup) -> None:
         variables(container, pod, lookup)
 
 
-def variables(container: Thing, pod: Thing, lookup: Lookup) -> dict[str, str]:
+def variables(container: Object, pod: Object, lookup: Lookup) -> dict[str, str]:
     """The environment variables of a container.
 
     Raises:
@@ -99,7 +99,7 @@ def variables(container: Thing, pod: Thing, lookup: Lookup) -> dict[str, str]:
         prefix = source.get("prefix", "")
         for kind, collection in (("configMapRef", "configmaps"), ("secretRef", "secrets")):
             if reference := source.get(kind):
-                values = _text_data(_thing(lookup, collection, reference))
+                values = _text_data(_object(lookup, collection, reference))
                 found.update({f"{prefix}{key}": value for key, value in values.items()})
     for entry in container.get("env") or []:
         if "value" in entry or "valueFrom" not in entry:
@@ -111,7 +111,7 @@ def variables(container: Thing, pod: Thing, lookup: Lookup) -> dict[str, str]:
     return found
 
 
-def inside(text: str, mounts: list[Thing], placed: dict[str, Path]) -> str:
+def inside(text: str, mounts: list[Object], placed: dict[str, Path]) -> str:
     """An argument or a value with the paths of mounted volumes replaced by where these are on this machine."""
     for mount in sorted(mounts, key=lambda entry: len(entry["mountPath"]), reverse=True):
         path = mount["mountPath"].rstrip("/")
@@ -123,14 +123,14 @@ def inside(text: str, mounts: list[Thing], placed: dict[str, Path]) -> str:
     return text
 
 
-def _volumes(pod: Thing) -> list[Thing]:
+def _volumes(pod: Object) -> list[Object]:
     try:
         return action_pods.volumes(pod)
     except action_pods.TemplateError as error:
         raise Missing(str(error)) from error
 
 
-def _content(volume: Thing, lookup: Lookup) -> dict[str, bytes]:
+def _content(volume: Object, lookup: Lookup) -> dict[str, bytes]:
     """The files of a volume that is made from secrets and config maps; none for any other kind."""
     sources = (volume.get("projected") or {}).get("sources") or [volume]
     files: dict[str, bytes] = {}
@@ -138,7 +138,7 @@ def _content(volume: Thing, lookup: Lookup) -> dict[str, bytes]:
         for kind, collection, name in (("secret", "secrets", "secretName"), ("configMap", "configmaps", "name")):
             if reference := source.get(kind):
                 named = {**reference, "name": reference.get(name) or reference.get("name")}
-                data = _data(_thing(lookup, collection, named))
+                data = _data(_object(lookup, collection, named))
                 items = reference.get("items")
                 files.update({item["path"]: data[item["key"]] for item in items} if items else data)
     return files
@@ -157,15 +157,15 @@ def _write_file(path: Path, content: bytes) -> None:
     write_atomically(path, content.decode("utf-8", errors="surrogateescape"))
 
 
-def _is_made_of_objects(volume: Thing) -> bool:
+def _is_projected(volume: Object) -> bool:
     """Whether a volume shows secrets or config maps; any other kind is the pod's own to write."""
     return any(key in volume for key in ("secret", "configMap", "projected"))
 
 
-def _value(source: Thing, pod: Thing, lookup: Lookup) -> str | None:
+def _value(source: Object, pod: Object, lookup: Lookup) -> str | None:
     for kind, collection in (("secretKeyRef", "secrets"), ("configMapKeyRef", "configmaps")):
         if reference := source.get(kind):
-            data = _text_data(_thing(lookup, collection, reference))
+            data = _text_data(_object(lookup, collection, reference))
             if reference["key"] not in data and not reference.get("optional"):
                 raise Missing(f"couldn't find key {reference['key']} in {collection} {reference['name']}")
             return data.get(reference["key"])
@@ -182,23 +182,23 @@ def _value(source: Thing, pod: Thing, lookup: Lookup) -> str | None:
     return str(known.get(path, ""))
 
 
-def _thing(lookup: Lookup, collection: str, reference: Thing) -> Thing:
+def _object(lookup: Lookup, collection: str, reference: Object) -> Object:
     found = lookup(collection, reference["name"])
     if found is None and not reference.get("optional"):
         raise Missing(f"{collection.removesuffix('s')} {reference['name']!r} not found")
     return found or {}
 
 
-def _required(lookup: Lookup, collection: str, name: str) -> Thing:
-    return _thing(lookup, collection, {"name": name})
+def _required(lookup: Lookup, collection: str, name: str) -> Object:
+    return _object(lookup, collection, {"name": name})
 
 
-def _data(thing: Thing) -> dict[str, bytes]:
+def _data(item: Object) -> dict[str, bytes]:
     """The entries of a secret or a config map."""
-    if thing.get("kind") == "Secret":
-        return {key: base64.b64decode(value) for key, value in (thing.get("data") or {}).items()}
-    return {key: value.encode() for key, value in (thing.get("data") or {}).items()}
+    if item.get("kind") == "Secret":
+        return {key: base64.b64decode(value) for key, value in (item.get("data") or {}).items()}
+    return {key: value.encode() for key, value in (item.get("data") or {}).items()}
 
 
-def _text_data(thing: Thing) -> dict[str, str]:
-    return {key: value.decode("utf-8", errors="replace") for key, value in _data(thing).items()}
+def _text_data(item: Object) -> dict[str, str]:
+    return {key: value.decode("utf-8", errors="replace") for key, value in _data(item).items()}

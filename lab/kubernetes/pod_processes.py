@@ -11,7 +11,7 @@ from pathlib import Path
 from time import monotonic
 
 from lab.kubernetes import action_pods, addresses, pod_files, programs
-from lab.kubernetes.api import Thing
+from lab.kubernetes.api import Object
 from lab.kubernetes.pod_files import Lookup
 from lab.kubernetes.pod_status import ContainerState
 from lab.settings import CHECKOUT
@@ -32,7 +32,7 @@ class Run:
         retry_at: monotonic seconds at which that is.
     """
 
-    container: Thing
+    container: Object
     process: subprocess.Popen[bytes] | None = None
     restarts: int = 0
     exit_code: int | None = None
@@ -52,7 +52,7 @@ class PodProcesses:
     """
 
     lab: str
-    pod: Thing
+    pod: Object
     address: str
     directory: Path
     volumes: Path
@@ -104,7 +104,7 @@ class PodProcesses:
             self._launch(run, lookup)
         is_running = run.process is not None
         ports = programs.ports_of(run.container).values()
-        is_ready = is_running and all(_answers(self.address, port) for port in ports)
+        is_ready = is_running and all(_is_listening(self.address, port) for port in ports)
         return ContainerState(is_running, is_ready, run.restarts, run.exit_code, is_waiting=not is_running)
 
     def _launch(self, run: Run, lookup: Lookup) -> None:
@@ -137,7 +137,7 @@ class PodProcesses:
             )
 
 
-def _answers(address: str, port: int) -> bool:
+def _is_listening(address: str, port: int) -> bool:
     try:
         with socket.create_connection((address, port), timeout=CONNECT_SECONDS):
             return True

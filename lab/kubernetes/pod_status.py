@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from lab.kubernetes.api import Thing
+from lab.kubernetes.api import Object
 
 BACK_OFF = "CrashLoopBackOff"
 
@@ -25,12 +25,12 @@ class ContainerState:
     is_waiting: bool = False
 
 
-def completes(pod: Thing) -> bool:
+def completes(pod: Object) -> bool:
     """Whether the pod's containers run to an end: its restart policy says so."""
     return bool(pod["spec"].get("restartPolicy", "Always") != "Always")
 
 
-def running(pod: Thing, address: str, host: str, now: str, states: dict[str, ContainerState]) -> Thing:
+def running(pod: Object, address: str, host: str, now: str, states: dict[str, ContainerState]) -> Object:
     """The status of a pod whose containers were started.
 
     Args:
@@ -53,7 +53,7 @@ def running(pod: Thing, address: str, host: str, now: str, states: dict[str, Con
     }
 
 
-def ended(pod: Thing, now: str, exit_code: int) -> Thing:
+def ended(pod: Object, now: str, exit_code: int) -> Object:
     """The status of a pod whose containers came to their end."""
     reason = "PodCompleted" if exit_code == 0 else "PodFailed"
     return {
@@ -63,13 +63,13 @@ def ended(pod: Thing, now: str, exit_code: int) -> Thing:
     }
 
 
-def _containers(pod: Thing) -> list[Thing]:
-    found: list[Thing] = pod["spec"]["containers"]
+def _containers(pod: Object) -> list[Object]:
+    found: list[Object] = pod["spec"]["containers"]
     return found
 
 
-def _conditions(is_ready: bool, reason: str, now: str) -> list[Thing]:
-    ready: Thing = {"status": "True" if is_ready else "False", "lastTransitionTime": now}
+def _conditions(is_ready: bool, reason: str, now: str) -> list[Object]:
+    ready: Object = {"status": "True" if is_ready else "False", "lastTransitionTime": now}
     if not is_ready:
         ready["reason"] = reason
     return [
@@ -80,7 +80,7 @@ def _conditions(is_ready: bool, reason: str, now: str) -> list[Thing]:
     ]
 
 
-def _container(container: Thing, now: str, state: ContainerState) -> Thing:
+def _container(container: Object, now: str, state: ContainerState) -> Object:
     shown = _base(container, state.restarts)
     shown["ready"] = shown["started"] = state.is_running and state.is_ready
     if state.is_waiting:
@@ -92,11 +92,11 @@ def _container(container: Thing, now: str, state: ContainerState) -> Thing:
     return shown
 
 
-def _ended(container: Thing, now: str, exit_code: int) -> Thing:
+def _ended(container: Object, now: str, exit_code: int) -> Object:
     return {**_base(container, 0), "ready": exit_code == 0, "state": {"terminated": _termination(now, exit_code)}}
 
 
-def _base(container: Thing, restarts: int) -> Thing:
+def _base(container: Object, restarts: int) -> Object:
     return {
         "name": container["name"],
         "image": container["image"],
@@ -106,6 +106,6 @@ def _base(container: Thing, restarts: int) -> Thing:
     }
 
 
-def _termination(now: str, exit_code: int) -> Thing:
+def _termination(now: str, exit_code: int) -> Object:
     reason = "Completed" if exit_code == 0 else "Error"
     return {"exitCode": exit_code, "reason": reason, "startedAt": now, "finishedAt": now}

@@ -1,4 +1,4 @@
-"""Stands in for scheduler and kubelets: pods get a node, become Ready, come to their end, and go."""
+"""Emulates scheduler and kubelets: pods get a node, become Ready, complete, and are deleted."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from lab.kubernetes import nodes, pod_files, pod_status, programs, scheduling
-from lab.kubernetes.api import Api, Thing, path_of
+from lab.kubernetes.api import Api, Object, path_of
 from lab.kubernetes.control_plane import ControlPlane
 from lab.kubernetes.events import Events
 from lab.kubernetes.openwhisk import OpenWhisk
@@ -33,7 +33,7 @@ class Held:
 
 
 class Pods:
-    """Looks after the pods of a cluster.
+    """Reconciles the pods of a cluster.
 
     Args:
         lock: guards moto's data.
@@ -49,7 +49,7 @@ class Pods:
         self._openwhisk = OpenWhisk(api, plane.directory, plane.endpoint, self._volumes_of)
 
     def round(self) -> None:
-        """Look once, and do what is to do."""
+        """Reconcile once."""
         directories = self._openwhisk.action_pod_directories()
         pods = self._api.list_all(path_of(_PODS))
         if not pods and not self._held:
@@ -58,20 +58,20 @@ class Pods:
         known = self._api.list_all(path_of(_NODES))
         by_name = {node["metadata"]["name"]: node for node in known}
         for pod in pods:
-            self._look_at(pod, pods, by_name)
+            self._reconcile(pod, pods, by_name)
         for uid in set(self._held) - {pod["metadata"]["uid"] for pod in pods}:
-            self._let_go(uid)
+            self._release(uid)
 
-    def _look_at(self, pod: Thing, pods: list[Thing], by_name: dict[str, Thing]) -> None:
+    def _reconcile(self, pod: Object, pods: list[Object], by_name: dict[str, Object]) -> None:
         pod.setdefault("kind", "Pod")
         pod.setdefault("apiVersion", "v1")
         metadata, phase = pod["metadata"], (pod.get("status") or {}).get("phase", "Pending")
         path = path_of(_PODS, metadata["namespace"], metadata["name"])
         if metadata.get("deletionTimestamp"):
-            self._let_go(metadata["uid"])
+            self._release(metadata["uid"])
             self._api.delete(path, grace_seconds=0)
         elif phase in scheduling.ENDED:
-            self._let_go(metadata["uid"])
+            self._release(metadata["uid"])
         elif not pod["spec"].get("nodeName"):
             self._schedule(pod, pods, list(by_name.values()))
         elif pod["spec"]["nodeName"] in by_name and self._openwhisk.may_start(pod):
@@ -79,9 +79,9 @@ class Pods:
             if phase == "Pending" or metadata["uid"] not in self._held:
                 self._start(pod, node)
             else:
-                self._attend(pod, node)
+                self._update_running(pod, node)
 
-    def _schedule(self, pod: Thing, pods: list[Thing], known: list[Thing]) -> None:
+    def _schedule(self, pod: Object, pods: list[Object], known: list[Object]) -> None:
         metadata = pod["metadata"]
         path = path_of(_PODS, metadata["namespace"], metadata["name"])
         claims, reason = self._claims(pod)
@@ -91,7 +91,7 @@ class Pods:
         if not reason and decision.node and not waiting:
             self._api.request("POST", f"{path}/binding", _binding(metadata, decision.node))
             pod["spec"]["nodeName"] = decision.node
-            self._events.tell(
+            self._events.record(
                 pod,
                 "Scheduled",
                 f"Successfully assigned {metadata['namespace']}/{metadata['name']} to {decision.node}",
@@ -100,40 +100,42 @@ class Pods:
             return
         if decision.node and not reason:
             for claim in waiting:
-                self._choose_for(claim, decision.node)
+                self._select_node(claim, decision.node)
             reason = f"waiting for {', '.join(claim['metadata']['name'] for claim in waiting)} to be bound"
-            self._refuse(pod, path, reason, is_event=False)
+            self._mark_unschedulable(pod, path, reason, is_event=False)
         else:
-            self._refuse(pod, path, reason or decision.reason, is_event=True)
+            self._mark_unschedulable(pod, path, reason or decision.reason, is_event=True)
 
-    def _refuse(self, pod: Thing, path: str, reason: str, is_event: bool) -> None:
+    def _mark_unschedulable(self, pod: Object, path: str, reason: str, is_event: bool) -> None:
         """Say why a pod has no node."""
         if is_event:
-            self._events.tell(pod, "FailedScheduling", reason)
+            self._events.record(pod, "FailedScheduling", reason)
         conditions = (pod.get("status") or {}).get("conditions") or []
         wanted = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": reason}
         if not any(entry.get("message") == reason for entry in conditions):
             self._api.patch(f"{path}/status", {"status": {"conditions": [wanted]}})
 
-    def _claims(self, pod: Thing) -> tuple[list[Thing], str]:
-        """The claims of a pod, and what is wrong with them or an empty text."""
+    def _claims(self, pod: Object) -> tuple[list[Object], str]:
+        """The claims of a pod, and what is wrong with them or an empty string."""
         found = []
         for volume in pod["spec"].get("volumes") or []:
             if reference := volume.get("persistentVolumeClaim"):
                 claim = self._api.get(path_of(_CLAIMS, pod["metadata"]["namespace"], reference["claimName"]))
                 if claim is None:
                     return [], f'persistentvolumeclaim "{reference["claimName"]}" not found'
+                if claim["metadata"].get("deletionTimestamp"):
+                    return [], f'persistentvolumeclaim "{reference["claimName"]}" is being deleted'
                 found.append(claim)
         return found, ""
 
-    def _zone(self, claim: Thing) -> str:
-        """The zone of a claim's volume, or an empty text."""
+    def _zone(self, claim: Object) -> str:
+        """The zone of a claim's volume, or an empty string."""
         if claim["status"].get("phase") != "Bound":
             return ""
         volume = self._api.get(path_of("api/v1/persistentvolumes", name=claim["spec"]["volumeName"]))
         return zone_of(volume or {})
 
-    def _choose_for(self, claim: Thing, node: str) -> None:
+    def _select_node(self, claim: Object, node: str) -> None:
         """Tell the volume provisioner on which node a claim is wanted."""
         metadata = claim["metadata"]
         if (metadata.get("annotations") or {}).get(SELECTED_NODE) != node:
@@ -142,7 +144,7 @@ class Pods:
                 {"metadata": {"annotations": {SELECTED_NODE: node}}},
             )
 
-    def _start(self, pod: Thing, node: Thing) -> None:
+    def _start(self, pod: Object, node: Object) -> None:
         metadata = pod["metadata"]
         lookup = self._lookup(metadata["namespace"])
         held = self._held.get(metadata["uid"])
@@ -152,11 +154,11 @@ class Pods:
                 held = self._hold(pod, node)
                 held.processes.start(lookup)
         except Missing as missing:
-            self._events.tell(pod, "FailedMount", f"MountVolume.SetUp failed: {missing}")
+            self._events.record(pod, "FailedMount", f"MountVolume.SetUp failed: {missing}")
             return
-        self._show(pod, node, held)
+        self._write_status(pod, node, held)
 
-    def _hold(self, pod: Thing, node: Thing) -> Held:
+    def _hold(self, pod: Object, node: Object) -> Held:
         metadata = pod["metadata"]
         address, subnet = self._address(pod, node)
         directory = self._plane.directory / "pods" / metadata["uid"]
@@ -166,7 +168,7 @@ class Pods:
         self._held[metadata["uid"]] = Held(address, subnet, processes)
         return self._held[metadata["uid"]]
 
-    def _address(self, pod: Thing, node: Thing) -> tuple[str, Any]:
+    def _address(self, pod: Object, node: Object) -> tuple[str, Any]:
         """An address for a pod, from its node's subnet as with EKS's network plug-in, and that subnet."""
         if pod["spec"].get("hostNetwork"):
             return _internal_address(node), None
@@ -177,17 +179,17 @@ class Pods:
             subnet = instance.nics[0].subnet
             return subnet.get_available_subnet_ip(None), subnet
 
-    def _attend(self, pod: Thing, node: Thing) -> None:
-        """Look after a pod that runs: let it come to its end where it does, else keep its status right."""
+    def _update_running(self, pod: Object, node: Object) -> None:
+        """Complete a running pod that does not restart, or update its status."""
         metadata = pod["metadata"]
         failing = [container for container in pod["spec"]["containers"] if programs.fails(container)]
         if pod_status.completes(pod):
             status = pod_status.ended(pod, _now(), 1 if failing else 0)
             self._api.patch(f"{path_of(_PODS, metadata['namespace'], metadata['name'])}/status", {"status": status})
         elif self._held[metadata["uid"]].processes.runs:
-            self._show(pod, node, self._held[metadata["uid"]])
+            self._write_status(pod, node, self._held[metadata["uid"]])
 
-    def _show(self, pod: Thing, node: Thing, held: Held) -> None:
+    def _write_status(self, pod: Object, node: Object, held: Held) -> None:
         """Write the status of a pod whose containers were started, where it changed."""
         metadata = pod["metadata"]
         states = held.processes.states(self._lookup(metadata["namespace"]))
@@ -195,12 +197,12 @@ class Pods:
             if programs.fails(container) and not pod_status.completes(pod):
                 states[container["name"]] = pod_status.ContainerState(False, False, 1, 1, is_waiting=True)
         status = pod_status.running(pod, held.address, _internal_address(node), _now(), states)
-        if _essence(status) != _essence(pod.get("status") or {}):
+        if _without_times(status) != _without_times(pod.get("status") or {}):
             self._api.patch(f"{path_of(_PODS, metadata['namespace'], metadata['name'])}/status", {"status": status})
             if any(state.is_waiting for state in states.values()):
-                self._events.tell(pod, "BackOff", "Back-off restarting failed container")
+                self._events.record(pod, "BackOff", "Back-off restarting failed container")
 
-    def _let_go(self, uid: str) -> None:
+    def _release(self, uid: str) -> None:
         """End a pod's processes and give its address back."""
         held = self._held.pop(uid, None)
         if held is None:
@@ -218,7 +220,7 @@ class Pods:
         return lambda collection, name: self._api.get(path_of(f"api/v1/{collection}", namespace, name))
 
 
-def _binding(metadata: Thing, node: str) -> Thing:
+def _binding(metadata: Object, node: str) -> Object:
     return {
         "apiVersion": "v1",
         "kind": "Binding",
@@ -227,11 +229,11 @@ def _binding(metadata: Thing, node: str) -> Thing:
     }
 
 
-def _internal_address(node: Thing) -> str:
+def _internal_address(node: Object) -> str:
     return next(str(entry["address"]) for entry in node["status"]["addresses"] if entry["type"] == "InternalIP")
 
 
-def _essence(status: Thing) -> Any:
+def _without_times(status: Object) -> Any:
     """What of a status counts: no times."""
     return (
         status.get("phase"),

@@ -6,7 +6,7 @@ import sys
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from lab.kubernetes.api import Thing
+from lab.kubernetes.api import Object
 
 
 @dataclass(frozen=True)
@@ -54,17 +54,17 @@ def name_of(image: str) -> str:
     return head if colon and "/" not in tail else name
 
 
-def command_of(container: Thing) -> Command | None:
+def command_of(container: Object) -> Command | None:
     """What runs for a container, or None where nothing does."""
     return PROGRAMS.get(name_of(container["image"]))
 
 
-def fails(container: Thing) -> bool:
+def fails(container: Object) -> bool:
     """Whether a container ends with an error, or never begins."""
     return name_of(container["image"]) == FAILING or container["image"].endswith(OUTDATED)
 
 
-def ports_of(container: Thing) -> dict[str, int]:
+def ports_of(container: Object) -> dict[str, int]:
     """The TCP ports of a container by name."""
     return {
         port.get("name", str(port["containerPort"])): port["containerPort"]

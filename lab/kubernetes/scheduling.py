@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from lab.kubernetes.api import Thing
+from lab.kubernetes.api import Object
 from lab.kubernetes.quantities import number
 
 RESOURCES = ("cpu", "memory")
@@ -15,22 +15,22 @@ ENDED = ("Succeeded", "Failed")
 
 @dataclass(frozen=True)
 class Decision:
-    """The node that was chosen, or an empty text and the reason why none was."""
+    """The node that was chosen, or an empty string and the reason why none was."""
 
     node: str
     reason: str = ""
 
 
-def choose(pod: Thing, nodes: list[Thing], pods: list[Thing], zone: str = "") -> Decision:
+def choose(pod: Object, nodes: list[Object], pods: list[Object], zone: str = "") -> Decision:
     """Choose the node with the fewest pods among those on which the pod may run.
 
     Args:
         pods: all pods; those with a node count for room and anti-affinity.
-        zone: the only zone in which the pod's volumes can be had, or an empty text for any.
+        zone: the only zone in which the pod's volumes can be had, or an empty string for any.
     """
     refusals: Counter[str] = Counter()
     fitting = []
-    by_node: dict[str, list[Thing]] = {}
+    by_node: dict[str, list[Object]] = {}
     for other in pods:
         if other.get("status", {}).get("phase") not in ENDED and other["spec"].get("nodeName"):
             by_node.setdefault(other["spec"]["nodeName"], []).append(other)
@@ -46,8 +46,8 @@ def choose(pod: Thing, nodes: list[Thing], pods: list[Thing], zone: str = "") ->
     return Decision("", f"0/{len(nodes)} nodes are available{': ' if reasons else ''}{reasons}.")
 
 
-def _refusal(pod: Thing, node: Thing, nodes: list[Thing], by_node: dict[str, list[Thing]], zone: str) -> str:
-    """Why the pod may not run on the node, in the scheduler's words, or an empty text."""
+def _refusal(pod: Object, node: Object, nodes: list[Object], by_node: dict[str, list[Object]], zone: str) -> str:
+    """Why the pod may not run on the node, in the scheduler's words, or an empty string."""
     if node["spec"].get("unschedulable") and not _is_daemon(pod):
         return "node(s) were unschedulable"
     if not selects(pod, node):
@@ -60,12 +60,12 @@ def _refusal(pod: Thing, node: Thing, nodes: list[Thing], by_node: dict[str, lis
     here = by_node.get(node["metadata"]["name"], [])
     if lacking := lacks(pod, node, here):
         return f"Insufficient {lacking}"
-    if _is_repelled(pod, node, nodes, by_node):
+    if _has_anti_affinity(pod, node, nodes, by_node):
         return "node(s) didn't match pod anti-affinity rules"
     return ""
 
 
-def selects(pod: Thing, node: Thing) -> bool:
+def selects(pod: Object, node: Object) -> bool:
     """Whether node selector and required node affinity of the pod match the node."""
     labels = node["metadata"].get("labels") or {}
     spec = pod["spec"]
@@ -84,18 +84,18 @@ def selects(pod: Thing, node: Thing) -> bool:
     )
 
 
-def untolerated(pod: Thing, node: Thing) -> Thing | None:
+def untolerated(pod: Object, node: Object) -> Object | None:
     """A taint of the node that keeps the pod away, or None."""
     tolerations = pod["spec"].get("tolerations") or []
     for taint in node["spec"].get("taints") or []:
         if taint["effect"] != "PreferNoSchedule" and not any(_tolerates(entry, taint) for entry in tolerations):
-            found: Thing = taint
+            found: Object = taint
             return found
     return None
 
 
-def lacks(pod: Thing, node: Thing, here: Iterable[Thing]) -> str:
-    """The resource of which the node has too little left for the pod, or an empty text.
+def lacks(pod: Object, node: Object, here: Iterable[Object]) -> str:
+    """The resource of which the node has too little left for the pod, or an empty string.
 
     Args:
         here: the pods that are on the node.
@@ -111,18 +111,18 @@ def lacks(pod: Thing, node: Thing, here: Iterable[Thing]) -> str:
     return ""
 
 
-def requested(pod: Thing, resource: str) -> float:
+def requested(pod: Object, resource: str) -> float:
     """How much of a resource (cores or bytes) the pod asks for."""
 
-    def of(containers: list[Thing]) -> list[float]:
-        asked = [(container.get("resources") or {}).get("requests") or {} for container in containers]
-        return [number(requests.get(resource, 0)) for requests in asked]
+    def of(containers: list[Object]) -> list[float]:
+        requested = [(container.get("resources") or {}).get("requests") or {} for container in containers]
+        return [number(requests.get(resource, 0)) for requests in requested]
 
     spec = pod["spec"]
     return max([sum(of(spec.get("containers") or [])), *of(spec.get("initContainers") or [])])
 
 
-def _is_repelled(pod: Thing, node: Thing, nodes: list[Thing], by_node: dict[str, list[Thing]]) -> bool:
+def _has_anti_affinity(pod: Object, node: Object, nodes: list[Object], by_node: dict[str, list[Object]]) -> bool:
     """Whether required anti-affinity of the pod keeps it from the node's part of the topology."""
     anti = (pod["spec"].get("affinity") or {}).get("podAntiAffinity") or {}
     for term in anti.get("requiredDuringSchedulingIgnoredDuringExecution") or []:
@@ -140,14 +140,14 @@ def _is_repelled(pod: Thing, node: Thing, nodes: list[Thing], by_node: dict[str,
     return False
 
 
-def label_selector_matches(selector: Thing, labels: dict[str, str]) -> bool:
+def label_selector_matches(selector: Object, labels: dict[str, str]) -> bool:
     """Whether a label selector matches labels."""
     return all(labels.get(key) == value for key, value in (selector.get("matchLabels") or {}).items()) and all(
         _matches(labels, expression) for expression in selector.get("matchExpressions") or []
     )
 
 
-def _matches(labels: dict[str, str], expression: Thing) -> bool:
+def _matches(labels: dict[str, str], expression: Object) -> bool:
     value, values = labels.get(expression["key"]), expression.get("values") or []
     match expression["operator"]:
         case "In":
@@ -166,7 +166,7 @@ def _matches(labels: dict[str, str], expression: Thing) -> bool:
             return False
 
 
-def _tolerates(toleration: Thing, taint: Thing) -> bool:
+def _tolerates(toleration: Object, taint: Object) -> bool:
     if toleration.get("effect") and toleration["effect"] != taint["effect"]:
         return False
     if toleration.get("key") and toleration["key"] != taint["key"]:
@@ -176,5 +176,5 @@ def _tolerates(toleration: Thing, taint: Thing) -> bool:
     return bool(toleration.get("key")) and toleration.get("value", "") == taint.get("value", "")
 
 
-def _is_daemon(pod: Thing) -> bool:
+def _is_daemon(pod: Object) -> bool:
     return any(owner.get("kind") == "DaemonSet" for owner in pod["metadata"].get("ownerReferences") or [])

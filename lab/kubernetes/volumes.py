@@ -1,4 +1,4 @@
-"""Stands in for the EBS CSI driver: claims get volumes, if the add-on is there and may make them."""
+"""Emulates the EBS CSI driver: claims get volumes, if the add-on is there and may make them."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ import yaml
 from moto.ec2.models import ec2_backends
 from moto.iam.models import iam_backends
 
-from lab.kubernetes.api import Api, Thing, path_of
+from lab.kubernetes.api import Api, Object, path_of
 from lab.kubernetes.events import Events
 from lab.kubernetes.quantities import number
 from lab.moto_fixes import eks_roles
@@ -34,8 +34,8 @@ _VOLUMES = "api/v1/persistentvolumes"
 _CLASSES = "apis/storage.k8s.io/v1/storageclasses"
 
 
-def zone_of(volume: Thing) -> str:
-    """The zone in which alone a volume can be used, or an empty text."""
+def zone_of(volume: Object) -> str:
+    """The zone in which alone a volume can be used, or an empty string."""
     required = (volume.get("spec", {}).get("nodeAffinity") or {}).get("required") or {}
     for term in required.get("nodeSelectorTerms") or []:
         for expression in term.get("matchExpressions") or []:
@@ -51,10 +51,10 @@ def extra_tags(configuration: str | None) -> dict[str, str]:
 
 
 class Volumes:
-    """Looks after the claims and volumes of a cluster.
+    """Reconciles the claims and volumes of a cluster.
 
     Args:
-        directory: where the content of volumes lies, one directory each.
+        directory: where the content of volumes is stored, one directory each.
         lock: guards moto's data.
     """
 
@@ -66,7 +66,7 @@ class Volumes:
         self._events = Events(api, f"{DRIVER}_ebs-csi-controller")
 
     def round(self) -> None:
-        """Look once, and do what is to do."""
+        """Reconcile once."""
         claims = [
             claim
             for claim in self._api.list_all(path_of(_CLAIMS))
@@ -89,8 +89,8 @@ class Volumes:
             for volume in released:
                 self._remove(volume)
 
-    def _serve(self, claim: Thing, storage_class: Thing | None, obstacle: str) -> None:
-        """Make a volume for a claim, once it is known where."""
+    def _serve(self, claim: Object, storage_class: Object | None, obstacle: str) -> None:
+        """Create a volume for a claim, once it is known where."""
         if storage_class is None or storage_class["provisioner"] not in PROVISIONERS:
             return
         claim.setdefault("kind", "PersistentVolumeClaim")
@@ -100,11 +100,11 @@ class Volumes:
             return
         if obstacle:
             message = f'failed to provision volume with StorageClass "{storage_class["metadata"]["name"]}": {obstacle}'
-            self._events.tell(claim, "ProvisioningFailed", message)
+            self._events.record(claim, "ProvisioningFailed", message)
             return
         zone = self._zone(node_name)
         if zone:
-            self._make(claim, storage_class, zone)
+            self._create(claim, storage_class, zone)
 
     def _zone(self, node_name: str) -> str:
         """The zone of the node that was selected, else of any node."""
@@ -112,7 +112,7 @@ class Volumes:
         zones = {node["metadata"]["name"]: node["metadata"]["labels"].get(_ZONE_KEY, "") for node in nodes}
         return zones.get(node_name) or next(iter(zones.values()), "")
 
-    def _make(self, claim: Thing, storage_class: Thing, zone: str) -> None:
+    def _create(self, claim: Object, storage_class: Object, zone: str) -> None:
         metadata = claim["metadata"]
         name = f"pvc-{metadata['uid']}"
         if self._api.get(path_of(_VOLUMES, name=name)) is not None:
@@ -121,13 +121,13 @@ class Volumes:
         parameters = storage_class.get("parameters") or {}
         with self._lock:
             ec2 = ec2_backends[self._cluster.account][self._cluster.region]
-            made = ec2.create_volume(
+            created = ec2.create_volume(
                 size=size,
                 zone_name=zone,
                 encrypted=parameters.get("encrypted") == "true",
                 volume_type=parameters.get("type", "gp3"),
             )
-            made.add_tags(
+            created.add_tags(
                 {
                     cluster_tag(self._cluster.name): OWNED,
                     "KubernetesCluster": self._cluster.name,
@@ -140,10 +140,10 @@ class Volumes:
                     **extra_tags(self._cluster.addons[ADDON].shown["configurationValues"]),
                 }
             )
-        self._api.create(path_of(_VOLUMES), _volume(claim, storage_class, name, made.id, zone, size))
-        self._events.tell(claim, "ProvisioningSucceeded", f"Successfully provisioned volume {name}", is_warning=False)
+        self._api.create(path_of(_VOLUMES), _volume(claim, storage_class, name, created.id, zone, size))
+        self._events.record(claim, "ProvisioningSucceeded", f"Successfully provisioned volume {name}", is_warning=False)
 
-    def _remove(self, volume: Thing) -> None:
+    def _remove(self, volume: Object) -> None:
         """Delete a volume whose claim is gone."""
         name = volume["metadata"]["name"]
         with self._lock:
@@ -156,7 +156,7 @@ class Volumes:
         self._api.delete(path_of(_VOLUMES, name=name))
 
     def _obstacle(self) -> str:
-        """Why no volume can be made, or an empty text."""
+        """Why no volume can be created, or an empty string."""
         addon = self._cluster.addons.get(ADDON)
         if addon is None or addon.shown["status"] not in ("ACTIVE", "UPDATING", "DEGRADED"):
             state = addon.shown["status"] if addon else "missing"
@@ -174,7 +174,7 @@ class Volumes:
 
 
 def _refusal(cluster: Cluster, arn: str) -> str:
-    """Why the driver's account may not make volumes with that role, or an empty text."""
+    """Why the driver's account may not make volumes with that role, or an empty string."""
     issuer = cluster.shown["identity"]["oidc"]["issuer"].removeprefix("https://")
     iam = iam_backends[cluster.account]["aws"]
     provider = next((entry for entry in iam.open_id_providers.values() if entry.url == issuer), None)
@@ -191,7 +191,7 @@ def _refusal(cluster: Cluster, arn: str) -> str:
     return ""
 
 
-def _volume(claim: Thing, storage_class: Thing, name: str, volume_id: str, zone: str, size: int) -> dict[str, Any]:
+def _volume(claim: Object, storage_class: Object, name: str, volume_id: str, zone: str, size: int) -> dict[str, Any]:
     metadata = claim["metadata"]
     return {
         "apiVersion": "v1",

@@ -85,7 +85,7 @@ class Activations:
             parameters=parameters,
             activation_id=activation["activationId"],
             code=self._store.code_path(entity.code),
-            revision=action["updated"],
+            revision=action.get("updated", 0),
         )
         ended: list[Document] = []
         thread = threading.Thread(target=lambda: ended.append(self._finish(activation, invocation)), daemon=True)

@@ -35,7 +35,7 @@ provisioner:
         eks_openwhisk_timeout: 120
         eks_openwhisk_tls_names: ["*.us-east-1.elb.internal"]
         eks_openwhisk_invoker_replicas: 2
-        # As on AWS, the API is called from a VM, where the jar lies too
+        # As on AWS, the API is called from a VM, which also has the jar
         eks_openwhisk_client: driver
         eks_openwhisk_namenode_jar: /home/ubuntu/namenode.jar
   playbooks:

@@ -280,8 +280,8 @@ def run(module: AnsibleModule) -> Outcome:
         return remove(helm, module.check_mode)
     origin = ChartSource(given["chart"], given["repository"], given["version"], given["checksum"])
     files = [JsonFile(**file) for file in given["json_files"]]
-    with tempfile.TemporaryDirectory(dir=module.tmpdir) as folder:
-        chart = staged(origin, files, helm, Path(folder))
+    with tempfile.TemporaryDirectory(dir=module.tmpdir) as directory:
+        chart = staged(origin, files, helm, Path(directory))
         source = Source(given["image_registry"], given["image_digests"])
         plain = with_images(chart, files, given["values"], source)
         remove_templates(chart, given["skip_templates"])

@@ -124,7 +124,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.registry imp
     MISSING,
     UNKNOWN,
     Finding,
-    ask_all,
+    query_images,
 )
 
 ARGUMENT_SPEC = {
@@ -161,23 +161,23 @@ def rendered(module: AnsibleModule) -> str:
 
     helm = Helm(helm_command, Target(given["release"], "default", 0))
     helm.check_version()
-    with tempfile.TemporaryDirectory(dir=module.tmpdir) as folder:
+    with tempfile.TemporaryDirectory(dir=module.tmpdir) as directory:
         chart = given["chart"]
         if given["git"]:
-            checkout = Path(folder) / "git"
+            checkout = Path(directory) / "git"
             clone(module, given["git"], given["git_version"], checkout)
             chart = str(checkout / chart)
-        stage = Path(folder) / "chart"
+        stage = Path(directory) / "chart"
         stage.mkdir()
         files = [JsonFile(**file) for file in given["json_files"]]
         origin = ChartSource(chart, given["repository"], given["version"], given["checksum"])
-        made = staged(origin, files, helm, stage)
+        staged_chart = staged(origin, files, helm, stage)
         source = Source(given["image_registry"], given["image_digests"])
-        values = with_images(made, files, given["values"], source)
-        return helm.template(made, values, given["kubernetes_version"])
+        values = with_images(staged_chart, files, given["values"], source)
+        return helm.template(staged_chart, values, given["kubernetes_version"])
 
 
-def clone(module: AnsibleModule, url: str, version: str, folder: Path) -> None:
+def clone(module: AnsibleModule, url: str, version: str, directory: Path) -> None:
     """Check out a Git repository.
 
     Raises:
@@ -185,8 +185,8 @@ def clone(module: AnsibleModule, url: str, version: str, folder: Path) -> None:
     """
     git = module.get_bin_path("git", required=True)
     for command in (
-        [git, "clone", "--quiet", "--no-checkout", "--", url, str(folder)],
-        [git, "-C", str(folder), "checkout", "--quiet", "--detach", version],
+        [git, "clone", "--quiet", "--no-checkout", "--", url, str(directory)],
+        [git, "-C", str(directory), "checkout", "--quiet", "--detach", version],
     ):
         code, _output, error = module.run_command(command)
         if code:
@@ -213,7 +213,7 @@ def main() -> None:
             manifest = rendered(module)
     except (ChartError, HelmError) as error:
         module.fail_json(msg=f"the OpenWhisk chart cannot be rendered: {error}")
-    findings = ask_all(images_of(manifest, frozenset(module.params["kinds"])), module.params["timeout"])
+    findings = query_images(images_of(manifest, frozenset(module.params["kinds"])), module.params["timeout"])
     if missing := _describe(findings, MISSING):
         module.fail_json(
             msg=f"OpenWhisk images cannot be pulled: {missing}; expected all {len(findings)} required images; set "

@@ -453,7 +453,7 @@ def self_signed() -> tuple[str, str]:
     return certificate.public_bytes(serialization.Encoding.PEM).decode(), private.decode()
 
 
-def test_helm_installs_what_answers_behind_a_load_balancer(
+def test_a_helm_release_responds_behind_a_load_balancer(
     cloud: Cloud, kubectl: Kubectl, nodes: dict[str, dict[str, Any]], tmp_path: Path
 ) -> None:
     certificate, key = self_signed()
@@ -521,7 +521,7 @@ def in_a_vm(cloud: Cloud, url: str, directory: Path) -> str:
     return done.stdout.strip()
 
 
-def test_clusters_do_not_meet_and_go_without_a_trace(
+def test_clusters_are_isolated_and_removed_completely(
     cloud: Cloud, kubectl: Kubectl, nodes: dict[str, dict[str, Any]], tmp_path: Path
 ) -> None:
     other = make_cluster(cloud, "two", "CONFIG_MAP")

@@ -163,9 +163,9 @@ def test_nginx_is_restarted_after_the_controllers_service_is_recreated(site, pla
 
 
 def test_site_recovers_from_a_deleted_couchdb_claim(site, platform):
-    kubectl(platform, "delete", "pvc", "owdev-couchdb-pvc", "--wait=false")
-    kubectl(platform, "delete", "pod", "--selector=name=owdev-couchdb")
-    kubectl(platform, "wait", "--for=delete", "pvc/owdev-couchdb-pvc")
+    kubectl(platform, "scale", "deployment", "owdev-couchdb", "--replicas=0")
+    kubectl(platform, "delete", "pvc", "owdev-couchdb-pvc", "--ignore-not-found")
+    kubectl(platform, "scale", "deployment", "owdev-couchdb", "--replicas=1")
     site.play(*OPENWHISK).succeeded()
     assert set(platform.actions()) == action_names(COMPLETE_DEPLOYMENTS - 1)
     assert platform.kubectl("get", "jobs")["items"] == []

@@ -85,7 +85,7 @@ def test_a_node_group_that_was_scaled_to_zero_is_reported_and_started(site: Site
     assert nodes(site) == [1, 1]
 
 
-def test_what_is_stopped_comes_back_with_every_row_and_znode(site: Site, tmp_path: Path) -> None:
+def test_stop_and_start_keep_every_row_and_znode(site: Site, tmp_path: Path) -> None:
     """Also when both playbooks are interrupted, and run again."""
     before = identities(running(site))
     sizes = client_group(site), nodes(site)

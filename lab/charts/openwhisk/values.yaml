@@ -1,5 +1,5 @@
 ---
-# Names and defaults as openwhisk-deploy-kube has them, as far as the stand-in uses them
+# Names and defaults as openwhisk-deploy-kube has them, as far as the fake uses them
 whisk:
   ingress:
     apiHostName: ""

@@ -22,7 +22,7 @@
           revisions.resources | map(attribute='metadata.labels') | map(attribute='version') | sort == ['1', '2']
         fail_msg: >-
           Found revisions {{ revisions.resources | map(attribute='metadata.labels') | map(attribute='version') | sort }},
-          expected 1, which makes the database, and 2, which does not
+          expected 1, which initializes the database, and 2, which does not
 
     - name: Read the certificate in the cluster
       kubernetes.core.k8s_info:
@@ -38,9 +38,9 @@
         that:
           - secret.resources[0].data['tls.crt'] | b64decode == certificate
           - secret.resources[0].metadata.labels is not defined # a chart would have labelled it
-          - secret.resources[0].metadata.creationTimestamp <= begun
+          - secret.resources[0].metadata.creationTimestamp <= installed
       vars:
-        begun: "{{ revisions.resources | map(attribute='metadata.creationTimestamp') | min }}"
+        installed: "{{ revisions.resources | map(attribute='metadata.creationTimestamp') | min }}"
 
     - name: Look up the load balancer's certificate in IAM
       ansible.builtin.command:
@@ -73,16 +73,16 @@
         kind: "{{ item }}"
         namespace: openwhisk
       loop: [Pod, PersistentVolumeClaim]
-      register: things
+      register: objects
 
     - name: Check that invokers run, and that each claim has its volume
       ansible.builtin.assert:
         that:
           - invokers | length == 2
           - invokers | map(attribute='status.phase') | unique == ['Running']
-          - things.results[1].resources | map(attribute='status.phase') | unique == ['Bound']
+          - objects.results[1].resources | map(attribute='status.phase') | unique == ['Bound']
       vars:
-        invokers: "{{ things.results[0].resources | selectattr('metadata.name', 'match', 'owdev-invoker-') }}"
+        invokers: "{{ objects.results[0].resources | selectattr('metadata.name', 'match', 'owdev-invoker-') }}"
 
     - name: Read the configuration of the NameNodes
       kubernetes.core.k8s_info:
@@ -105,7 +105,7 @@
     - name: Check that the configuration was there before the first action, and that every invoker node has the images
       ansible.builtin.assert:
         that:
-          - configuration.resources[0].metadata.creationTimestamp <= begun
+          - configuration.resources[0].metadata.creationTimestamp <= installed
           - images.resources[0].status.numberReady == 2
       vars:
-        begun: "{{ revisions.resources | map(attribute='metadata.creationTimestamp') | min }}"
+        installed: "{{ revisions.resources | map(attribute='metadata.creationTimestamp') | min }}"

@@ -56,26 +56,26 @@ class Finding:
     reason: str = ""
 
 
-def ask_all(images: Sequence[str], seconds: float) -> list[Finding]:
+def query_images(images: Sequence[str], seconds: float) -> list[Finding]:
     """Check all images in parallel. An image without a response in time is unknown."""
     found: dict[str, Finding] = {}
 
-    def ask_one(image: str) -> None:
-        found[image] = ask(image, seconds)
+    def query_one(image: str) -> None:
+        found[image] = query_image(image, seconds)
 
     # Daemon threads, because a hanging DNS lookup cannot be interrupted and must not block the process from exiting
-    threads = [threading.Thread(target=ask_one, args=(image,), daemon=True) for image in images]
+    threads = [threading.Thread(target=query_one, args=(image,), daemon=True) for image in images]
     for thread in threads:
         thread.start()
     end = time.monotonic() + seconds
     for thread in threads:
         thread.join(max(end - time.monotonic(), 0))
     late = f"no response within {seconds:g} s"
-    answered = dict(found)
-    return [answered.get(image) or Finding(image, UNKNOWN, reason=late) for image in images]
+    responded = dict(found)
+    return [responded.get(image) or Finding(image, UNKNOWN, reason=late) for image in images]
 
 
-def ask(name: str, seconds: float) -> Finding:
+def query_image(name: str, seconds: float) -> Finding:
     """Check one image anonymously, as the nodes pull it.
 
     Args:
@@ -104,7 +104,7 @@ def _manifest_headers(image: Image, seconds: float) -> Any:
     url = f"{base_url(image.host)}/v2/{image.path}/manifests/{image.version}"
     headers = {"Accept": ", ".join(FORMS)}
     try:
-        answer = open_url(url, method="HEAD", headers=headers, timeout=seconds)
+        response = open_url(url, method="HEAD", headers=headers, timeout=seconds)
     except HTTPError as error:
         if error.code != 401:
             raise
@@ -112,9 +112,9 @@ def _manifest_headers(image: Image, seconds: float) -> Any:
         if not token:
             return None
         headers["Authorization"] = f"Bearer {token}"
-        answer = open_url(url, method="HEAD", headers=headers, timeout=seconds)
-    with answer:
-        return answer.headers
+        response = open_url(url, method="HEAD", headers=headers, timeout=seconds)
+    with response:
+        return response.headers
 
 
 def base_url(host: str) -> str:
@@ -135,10 +135,14 @@ def _token(challenge: str, image: Image, seconds: float) -> str:
         wanted["service"] = given["service"]
     joint = "&" if "?" in given["realm"] else "?"
     try:
-        with open_url(f"{given['realm']}{joint}{urlencode(wanted)}", timeout=seconds) as answer:
-            content: dict[str, Any] = json.loads(answer.read(LARGEST_JSON))
+        with open_url(f"{given['realm']}{joint}{urlencode(wanted)}", timeout=seconds) as response:
+            content: dict[str, Any] = json.loads(response.read(LARGEST_JSON))
     except HTTPError as error:
         if error.code in {401, 403}:
             return ""
         raise URLError(f"{given['realm']} returned HTTP {error.code}") from error
     return str(content.get("token") or content.get("access_token") or "")
+
+
+# Released, and kept for code outside the collection
+ask, ask_all = query_image, query_images

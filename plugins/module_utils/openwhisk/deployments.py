@@ -133,9 +133,9 @@ class Deployments:
             prune: names to remove.
         """
         known = [present[name] for name in names if name in present]
-        looked = {one.name: one for one in each(self.verified, known, self._parallel)} if verifying else {}
-        differing = [one for one in known if not is_equal(looked.get(one.name, one), wanted)]
-        changed = each(lambda one: self._update(looked.get(one.name, one), wanted), differing, self._parallel)
+        verified = {one.name: one for one in each(self.verified, known, self._parallel)} if verifying else {}
+        differing = [one for one in known if not is_equal(verified.get(one.name, one), wanted)]
+        changed = each(lambda one: self._update(verified.get(one.name, one), wanted), differing, self._parallel)
         updates = {change.name: change for change in changed if change is not None}
         changes = [
             updates[name] if name in present else creation(name, wanted)
@@ -171,27 +171,27 @@ class Deployments:
             return
         stopped = threading.Event()
 
-        def make(change: Change) -> Change | None:
+        def apply_one(change: Change) -> Change | None:
             if stopped.is_set():
                 return None
             try:
-                self._make(change, wanted, code, verifying)
+                self._apply_one(change, wanted, code, verifying)
             except BaseException:
                 stopped.set()
                 raise
             return change
 
         with ThreadPoolExecutor(max_workers=min(self._parallel, len(plan.changes))) as pool:
-            futures = [pool.submit(make, change) for change in plan.changes]
+            futures = [pool.submit(apply_one, change) for change in plan.changes]
             wait(futures, return_when=FIRST_EXCEPTION)
         errors = [error for future in futures if (error := future.exception()) is not None]
         if errors:
-            done = [made for future in futures if future.exception() is None and (made := future.result())]
+            done = [applied for future in futures if future.exception() is None and (applied := future.result())]
             raise Interrupted(
                 f"{errors[0]}; {len(done)} of {len(plan.changes)} changes were applied", done
             ) from errors[0]
 
-    def _make(self, change: Change | None, wanted: Wanted | None, code: memoryview, verifying: bool) -> None:
+    def _apply_one(self, change: Change | None, wanted: Wanted | None, code: memoryview, verifying: bool) -> None:
         """Apply one change. After an unknown outcome or a concurrent modification, read the state and replan."""
         pause = _FIRST_PAUSE
         for attempt in range(_ATTEMPTS):
@@ -204,11 +204,11 @@ class Deployments:
                     raise
                 threading.Event().wait(pause * random.uniform(0.5, 1.5))  # noqa: S311
                 pause *= 2
-                change = self._again(change, wanted, verifying)
+                change = self._replan(change, wanted, verifying)
             else:
                 return
 
-    def _again(self, change: Change, wanted: Wanted | None, verifying: bool) -> Change | None:
+    def _replan(self, change: Change, wanted: Wanted | None, verifying: bool) -> Change | None:
         """The remaining change, given the deployment's current state, or the original change if that is unknown."""
         try:
             present = self.read_one(change.name)

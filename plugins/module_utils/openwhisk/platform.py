@@ -13,7 +13,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client 
 _MEGABYTE = 1024 * 1024
 DEFAULT_NAMESPACE = "_"
 # Our name of a limit, the server's, and what the server's unit is divided by
-_TOLD = (("memory", "memory", _MEGABYTE), ("timeout", "duration", 1), ("log_limit", "logs", _MEGABYTE))
+_REPORTED = (("memory", "memory", _MEGABYTE), ("timeout", "duration", 1), ("log_limit", "logs", _MEGABYTE))
 
 
 @dataclass(frozen=True)
@@ -48,10 +48,10 @@ def parse_platform(namespaces: list[str], info: Mapping[str, Any], limits: Mappi
     """
     if not namespaces:
         raise ValueError("the API key has no namespace, expected one: use a key issued by this platform")
-    told = info.get("limits", {})
+    reported = info.get("limits", {})
     ranges: dict[str, tuple[int, int]] = {}
-    for name, key, unit in _TOLD:
-        low, high = told.get(f"min_action_{key}"), told.get(f"max_action_{key}")
+    for name, key, unit in _REPORTED:
+        low, high = reported.get(f"min_action_{key}"), reported.get(f"max_action_{key}")
         if low is not None and high is not None:
             ranges[name] = (int(low) // unit, int(high) // unit)
     if "minActionConcurrency" in limits and "maxActionConcurrency" in limits:

@@ -87,13 +87,13 @@ def invoke(client: Client, namespace: str, action: str) -> Attempt:
     nonce = secrets.token_hex(16)
     body = Pieces([json.dumps({"nonce": nonce}).encode()])
     try:
-        answer = client.request("POST", web_path(namespace, action), body=body, authorized=False)
+        response = client.request("POST", web_path(namespace, action), body=body, authorized=False)
     except (Refused, Retryable) as error:
         return Attempt(False, str(error))
-    text = answer.body.decode("utf-8", "replace")
-    if answer.status == 200 and nonce in text:
+    text = response.body.decode("utf-8", "replace")
+    if response.status == 200 and nonce in text:
         return Attempt(True, "")
-    return Attempt(False, f"HTTP {answer.status}, {text[:200]!r}")
+    return Attempt(False, f"HTTP {response.status}, {text[:200]!r}")
 
 
 def run_probe(client: Client, values: Mapping[str, Any], check_mode: bool) -> dict[str, Any]:
@@ -132,7 +132,7 @@ def run_probe(client: Client, values: Mapping[str, Any], check_mode: bool) -> di
         return attempts[-1]
 
     try:
-        last = poll(attempt, lambda made: made.answered, max(deadline - time.monotonic(), 0), _INTERVAL)
+        last = poll(attempt, lambda latest: latest.answered, max(deadline - time.monotonic(), 0), _INTERVAL)
     finally:
         client.request("DELETE", path)
     if not last.answered:

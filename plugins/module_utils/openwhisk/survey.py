@@ -49,7 +49,7 @@ def survey(client: Client, values: Mapping[str, Any]) -> dict[str, Any]:
     present = deployments.read()
     found = [present[name] for name in beyond(present, values["prefix"], 0)]
 
-    def look(deployment: Registered) -> dict[str, Any]:
+    def describe(deployment: Registered) -> dict[str, Any]:
         result = deployment.as_result()
         if values["details"] and (read := deployments.read_one(deployment.name)):
             result.update({"main": read.main, "parameters": read.parameters})
@@ -57,4 +57,4 @@ def survey(client: Client, values: Mapping[str, Any]) -> dict[str, Any]:
             result["web_status"] = web_status(client, platform.namespace, deployment.name)
         return result
 
-    return {"deployments": each(look, found, values["parallel"]), "platform": platform.as_result()}
+    return {"deployments": each(describe, found, values["parallel"]), "platform": platform.as_result()}

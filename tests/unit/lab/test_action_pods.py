@@ -35,7 +35,7 @@ def test_without_the_secret_no_action_starts(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("text", ["{apiVersion: v1, kind: Pod}", "[]", '{"apiVersion":"v1","kind":"Secret"}'])
-def test_a_template_that_the_invoker_cannot_read_is_told(text: str) -> None:
+def test_an_invalid_template_is_reported(text: str) -> None:
     with pytest.raises(pod_files.Missing, match="pod-template"):
         pod_files.check(pod(text), lambda _, name: None)
 

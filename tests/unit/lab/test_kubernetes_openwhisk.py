@@ -9,7 +9,7 @@ from typing import Any, cast
 import pytest
 
 from lab.kubernetes import action_pods
-from lab.kubernetes.api import Api, Thing
+from lab.kubernetes.api import Api, Object
 from lab.kubernetes.openwhisk import OpenWhisk
 from lab.openwhisk.errors import ApiError
 from lab.openwhisk.release import ACTION_PODS, ReleaseState
@@ -23,14 +23,14 @@ class Cluster:
 
     def __init__(self, directory: Path) -> None:
         self.directory = directory
-        self.pods: dict[str, Thing] = {}
+        self.pods: dict[str, Object] = {}
         self.service = "service"
         self.deleted: list[str] = []
         self.created = 0
         (directory / "volume").mkdir()
         self.openwhisk = OpenWhisk(cast(Api, self), directory, "", lambda _: {"database-storage": directory / "volume"})
 
-    def get(self, _path: str) -> Thing:
+    def get(self, _path: str) -> Object:
         return {"metadata": {"uid": self.service}}
 
     def delete(self, path: str) -> None:

@@ -65,13 +65,13 @@ def test_all_images_are_there(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_missing_images_are_named_with_what_to_do(monkeypatch: pytest.MonkeyPatch) -> None:
     with serving(registry("ow/controller:1")) as served:
-        told = left(monkeypatch, manifest(served.address, "own/namenode:1")).result["msg"]
-    assert f"{served.address}/ow/kafka:1, {served.address}/own/namenode:1 (not found" in told
-    assert "set eks_openwhisk_image_registry" in told
-    assert "controller" not in told
+        message = left(monkeypatch, manifest(served.address, "own/namenode:1")).result["msg"]
+    assert f"{served.address}/ow/kafka:1, {served.address}/own/namenode:1 (not found" in message
+    assert "set eks_openwhisk_image_registry" in message
+    assert "controller" not in message
 
 
-def test_a_registry_that_cannot_be_asked_is_only_warned_of(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_unreachable_registry_is_only_a_warning(monkeypatch: pytest.MonkeyPatch) -> None:
     with serving(Registry()) as gone:
         pass
     module = left(monkeypatch, manifest(gone.address, "own/namenode:1"))

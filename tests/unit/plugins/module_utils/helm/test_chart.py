@@ -55,7 +55,7 @@ def test_runtimes_are_added_and_those_of_the_chart_stay(chart: Path, stage: Path
     assert not (chart / "runtimes-own.json").exists()
 
 
-def test_members_of_the_charts_file_are_left_out_wherever_they_are(chart: Path, stage: Path) -> None:
+def test_keys_of_the_charts_file_are_omitted_at_any_depth(chart: Path, stage: Path) -> None:
     entry = {"kind": "nodejs:20", "stemCells": [{"initialCount": 2}]}
     (chart / "runtimes.json").write_text(json.dumps({"runtimes": {"nodejs": [entry]}}))
     own = {"runtimes": {"own": [{"kind": "own:1", "stemCells": []}]}}
@@ -64,7 +64,7 @@ def test_members_of_the_charts_file_are_left_out_wherever_they_are(chart: Path, 
     assert families == {"nodejs": [{"kind": "nodejs:20"}], "own": [{"kind": "own:1", "stemCells": []}]}
 
 
-def test_an_archive_is_the_same_chart_as_its_folder(chart: Path, stage: Path, tmp_path: Path) -> None:
+def test_an_archive_is_the_same_chart_as_its_directory(chart: Path, stage: Path, tmp_path: Path) -> None:
     other = tmp_path / "other"
     other.mkdir()
     archive = archive_of(chart)
@@ -123,7 +123,7 @@ def test_a_chart_without_runtimes_is_refused(chart: Path, stage: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["../values.yaml", "chart/../../values.yaml", "/tmp/values.yaml"])
-def test_an_archive_that_reaches_out_of_its_folder_is_refused(name: str, stage: Path, tmp_path: Path) -> None:
+def test_an_archive_with_paths_outside_its_directory_is_rejected(name: str, stage: Path, tmp_path: Path) -> None:
     archive = tmp_path / "strange.tgz"
     with tarfile.open(archive, "w:gz") as tar:
         tar.addfile(tarfile.TarInfo(name))

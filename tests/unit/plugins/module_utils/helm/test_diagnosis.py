@@ -21,7 +21,7 @@ def warning(name: str, reason: str, message: str, at: str) -> dict[str, Any]:
     }
 
 
-def test_what_is_well_is_not_told() -> None:
+def test_healthy_objects_are_not_reported() -> None:
     ready = pod(phase="Running", conditions=[{"type": "Ready", "status": "True"}])
     leaving = pod("gone")
     leaving["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
@@ -30,7 +30,7 @@ def test_what_is_well_is_not_told() -> None:
     assert diagnosis([ready, pod("done", "Succeeded"), leaving], [done, {"metadata": {"name": "k"}}], [bound], []) == []
 
 
-def test_a_pod_that_no_node_takes_is_told_with_the_schedulers_words() -> None:
+def test_an_unschedulable_pod_is_reported_with_the_schedulers_message() -> None:
     unschedulable = {
         "type": "PodScheduled",
         "status": "False",
@@ -43,7 +43,7 @@ def test_a_pod_that_no_node_takes_is_told_with_the_schedulers_words() -> None:
     ]
 
 
-def test_containers_that_wait_or_ended_are_told() -> None:
+def test_waiting_and_terminated_containers_are_reported() -> None:
     waits = {"name": "nginx", "state": {"waiting": {"reason": "ImagePullBackOff", "message": "no such image"}}}
     ended = {
         "name": "invoker",

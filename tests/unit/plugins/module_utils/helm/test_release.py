@@ -335,7 +335,7 @@ def test_helm_errors_are_one_line_without_warnings() -> None:
         helm.revision()
 
 
-def test_values_go_by_standard_input_alone() -> None:
+def test_values_are_passed_only_on_standard_input() -> None:
     helm, recorder = client((0, STATUS, ""))
     helm.upgrade(Path("/chart"), {"auth": "secret-key"})
     (command,) = recorder.commands

@@ -60,22 +60,22 @@ def test_the_defaults_fit_each_other(size: str, instance_type: str, room: Room) 
 @pytest.mark.parametrize("pod", [Room(6250, 20000), Room(3000, 60000), Room(7000, 50000)])
 @pytest.mark.parametrize(("count", "deployments", "waiting"), [(8, 20, 6), (3, 20, 0), (1, 7, 3)])
 def test_each_advice_would_do(pod: Room, count: int, deployments: int, waiting: int) -> None:
-    told = problem(Nodes("t", count, R5_4XLARGE), pod, deployments, waiting)
-    assert told
-    nodes = re.search(r"lambdafs_eks_invoker_count to (\d+)", told)
+    message = problem(Nodes("t", count, R5_4XLARGE), pod, deployments, waiting)
+    assert message
+    nodes = re.search(r"lambdafs_eks_invoker_count to (\d+)", message)
     assert nodes
     assert not problem(Nodes("t", int(nodes[1]), R5_4XLARGE), pod, deployments, waiting)
     assert problem(Nodes("t", int(nodes[1]) - 1, R5_4XLARGE), pod, deployments, waiting)
-    memory = re.search(r"memory_mb to (\d+)", told)
-    millicpus = re.search(r"millicpus to (\d+)", told)
+    memory = re.search(r"memory_mb to (\d+)", message)
+    millicpus = re.search(r"millicpus to (\d+)", message)
     assert memory or millicpus
     less = Room(int(millicpus[1]) if millicpus else pod.millicpus, int(memory[1]) if memory else pod.memory_mib)
     assert not problem(Nodes("t", count, R5_4XLARGE), less, deployments, waiting)
 
 
 def test_no_namenode_is_advised_to_have_less_memory_than_its_heap() -> None:
-    told = problem(Nodes("t", 1, R5_4XLARGE), Room(3000, 20000), 20)
-    assert told.endswith("set lambdafs_eks_invoker_count to 4")
+    message = problem(Nodes("t", 1, R5_4XLARGE), Room(3000, 20000), 20)
+    assert message.endswith("set lambdafs_eks_invoker_count to 4")
 
 
 def test_a_node_that_is_too_small_is_told_as_such() -> None:

@@ -11,34 +11,34 @@ from lab.kubernetes.api import ApiError
 
 ROUND_SECONDS = 0.5
 QUIET_PAUSES = 3
-"""Pauses between two looks at a cluster in which nothing changes."""
-_PATIENCE = 5
+"""Pauses between two rounds in a cluster in which nothing changes."""
+_TOLERATED_FAILURES = 5
 """Rounds in a row that may fail before the failure is shown: an API server that is just starting is not worth it."""
 
 _log = logging.getLogger(__name__)
 
 
 class Part(Protocol):
-    """Something that looks at the cluster again and again, and does what is to do."""
+    """A controller that reconciles one aspect of the cluster."""
 
     def round(self) -> None:
-        """Look once."""
+        """Reconcile once."""
 
 
-class Caretaker(threading.Thread):
+class Reconciler(threading.Thread):
     """Runs until `stop` is called.
 
     Args:
         name: the cluster's name.
-        parts: looked after one after the other; the failure of one does not keep the others.
-        revision: tells whether something has changed in the cluster: it answers something else then.
+        parts: reconciled in order; the failure of one does not stop the others.
+        revision: returns a value that changes whenever the cluster does.
         note: called with a line for the lab's status when a part keeps failing.
     """
 
     def __init__(
         self, name: str, parts: list[Part], revision: Callable[[], str], note: Callable[[str, str], None]
     ) -> None:
-        super().__init__(name=f"caretaker-{name}", daemon=True)
+        super().__init__(name=f"reconciler-{name}", daemon=True)
         self._cluster = name
         self._parts = parts
         self._revision = revision
@@ -48,7 +48,7 @@ class Caretaker(threading.Thread):
         self._failures: dict[str, int] = {}
 
     def wake(self) -> None:
-        """Look again now."""
+        """Reconcile again now."""
         self._wake.set()
 
     def stop(self) -> None:
@@ -62,7 +62,7 @@ class Caretaker(threading.Thread):
         while not self._stopped.is_set():
             seen = self._revision()
             for part in self._parts:
-                self._look_after(part)
+                self._reconcile(part)
                 if self._stopped.is_set():
                     return
             for _ in range(QUIET_PAUSES):
@@ -70,13 +70,13 @@ class Caretaker(threading.Thread):
                     break
             self._wake.clear()
 
-    def _look_after(self, part: Part) -> None:
+    def _reconcile(self, part: Part) -> None:
         name = type(part).__name__
         try:
             part.round()
             self._failures.pop(name, None)
         except Exception as error:
             self._failures[name] = self._failures.get(name, 0) + 1
-            if self._failures[name] == _PATIENCE or not isinstance(error, ApiError):
+            if self._failures[name] == _TOLERATED_FAILURES or not isinstance(error, ApiError):
                 _log.exception("%s of cluster %s failed", name, self._cluster)
                 self._note(f"cluster {self._cluster}", f"{name}: {error}")

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import threading
 
-from lab.kubernetes import caretaker
-from lab.kubernetes.caretaker import Caretaker
+from lab.kubernetes import reconciler
+from lab.kubernetes.reconciler import Reconciler
 
 PATIENCE = 20.0
 
@@ -30,9 +30,9 @@ class Counted:
 
 
 def second_look(changes_at: int) -> int:
-    """How often the revision was asked for before the second look."""
+    """How often the revision was requested for before the second look."""
     counted = Counted(changes_at)
-    thread = Caretaker("one", [counted], counted.revision, lambda *_: None)
+    thread = Reconciler("one", [counted], counted.revision, lambda *_: None)
     thread.start()
     try:
         assert counted.is_seen_twice.wait(PATIENCE)
@@ -42,10 +42,10 @@ def second_look(changes_at: int) -> int:
 
 
 def test_a_change_is_seen_at_once(monkeypatch) -> None:
-    monkeypatch.setattr(caretaker, "ROUND_SECONDS", 0.01)
+    monkeypatch.setattr(reconciler, "ROUND_SECONDS", 0.01)
     assert second_look(changes_at=2) == 3
 
 
 def test_a_quiet_cluster_is_looked_at_less_often(monkeypatch) -> None:
-    monkeypatch.setattr(caretaker, "ROUND_SECONDS", 0.01)
-    assert second_look(changes_at=100) == 2 + caretaker.QUIET_PAUSES
+    monkeypatch.setattr(reconciler, "ROUND_SECONDS", 0.01)
+    assert second_look(changes_at=100) == 2 + reconciler.QUIET_PAUSES
