@@ -1,5 +1,5 @@
 ---
-# Must precede the removal of the znodes and tables that these NameNodes use
+# Part of site.yml. Must precede the removal of the znodes and tables that these NameNodes use
 - name: Stop the NameNodes of surplus deployments
   hosts: localhost
   connection: local
