@@ -2,7 +2,7 @@
 # Part of site.yml, after provision.yml: grows file systems, and changes the instance type of one running VM at a time.
 # Most runs resize nothing, so the roles are included: Ansible then loads them only when they are needed
 - name: Determine the members of each tier
-  ansible.builtin.import_playbook: _members.yml
+  ansible.builtin.import_playbook: _membership.yml
 
 - name: Select the VMs to resize
   hosts: localhost

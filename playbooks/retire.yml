@@ -2,7 +2,7 @@
 # Not an entry point: the playbooks that the README lists import this file
 # A VM is terminated only after its tier has stopped using it, whichever tags the run has
 - name: Determine the members of each tier
-  ansible.builtin.import_playbook: _members.yml
+  ansible.builtin.import_playbook: _membership.yml
 
 - name: Check that surplus ZooKeeper servers have left the ensemble
   hosts: zookeeper

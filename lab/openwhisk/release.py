@@ -62,7 +62,7 @@ class ReleaseState:
         """Reject a request that needs a broken part of the release.
 
         Raises:
-            ApiError: 502 from nginx, 401 from an empty database, or 503.
+            ApiError: 502 from nginx, 401 from an empty database, 400 for a web action that cannot run, or 503.
         """
         if not self.has_route:
             raise ApiError(502, "Bad Gateway")
@@ -72,6 +72,7 @@ class ReleaseState:
             raise ApiError(503, "The database is unavailable.")
         if not self.is_initialized:
             raise ApiError(401, "The supplied authentication is invalid")
-        is_invocation = request.method != "OPTIONS" if request.path[2] == "web" else request.method == "POST"
+        is_web = request.path[2] == "web"
+        is_invocation = request.method != "OPTIONS" if is_web else request.method == "POST"
         if is_invocation and not (self.has_scheduler and self.healthy_invokers):
-            raise ApiError(503, "No scheduler or no invoker is available.")
+            raise ApiError(400 if is_web else 503, "No scheduler or no invoker is available.")
