@@ -82,7 +82,7 @@ def cluster(tmp_path: Path) -> Cluster:
 def test_every_client_of_a_restarted_etcd_needs_a_restart(cluster: Cluster) -> None:
     for component in ("etcd", "controller", "scheduler"):
         cluster.replace(component)
-        assert cluster.invoke() == 503
+        assert cluster.invoke() == 400
     cluster.replace("invoker")
     assert cluster.invoke() == 200
 
@@ -92,7 +92,7 @@ def test_an_invoker_that_started_before_the_database_was_initialized_stays_unhea
     cluster.replace("etcd", "couchdb", *WAITS)
     assert cluster.invoke() == 401
     cluster.replace("init-couchdb")
-    assert cluster.invoke() == 503
+    assert cluster.invoke() == 400
     cluster.replace("invoker")
     assert cluster.invoke() == 200
 
