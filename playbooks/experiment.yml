@@ -8,6 +8,9 @@
       internal: [benchmark, configure, driver, health, install, namenodes, preflight, service]
       hosts: [localhost, all]
 
+- name: Prepare the cost report of a failed run
+  ansible.builtin.import_playbook: _cost_report.yml
+
 - name: Check the experiment's file
   hosts: localhost
   connection: local
@@ -18,9 +21,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.experiment
         tasks_from: check_file.yml
-
-- name: Prepare the cost report of a failed run
-  ansible.builtin.import_playbook: _cost_report.yml
 
 - name: Run the preflight checks
   ansible.builtin.import_playbook: preflight.yml
