@@ -6,9 +6,10 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-quick='' size=''
+# The permission check of 0.2.0 fails against the IAM policy simulator, so the comparison runs without it
+quick='' settings='-e preflight_check_rights=false'
 if [ "${1:-}" = --quick ]; then
-  quick=1 size='-e lambdafs_size=trial'
+  quick=1 settings+=' -e lambdafs_size=trial'
   shift
 fi
 reruns=${1:-$((quick ? 1 : 3))}
@@ -49,7 +50,7 @@ repeat() { # name, hyperfine's options and a command that has nothing to change
 }
 
 repeat_all() { # what the names begin with, and the checkout
-  local play="cd ${2@Q} && ANSIBLE_CONFIG=ansible.cfg ansible-playbook $size"
+  local play="cd ${2@Q} && ANSIBLE_CONFIG=ansible.cfg ansible-playbook $settings"
   repeat "$1-site" "$play site.yml"
   [ -z "$quick" ] || return 0
   repeat "$1-ndb" "$play site.yml --tags ndb"
@@ -58,7 +59,7 @@ repeat_all() { # what the names begin with, and the checkout
 }
 
 deploy() { # name and the checkout; not timed
-  logged "$1" bash -c "cd ${2@Q} && ANSIBLE_CONFIG=ansible.cfg ansible-playbook $size site.yml"
+  logged "$1" bash -c "cd ${2@Q} && ANSIBLE_CONFIG=ansible.cfg ansible-playbook $settings site.yml"
 }
 
 start() {
