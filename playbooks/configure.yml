@@ -200,6 +200,7 @@
   max_fail_percentage: 0
   tags: [configure, zookeeper]
   vars:
+    zookeeper_hosts: "{{ groups['zookeeper'] }}" # including the surplus servers
     zookeeper_leaving_hosts: "{{ __lambdafs_zookeeper_leaving }}"
   roles:
     - role: lambdafs.cluster.values

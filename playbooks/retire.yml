@@ -11,6 +11,8 @@
   any_errors_fatal: true
   max_fail_percentage: 0
   tags: [provision, compute]
+  vars:
+    zookeeper_hosts: "{{ groups['zookeeper'] }}" # including the surplus servers
   roles:
     - role: lambdafs.cluster.values
   tasks:

@@ -83,7 +83,8 @@ def test_clients_go_and_namenodes_of_hopsfs_serve_what_lambdafs_wrote(site):
 
 
 def test_a_stop_that_is_killed_after_the_namenodes_fails_verify_until_they_are_started(site):
-    assert site.play_until_task("playbooks/stop.yml", 1, 0, task=Task("Collect the SSH host keys of the VMs"))
+    before_the_vms = Task("List the VMs and wait for any that are stopping")
+    assert site.play_until_task("playbooks/stop.yml", 1, 0, task=before_the_vms)
     refused = site.play("playbooks/verify.yml").rejected("start.yml")
     site.shell(advice(refused, "")).succeeded()
     assert "/kept" in on_driver(site, "hdfs dfs -ls /", HOPSFS_DRIVER)
