@@ -220,8 +220,9 @@ def test_an_ndb_node_that_does_not_start_explains_itself(site, host, unit):
     timeouts = extra_vars(f"{unit.replace('-', '_')}_start_timeout=30", "ndb_mgmd_verify_timeout=5")
     with failing(site, host, unit, override):
         site.play("site.yml", "--tags", "ndb", *timeouts).failed(host, unit, "no-such-option")
-        if unit != "ndb-sql":  # it joins the cluster for a moment before it rejects the option
-            site.play("playbooks/verify.yml", "--tags", "ndb", *timeouts).failed(host, unit, "no-such-option")
+        # The SQL node joins the cluster for a moment at each start, so verify.yml fails at a random task
+        second = "site.yml" if unit == "ndb-sql" else "playbooks/verify.yml"
+        site.play(second, "--tags", "ndb", *timeouts).failed(host, unit, "no-such-option")
 
 
 def test_a_namenode_that_does_not_start_explains_itself(site):
