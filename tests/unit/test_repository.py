@@ -45,6 +45,7 @@ FORBIDDEN = {
     "secret": r"\bAKIA[0-9A-Z]{16}\b|^\s*-+BEGIN [A-Z ]*PRIVATE KEY",
     "unfinished": r"\b(?:TODO|FIXME|XXX)\b",
     "error passed over": r"ignore_errors:|\|\| true\b",
+    "filter that deep-copies all variables with its input": r"ansible\.utils\.(?:keep|remove|replace)_keys",
     "sleep": r"\btime\.sleep\(|ansible\.builtin\.pause\b",
 }
 PICTURES = Path("docs/pictures")

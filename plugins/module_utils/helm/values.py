@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from copy import deepcopy
 from typing import Any
 
 Values = Mapping[str, Any]
@@ -23,8 +22,15 @@ def merged(*layers: Values) -> dict[str, Any]:
             if isinstance(present, dict) and isinstance(value, Mapping):
                 result[key] = merged(present, value)
             else:
-                result[key] = merged(value) if isinstance(value, Mapping) else deepcopy(value)
+                result[key] = _copy(value)
     return result
+
+
+def _copy(value: Any) -> Any:
+    """A deep copy. `copy.deepcopy` of a list that a filter has received would also copy all of Ansible's variables."""
+    if isinstance(value, Mapping):
+        return merged(value)
+    return [_copy(item) for item in value] if isinstance(value, list) else value
 
 
 def contains(values: Values, part: Values) -> bool:

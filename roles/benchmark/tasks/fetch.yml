@@ -81,7 +81,7 @@
         classes: "{{ __benchmark_builds.results[0].classes }}"
       vms: >-
         {{ dict(__benchmark_hosts | zip(__benchmark_vms.results | map(attribute='ansible_facts')
-                                        | map('ansible.utils.keep_keys', target=__benchmark_vm_facts))) }}
+                                        | community.general.keep_keys(target=__benchmark_vm_facts))) }}
       tiers: "{{ __benchmark_tiers }}"
       node_groups: "{{ __benchmark_node_groups if lambdafs_eks | bool else {} }}"
       instances: "{{ __benchmark_running_instances.instances | default([]) }}"

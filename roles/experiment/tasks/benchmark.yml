@@ -4,6 +4,13 @@
   vars:
     __experiment_workspace_state: reset
 
+# Most tasks of a benchmark read them, and each read of hostvars is slow
+- name: Determine the settings of the run
+  ansible.builtin.set_fact:
+    __experiment_settings: "{{ hostvars['localhost'].__experiment.defaults | combine(__experiment_run.settings) }}"
+    __experiment_runs_dir: "{{ hostvars['localhost'].__experiment.folder }}/runs"
+    __experiment_paths_file: "{{ __experiment_paths[__experiment_run.paths] if __experiment_run.paths else '' }}"
+
 - name: Run a benchmark
   vars:
     _benchmark_experiment:
@@ -12,10 +19,10 @@
       instance_types: "{{ hostvars['localhost']._preflight_account.instance_types }}"
     benchmark_system: "{{ __experiment_platform }}"
     benchmark_followers: "{{ __experiment_followers }}"
-    benchmark_results_dir: "{{ hostvars['localhost'].__experiment.folder }}/runs"
+    benchmark_results_dir: "{{ __experiment_runs_dir }}"
     benchmark_labels: "{{ __experiment_run.labels }}"
     benchmark_name: "{{ __experiment_run.benchmark }}"
-    benchmark_paths_file: "{{ __experiment_paths[__experiment_run.paths] if __experiment_run.paths else '' }}"
+    benchmark_paths_file: "{{ __experiment_paths_file }}"
     benchmark_heap_gib: "{{ __experiment_settings.heap_gib }}"
     benchmark_timeout: "{{ __experiment_settings.timeout }}"
     benchmark_threads: "{{ __experiment_settings.threads }}"

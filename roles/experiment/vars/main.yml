@@ -115,7 +115,6 @@ __experiment_part: "{{ hostvars['localhost'].__experiment.plan.systems[_experime
 __experiment_paths: >-
   {{ (__experiment_prepared | default(hostvars['localhost'].__experiment)).paths[_experiment_system]
      | combine({'scratch': __experiment_scratch_file}) }}
-__experiment_settings: "{{ hostvars['localhost'].__experiment.defaults | combine(__experiment_run.settings) }}"
 __experiment_drivers: "{{ groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([]) }}"
 __experiment_problems: "{{ __experiment_drivers | map('extract', hostvars, '__experiment_problem') | select('defined') }}"
 __experiment_no_figure: "{{ '; ' ~ __experiment_report.problem if __experiment_report.problem else '' }}"
