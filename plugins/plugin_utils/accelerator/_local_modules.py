@@ -19,8 +19,6 @@ from ansible.utils.display import Display
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator._patch import Patch, Replacement, checked
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator.fork import can_fork, python_call, run_forked
 
-# How the plugin loader names a module of ansible-core, and how Python does
-_BUILTIN = ("ansible_collections.ansible.builtin.plugins.modules.", "ansible.modules.")
 _HEAD = b"# A module that lambdafs.cluster.accelerator has not packed\n"
 _PROGRAM = "from ansible.module_utils._internal._ansiballz import _loader\n_loader.run_module(**{!r})\n"
 # A module that restarts in another Python needs its payload, and one with metadata may use another serialization
@@ -80,8 +78,10 @@ def _importable(action: Any, module_name: str) -> tuple[str, str] | None:
     found = action._shared_loader_obj.module_loader.find_plugin_with_context(
         module_name, ".py", collection_list=action._task.collections
     )
-    name = str(found.plugin_resolved_name).replace(*_BUILTIN)
-    if not found.resolved or not name.startswith((_BUILTIN[1], "ansible_collections.")):
+    # Actions such as copy call their module as ansible.legacy.NAME, which a user's own module can override
+    collection, _, short_name = str(found.resolved_fqcn).rpartition(".")
+    name = f"ansible.modules.{short_name}" if collection == "ansible.builtin" else str(found.plugin_resolved_name)
+    if not found.resolved or not name.startswith(("ansible.modules.", "ansible_collections.")):
         return None
     source = Path(found.plugin_resolved_path).read_text(encoding="utf-8")
     return None if any(word in source for word in _NEEDS_PAYLOAD) else (name, found.plugin_resolved_path)

@@ -30,6 +30,7 @@ ROLE = """
 - block: [{ansible.builtin.ping: {data: crash}}]
   rescue: [{ansible.builtin.set_fact: {crash: "{{ ansible_failed_result.msg }}"}}]
 - {ansible.builtin.command: {argv: [printenv, GIVEN]}, environment: {GIVEN: "a b"}, register: given}
+- {ansible.builtin.command: {argv: [sh, -c, "cat /proc/$PPID/cmdline"], expand_argument_vars: false}, register: parent}
 - {ansible.builtin.stat: {path: /nowhere, unknown: 1}, register: refused, failed_when: false}
 - ansible.builtin.set_fact: {vaulted: "{{ lookup('ansible.builtin.template', playbook_dir ~ '/vaulted.j2') }}"}
 - {lambdafs.cluster.python_info: {text: "{{ hidden }}"}, register: own}
@@ -51,7 +52,7 @@ PLAY = """
         dest: "{{ playbook_dir }}/found.json"
         content: >-
           {{ {'patched': [before.found, inside.found, after.found],
-              'forked': [own.forked, with_path.forked, other.forked, users.forked],
+              'forked': [own.forked, with_path.forked, other.forked, users.forked, 'play.yml' in parent.stdout],
               'results': [answer.ping, crash, given.stdout, refused.msg, vaulted,
                           own.masked, with_path.path, other.prefix]} | to_json }}
 """
@@ -195,7 +196,7 @@ def test_only_tasks_of_this_collection_are_patched(on: Run) -> None:
     before, inside, after = on.found["patched"]
     assert before == after == []
     assert {"compile", "_configure_module", "exec_command"} <= set(inside)
-    assert on.found["forked"] == [True, False, False, False]
+    assert on.found["forked"] == [True, False, False, False, True]
 
 
 def test_switched_off_it_patches_and_writes_nothing(off: Run) -> None:
