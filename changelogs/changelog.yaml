@@ -794,6 +794,11 @@ releases:
           memory and exit.
         - zookeeper, eks_openwhisk and driver_vm roles - health checks bypass the
           ``http_proxy`` and ``https_proxy`` of a VM.
+        - The accelerator also forks ``command``, ``copy`` and ``template`` on the
+          control node.
+        - The last lines of a failing HopsFS NameNode reach its journal. Its unit
+          changes, so the next run restarts these NameNodes one at a time.
+        - Writing a benchmark's manifest no longer takes seconds for each client VM.
       major_changes:
         - A deployment remembers its software bundle, archives and NameNode jar. An
           empty setting keeps them, and ``none`` discards them.

@@ -226,6 +226,7 @@ def test_an_ndb_node_that_does_not_start_explains_itself(site, host, unit):
 
 
 def test_a_namenode_that_does_not_start_explains_itself(site):
+    site.play("site.yml", "--tags", "ndb").succeeded()  # mysqld exits for good if it starts without a management server
     host = hopsfs_namenode(site)
     with failing(site, host, "hopsfs-namenode", "Environment=JAVA_HOME=/no-such-path HADOOP_CONF_DIR=/no-such-path"):
         result = site.play("site.yml", "--tags", "driver", "-e", "hopsfs_namenode_start_timeout=15")

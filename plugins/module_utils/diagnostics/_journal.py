@@ -46,9 +46,6 @@ def quote_journal(unit: str, journal: str, now: float) -> str:
     # In a restart loop, the current process may not have reached the error yet
     if earlier and earlier[-1].crashed and not run.end and now - run.started < _YOUNG_SECONDS:
         run = earlier.pop()
-    # systemd can kill the filter of a NameNode's output before it has passed on the last lines
-    while run.crashed and not run.output and earlier and earlier[-1].end == run.end:
-        run = earlier.pop()
     lines = [line[:_WIDTH] for line in _decisive(run)]
     if unit.startswith("ndb-datanode") and run.crashed and any(" -- " in line for line in run.output):
         lines = [last_error("\n".join(run.output))]  # a data node logs the cause at the level INFO

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-import re
+import os
+import shlex
 import subprocess
 from pathlib import Path
 from typing import Any
@@ -165,13 +166,23 @@ def unit(**given: Any) -> dict[str, list[str]]:
     return settings
 
 
+@pytest.mark.parametrize(("end", "status"), [("exit 1", 1), ("kill -TERM 0", 143)])
+def test_a_namenode_logs_its_last_line_without_the_password(tmp_path, end, status) -> None:
+    hdfs = tmp_path / "hdfs"
+    script = f"trap 'echo a.password=s3cret, b=1 >&2' EXIT; trap 'exit 143' TERM; echo $1; read _; {end}"
+    hdfs.write_text(f"#!/bin/sh\n{script}\n", encoding="utf-8")
+    hdfs.chmod(0o700)
+    command = shlex.split(unit()["ExecStart"][0].replace("/opt/hadoop-lambdafs/bin", str(tmp_path)))
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, process_group=0) as service:
+        assert service.stdout.readline() == b"namenode\n"
+        service.stdin.close()
+        assert service.wait() == status
+        os.set_blocking(service.stdout.fileno(), False)  # systemd now kills what is left
+        assert service.stdout.read() == b"a.password=***, b=1\n"
+
+
 def test_a_namenode_runs_in_the_foreground_of_its_unit() -> None:
     settings = unit()
-    (command,) = settings["ExecStart"]
-    assert command.startswith('/bin/bash -c "exec /opt/hadoop-lambdafs/bin/hdfs namenode > ')
-    hidden = re.findall(r"sed --unbuffered '(.*)'", command)
-    shown = subprocess.run(["sed", *hidden], input="a.password=s3cret, b=1", capture_output=True, text=True, check=True)
-    assert shown.stdout == "a.password=***, b=1"
     assert settings["User"] == ["root"]
     assert settings["Restart"] == ["on-failure"]
     assert '"JAVA_HOME=/usr/lib/jvm/java 8"' in settings["Environment"]

@@ -31,8 +31,8 @@ def test_a_restart_loop_is_explained_by_its_last_crash():
     assert [found.count(word) for word in ("epoch", "status=1", "INFO", "QuorumPeer", "jetty")] == [1, 1, 0, 0, 0]
 
 
-def test_a_crash_whose_output_was_lost_is_explained_by_the_one_before():
-    assert "epoch" in quoted(*CRASH, START, CRASH[-1], START)
+def test_a_silent_crash_is_not_explained_by_an_earlier_one():
+    assert "epoch" not in quoted(*CRASH, START, CRASH[-1], START)
 
 
 def test_an_old_crash_is_not_blamed():
