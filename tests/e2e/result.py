@@ -82,10 +82,10 @@ class Result:
         assert self.code == 0, self.output[-_SHOWN:]
         return self
 
-    def unchanged(self, but: Task | None = None) -> Result:
-        """Assert that the run succeeded and changed nothing, except by that task."""
+    def unchanged(self, but: Task | tuple[Task, ...] = ()) -> Result:
+        """Assert that the run succeeded and changed nothing, except by these tasks."""
         self.succeeded()
-        allowed = self.of_task(but).count("\nchanged: ") if but else 0
+        allowed = sum(self.of_task(task).count("\nchanged: ") for task in ([but] if isinstance(but, Task) else but))
         changes = [part for part in self.output.split("\nTASK ") if "\nchanged: " in part]
         assert self.changed and sum(self.changed.values()) == allowed, "\n".join(changes)[-_SHOWN:]
         return self

@@ -12,6 +12,7 @@ import pytest
 from tests.e2e.drivers import DRIVER, HOPSFS_DRIVER
 from tests.e2e.lab_under_test import known_hosts_of
 from tests.e2e.resource_counts import resource_counts
+from tests.e2e.result import Task
 from tests.e2e.site import TOKEN_HELPER, running_site
 from tests.web import serving
 
@@ -22,6 +23,9 @@ GATEWAY, BASTION = "0.1", "250.10"
 WITH_SPACE = "my software"
 REGION = "eu-central-1"
 EXPORT = "playbooks/export_software.yml"
+INSTALL = Task("Install the missing software archives")
+NEW_LOCATIONS = (TOKEN_HELPER, Task("Record the software in AWS"))
+"""These record where the AWS CLI and the bundle are."""
 SMALLEST = (
     f"lambdafs_region={REGION}",
     "lambdafs_size=trial",
@@ -110,7 +114,8 @@ def test_the_second_ansible_deploys_the_bundle_on_stock_vms_through_a_bastion(si
         environment={"LAMBDAFS_ACCELERATOR": "off"},
     )
     assert "[SUCCESS]" in result.succeeded().output
-    unpacking = ["archive.yml for i-" in part for part in result.output.split("PLAY [Finish the EKS cluster]")]
+    parts = [replace(result, output=part) for part in result.output.split("PLAY [Finish the EKS cluster]")]
+    unpacking = [bool(re.search(r"\nincluded: .* i-", part.of_task(INSTALL))) for part in parts]
     assert unpacking == [True, False], "the client is installed while EKS creates its cluster"
     # amazon.aws.iam_role warns of that return value on every call
     deprecations = re.findall(r"\[DEPRECATION WARNING\]: (.*)", result.output)
@@ -129,7 +134,7 @@ def test_the_second_ansible_deploys_the_bundle_on_stock_vms_through_a_bastion(si
 
 def test_the_first_ansible_with_the_bundle_at_a_url_changes_nothing(other_region, bundle):
     with serving(bundle, other_region.address(GATEWAY)) as url:
-        result = other_region.play("site.yml", "-e", f"lambdafs_software={url}").unchanged(but=TOKEN_HELPER)
+        result = other_region.play("site.yml", "-e", f"lambdafs_software={url}").unchanged(but=NEW_LOCATIONS)
     assert len(result.changed) == 7
     assert "[SUCCESS]" in result.output
 
@@ -138,4 +143,4 @@ def test_the_second_ansible_with_the_bundle_in_another_directory_changes_nothing
     moved = f"lambdafs_software='{bundle.with_name(WITH_SPACE)}'"
     other_region.with_second_ansible().play(
         "site.yml", "-e", moved, environment={"LAMBDAFS_ACCELERATOR": "off"}
-    ).unchanged(but=TOKEN_HELPER)
+    ).unchanged(but=NEW_LOCATIONS)
