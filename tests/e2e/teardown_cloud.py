@@ -57,6 +57,11 @@ def settle_group(cluster: eks_store.Cluster, group: eks_store.NodeGroup) -> None
     if group.shown["status"] == "CREATING":
         node_instances.launch(cluster, group, group.shown["scalingConfig"]["desiredSize"])
         group.shown["status"] = "ACTIVE"
+    elif group.shown["status"] == "UPDATING":
+        # Scaling in ends once the test has terminated the surplus nodes
+        if len(node_instances.of_group(cluster, group)) == group.shown["scalingConfig"]["desiredSize"]:
+            group.shown["status"] = "ACTIVE"
+            eks_store.finish_updates(group)
     elif group.shown["status"] == "DELETING":
         for instance in node_instances.of_group(cluster, group):
             node_instances.end(instance)
