@@ -16,7 +16,7 @@ RERUNS = {
     "site": "site.yml, nothing to do",
     "ndb": "site.yml --tags ndb, nothing to do",
     "status": "status.yml",
-    "refused": "a setting that is refused",
+    "refused": "a rejected setting",
 }
 GROWTH = {
     "first": "site.yml from an empty account",
@@ -61,15 +61,15 @@ def vms(folder: Path, name: str) -> int:
 
 
 def comparison(folder: Path, commit: str) -> Table:
-    """The reruns of the base commit, and of this checkout with the accelerator on and off as ratios to those."""
-    columns = ("run", "code", *COLUMNS, "seconds / base", "CPU / base")
+    """The reruns of this checkout, and their ratios to those of the base commit with the same accelerator setting."""
+    columns = ("run", "accelerator", *COLUMNS, f"seconds / {commit}", f"CPU / {commit}")
     table = Table(*columns, title="Reruns on one deployment", title_justify="left")
     for name, title in RERUNS.items():
-        base = read(folder, f"base-{name}")
-        for prefix, code in (("base", commit), ("on", "accelerator on"), ("off", "accelerator off")):
-            if base and (one := read(folder, f"{prefix}-{name}")):
+        for accelerator in ("on", "off"):
+            base, one = read(folder, f"base-{accelerator}-{name}"), read(folder, f"{accelerator}-{name}")
+            if base and one:
                 ratios = f"{one.median / base.median:.2f}", f"{one.processor / base.processor:.2f}"
-                table.add_row(title if prefix == "base" else "", code, *one.cells(), *ratios)
+                table.add_row(title, accelerator, *one.cells(), *ratios)
     return table
 
 
@@ -89,6 +89,9 @@ def main() -> None:
     for table in (comparison(folder, os.environ["BASE"]), growth(folder)):
         if table.row_count:
             console.print(table)
+    rejected, ping = read(folder, "on-refused"), read(folder, "ping")
+    if rejected and ping:
+        console.print(f"A rejected setting took {rejected.median / ping.median:.1f} times as long as a ping")
     first, site, clients = (read(folder, name) for name in ("first", "site", "clients"))
     chain = sum(float(os.environ[f"LAMBDAFS_LAB_{wait}_SECONDS"]) for wait in ("CLUSTER", "EKS"))
     if first and chain:

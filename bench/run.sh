@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Times playbooks in a lab of its own, and counts their AWS requests.
-# 1. Reruns on one deployment: those of the commit BASE, and those of this checkout with the accelerator on and off.
+# 1. Reruns on one deployment: those of the commit BASE and of this checkout, each with the accelerator on and off.
 # 2. site.yml from an empty account with waits like AWS's, and a rerun without and with CLIENTS clients (200).
 # Usage: bench/run.sh [--quick] [RERUNS]   (3; --quick: part 1 for site.yml only, at trial size, one rerun each)
 set -euo pipefail
@@ -73,12 +73,14 @@ git archive "$BASE" | tar -x -C "$base"
 (
   unset LAMBDAFS_LAB_{CLUSTER,EKS,NAT}_SECONDS
   start
-  export ANSIBLE_INVENTORY=$base/inventory/lab LAMBDAFS_LAB_CHARTS=$base/lab/charts # the same settings for all three
+  export ANSIBLE_INVENTORY=$base/inventory/lab LAMBDAFS_LAB_CHARTS=$base/lab/charts # the same settings for both
   deploy base-first "$base"
   deploy base-warm-up "$base"
-  repeat_all base "$base"
+  repeat_all base-on "$base"
+  LAMBDAFS_ACCELERATOR=off repeat_all base-off "$base"
   deploy upgrade "$PWD" # also fills the accelerator's cache
   repeat_all on "$PWD"
+  [ -n "$quick" ] || repeat ping 'ansible localhost --inventory localhost, --connection local --module-name ping'
   LAMBDAFS_ACCELERATOR=off repeat_all off "$PWD"
 )
 [ -z "$quick" ] || exit 0
