@@ -59,6 +59,7 @@ def run(command: Sequence[str], environment: Mapping[str, str]) -> str:
 
 def terminal(output: str, title: str) -> str:
     """The end of a program's output, with its colours, as an SVG of a terminal."""
+    output = output.replace(f" {Path.home()}/", " ~/")
     text = Text.from_ansi("\n".join([*output.rstrip().splitlines()[-TERMINAL_LINES:], ""]))
     console = Console(record=True, file=io.StringIO(), width=max(len(line) for line in text.plain.splitlines()))
     console.print(text, soft_wrap=True)
