@@ -10,7 +10,7 @@
     max_bytes: "{{ '100 MB' | human_to_bytes }}"
     timeout: 120
   register: __benchmark_pod_logs
-  failed_when: false
+  failed_when: false # the last task reports it
   connection: local
   delegate_to: localhost
   become: false
@@ -27,7 +27,7 @@
   become: true
   register: __benchmark_journals
   changed_when: false
-  failed_when: false
+  failed_when: false # the last task reports it
   ignore_unreachable: true
 
 - name: Create the directory for the logs of HopsFS's NameNodes

@@ -43,5 +43,5 @@ while :; do
     mv index.new index
     written=$index
   fi
-  sleep 1
+  sleep 1 # the interval between scans: this loop runs as long as its pod
 done
