@@ -79,7 +79,7 @@ def _importable(action: Any, module_name: str) -> tuple[str, str] | None:
         module_name, ".py", collection_list=action._task.collections
     )
     # Actions such as copy call their module as ansible.legacy.NAME, which a user's own module can override
-    collection, _, short_name = str(found.resolved_fqcn).rpartition(".")
+    collection, _dot, short_name = str(found.resolved_fqcn).rpartition(".")
     name = f"ansible.modules.{short_name}" if collection == "ansible.builtin" else str(found.plugin_resolved_name)
     if not found.resolved or not name.startswith(("ansible.modules.", "ansible_collections.")):
         return None
