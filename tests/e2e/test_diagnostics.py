@@ -212,17 +212,25 @@ def failing(site, host, unit, override):
         ssh(site, host, f"sudo rm -r {directory} && sudo systemctl daemon-reload && sudo systemctl restart {unit}")
 
 
+def test_the_wait_for_an_sql_node_that_hangs_ends(site):
+    ssh(site, MANAGER, "sudo systemctl kill --signal=STOP ndb-sql")
+    try:
+        site.play("site.yml", "--tags", "ndb", "-e", "ndb_sql_start_timeout=10").failed(MANAGER, "ndb-sql", "Timed out")
+    finally:
+        ssh(site, MANAGER, "sudo systemctl kill --signal=CONT ndb-sql")
+
+
 @pytest.mark.parametrize(
     ("host", "unit"), [(MANAGER, "ndb-sql"), (MANAGER, "ndb-mgmd"), (DATA_NODES[1], "ndb-datanode")]
 )
 def test_an_ndb_node_that_does_not_start_explains_itself(site, host, unit):
     override = f"ExecStart=\n$(grep ^ExecStart= /etc/systemd/system/{unit}.service) --no-such-option"
-    timeouts = extra_vars(f"{unit.replace('-', '_')}_start_timeout=30", "ndb_mgmd_verify_timeout=5")
+    timeouts = extra_vars(
+        f"{unit.replace('-', '_')}_start_timeout=30 ndb_mgmd_verify_timeout=5 ndb_sql_verify_timeout=5"
+    )
     with failing(site, host, unit, override):
         site.play("site.yml", "--tags", "ndb", *timeouts).failed(host, unit, "no-such-option")
-        # The SQL node joins the cluster for a moment at each start, so verify.yml fails at a random task
-        second = "site.yml" if unit == "ndb-sql" else "playbooks/verify.yml"
-        site.play(second, "--tags", "ndb", *timeouts).failed(host, unit, "no-such-option")
+        site.play("playbooks/verify.yml", "--tags", "ndb", *timeouts).failed(host, unit, "no-such-option")
 
 
 def test_a_namenode_that_does_not_start_explains_itself(site):

@@ -1,0 +1,23 @@
+---
+- name: Wait until the SQL node responds
+  block:
+    - name: Query the NDB engine status and the number of known data nodes
+      action: "{{ 'mysql_query' | lambdafs.cluster._mysql_module }}"
+      args:
+        login_unix_socket: "{{ ndb_sql_socket }}"
+        connect_timeout: "{{ ndb_sql_start_timeout }}"
+        query:
+          - "{{ __ndb_sql_engine_query }}"
+          - SHOW GLOBAL STATUS LIKE 'Ndb_number_of_data_nodes'
+      register: __ndb_sql_running
+      check_mode: false
+      # The module waits forever for a server that accepts the connection and hangs. A timeout is not retried
+      timeout: "{{ ndb_sql_start_timeout }}"
+      retries: "{{ ndb_sql_start_timeout | int // 2 }}"
+      delay: 2
+      until: __ndb_sql_running is succeeded
+  rescue:
+    - name: Report why the SQL node does not respond
+      lambdafs.cluster._failed_wait:
+        unit: ndb-sql
+        failure: "{{ ansible_failed_result.msg }}"
