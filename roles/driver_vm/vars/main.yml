@@ -28,13 +28,14 @@ __driver_vm_links:
 # Each component comes from its own setting, from the bundle that bundle.yml has read, or from the deployment's record
 __driver_vm_location: "{{ lambdafs_software | default('', true) | trim }}"
 __driver_vm_has_bundle: "{{ __driver_vm_location not in ['', 'none'] }}"
-__driver_vm_sources:
-  lambdafs: {source: "{{ driver_vm_lambdafs_archive }}", checksum: "{{ driver_vm_lambdafs_archive_checksum }}"}
-  hopsfs: {source: "{{ driver_vm_hopsfs_archive }}", checksum: "{{ driver_vm_hopsfs_archive_checksum }}"}
-  jdk: {source: "{{ driver_vm_jdk_archive }}", checksum: "{{ driver_vm_jdk_archive_checksum }}"}
-  ndb_client: {source: "{{ driver_vm_ndb_client_archive }}", checksum: "{{ driver_vm_ndb_client_archive_checksum }}"}
-  benchmark: {source: "{{ driver_vm_benchmark_archive }}", checksum: "{{ driver_vm_benchmark_archive_checksum }}"}
-  basic_test: {source: "{{ driver_vm_basic_test_archive }}", checksum: "{{ driver_vm_basic_test_archive_checksum }}"}
+# One template instead of twelve: most tasks read this several times
+__driver_vm_sources: >-
+  {{ {'lambdafs': {'source': driver_vm_lambdafs_archive, 'checksum': driver_vm_lambdafs_archive_checksum},
+      'hopsfs': {'source': driver_vm_hopsfs_archive, 'checksum': driver_vm_hopsfs_archive_checksum},
+      'jdk': {'source': driver_vm_jdk_archive, 'checksum': driver_vm_jdk_archive_checksum},
+      'ndb_client': {'source': driver_vm_ndb_client_archive, 'checksum': driver_vm_ndb_client_archive_checksum},
+      'benchmark': {'source': driver_vm_benchmark_archive, 'checksum': driver_vm_benchmark_archive_checksum},
+      'basic_test': {'source': driver_vm_basic_test_archive, 'checksum': driver_vm_basic_test_archive_checksum}} }}
 __driver_vm_given_bundle: "{{ __driver_vm_bundle if __driver_vm_has_bundle else {} if __driver_vm_location else none }}"
 __driver_vm_selection: >-
   {{ __driver_vm_sources
