@@ -8,7 +8,10 @@
 
 # A server that fails at every start counts as running most of the time
 - name: Inspect the running SQL node
-  ansible.builtin.import_tasks: query.yml
+  ansible.builtin.include_tasks:
+    file: query.yml
+    apply:
+      tags: [ndb, service]
   when: _ndb_sql_service.running
 
 - name: Start the SQL nodes that are not running
