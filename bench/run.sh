@@ -80,7 +80,7 @@ git archive "$BASE" | tar -x -C "$base"
   LAMBDAFS_ACCELERATOR=off repeat_all base-off "$base"
   deploy upgrade "$PWD" # also fills the accelerator's cache
   repeat_all on "$PWD"
-  [ -n "$quick" ] || repeat ping 'ansible localhost --inventory localhost, --connection local --module-name ping'
+  [ -n "$quick" ] || repeat ping 'ansible localhost --inventory , --module-name ping'
   LAMBDAFS_ACCELERATOR=off repeat_all off "$PWD"
 )
 [ -z "$quick" ] || exit 0
