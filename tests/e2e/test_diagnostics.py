@@ -215,7 +215,8 @@ def failing(site, host, unit, override):
 def test_the_wait_for_an_sql_node_that_hangs_ends(site):
     ssh(site, MANAGER, "sudo systemctl kill --signal=STOP ndb-sql")
     try:
-        site.play("site.yml", "--tags", "ndb", "-e", "ndb_sql_start_timeout=10").failed(MANAGER, "ndb-sql", "Timed out")
+        result = site.shell("timeout 300 ansible-playbook site.yml --tags ndb -e ndb_sql_start_timeout=10")
+        result.failed(MANAGER, "ndb-sql", "Timed out")
     finally:
         ssh(site, MANAGER, "sudo systemctl kill --signal=CONT ndb-sql")
 
