@@ -217,6 +217,7 @@ def test_the_wait_for_an_sql_node_that_hangs_ends(site):
     try:
         result = site.shell("timeout 300 ansible-playbook site.yml --tags ndb -e ndb_sql_start_timeout=10")
         result.failed(MANAGER, "ndb-sql", "Timed out")
+        assert "timed out" in site.shell("timeout 300 ansible-playbook playbooks/status.yml").succeeded().text
     finally:
         ssh(site, MANAGER, "sudo systemctl kill --signal=CONT ndb-sql")
 
@@ -230,7 +231,8 @@ def test_an_ndb_node_that_does_not_start_explains_itself(site, host, unit):
         f"{unit.replace('-', '_')}_start_timeout=30 ndb_mgmd_verify_timeout=5 ndb_sql_verify_timeout=5"
     )
     with failing(site, host, unit, override):
-        site.play("site.yml", "--tags", "ndb", *timeouts).failed(host, unit, "no-such-option")
+        for _run in range(2 if unit == "ndb-sql" else 1):  # the second run finds the service restarting
+            site.play("site.yml", "--tags", "ndb", *timeouts).failed(host, unit, "no-such-option")
         site.play("playbooks/verify.yml", "--tags", "ndb", *timeouts).failed(host, unit, "no-such-option")
 
 

@@ -12,6 +12,7 @@ import traceback
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
@@ -205,7 +206,8 @@ class SqlServer:
             target: dict[str, Any] = {"unix_socket": login.socket}
             if not login.socket:
                 target = {"host": login.host, "port": login.port, "ssl": tls_context(login.ca)}
-            self._connection = pymysql.connect(
+            connect = partial(
+                pymysql.connect,
                 user=login.user,
                 password=login.password,
                 charset="utf8mb4",
@@ -214,6 +216,9 @@ class SqlServer:
                 connect_timeout=login.timeout,
                 **target,
             )
+            # Only read_timeout ends a login to a server that hangs, but it would also end long statements
+            connect(read_timeout=login.timeout).close()
+            self._connection = connect()
         return self._connection
 
     def _failure(self, error: Exception) -> SqlError:

@@ -1,12 +1,18 @@
 from __future__ import annotations
 
+import socket
 import ssl
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import tls_context
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
+    Login,
+    SqlError,
+    SqlServer,
+    tls_context,
+)
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
@@ -67,3 +73,9 @@ def test_a_certificate_created_by_mysqld_is_trusted_only_by_its_ca(server: ssl.S
     (tmp_path / "other.pem").write_bytes(certificate("ca", stranger, "ca", stranger))
     with pytest.raises(ssl.SSLCertVerificationError):
         run_handshake(server, tls_context(str(tmp_path / "other.pem")), "any")
+
+
+def test_a_login_to_a_server_that_hangs_times_out():
+    with socket.create_server(("127.0.0.1", 0)) as silent, pytest.raises(SqlError, match="timed out") as caught:
+        SqlServer(Login(host="127.0.0.1", port=silent.getsockname()[1], timeout=1)).query("SELECT 1")
+    assert caught.value.lost
