@@ -73,15 +73,11 @@ def missing_table(site: Site) -> Iterator[None]:
 @contextmanager
 def missing_action(site: Site) -> Iterator[None]:
     """One deployment's action is missing from OpenWhisk."""
-    platform = Platform(site)
-    path = "/api/v1/namespaces/_/actions/namenode3"
-    action = platform.get(path)
-    platform.send("DELETE", path)
+    Platform(site).send("DELETE", "/api/v1/namespaces/_/actions/namenode3")
     try:
         yield
     finally:
-        kept = ("exec", "parameters", "annotations", "limits")
-        platform.send("PUT", path, {name: action[name] for name in kept})
+        site.play("site.yml", "--tags", "namenodes").succeeded()  # also stops the NameNodes of the deleted action
 
 
 @contextmanager
