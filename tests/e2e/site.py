@@ -218,12 +218,12 @@ class Site:
             "UserKnownHostsFile": str(self.state / "known_hosts"),
         }
         given = [part for name, value in options.items() for part in ("-o", f"{name}={value}")]
-        return subprocess.run(
-            ["ssh", "-i", str(self.key), *given, f"ubuntu@{instance[1]}", command],
-            capture_output=True,
-            text=True,
-            check=True,
-        ).stdout
+        argv = ["ssh", "-i", str(self.key), *given, f"ubuntu@{instance[1]}", command]
+        try:
+            return subprocess.run(argv, capture_output=True, text=True, check=True).stdout
+        except subprocess.CalledProcessError as error:
+            error.add_note(error.stderr)
+            raise
 
     def report(self, *arguments: str) -> dict[str, Any]:
         """What status.yml reports; `report.html` is the same for a browser."""
