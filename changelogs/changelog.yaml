@@ -667,6 +667,7 @@ releases:
         - A ``DataMemory`` that is too small for the data is rejected, also if it
           is computed from an instance type. Lowering it needs a started data node,
           or ``ndb_mgmd_confirm_restart=system``.
+        - A login to an SQL node that hangs times out instead of blocking the run.
         - A new instance type of data nodes is checked against their running configuration,
           and for stopped ones against the saved copy.
         - A profile beside access keys in the environment gives one message that names
