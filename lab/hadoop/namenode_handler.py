@@ -153,7 +153,7 @@ def handle(invocation: Invocation) -> dict[str, Any]:
     """Answer an invocation: a NameNode's of its kind, any other's with what it was given."""
     if invocation.kind.partition(":")[0] != FAMILY:
         return echo(invocation)
-    # The variable is set only if the invoker's pod template mounts the configuration
+    # The variable is set only if the release mounts the configuration
     cluster = os.environ.get(MARKER) if os.environ.get(VARIABLE) else None
     conf = _pods.directory(Path(cluster), invocation) if cluster else None
     real = containers()

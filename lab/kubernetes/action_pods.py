@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import base64
 import json
+import os
 import shlex
 from pathlib import Path
 
@@ -88,7 +89,7 @@ def action_pod(invoker: Invoker, container: Object, action: str, revision: int, 
         container: the invoker's container.
         action: `NAMESPACE/NAME`.
     """
-    spec = template(container)["spec"]
+    spec = template(container).get("spec") or {"containers": [{"name": ACTION_CONTAINER}]}
     suffix = action.replace(".", "").replace("/", "-").lower()
     metadata = {
         "name": f"wsk{invoker.name}0-{revision % 10**9}-{suffix}",
@@ -104,7 +105,7 @@ def start(cluster: Path, endpoint: str, invoker: Invoker, action: str, revision:
     """Create the pod of a revision of an action, unless it exists.
 
     Returns:
-        A directory with the files that the pod's Secret had when the pod started. It is removed with the pod.
+        A directory with the configuration that the pod started with. It is removed with the pod.
 
     Raises:
         ApiError: Kubernetes rejected a request.
@@ -121,9 +122,17 @@ def start(cluster: Path, endpoint: str, invoker: Invoker, action: str, revision:
             log = node_logs.container_log(cluster, created, ACTION_CONTAINER)
             log.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
             log.touch(mode=0o640)
-            (volume,) = pod["spec"]["volumes"]
-            secret = api.request("GET", path_of("api/v1/secrets", invoker.namespace, volume["secret"]["secretName"]))
+            files = _configuration(api, invoker.namespace, pod)
             directory.mkdir(mode=0o700)
-            for name, content in secret["data"].items():
-                (directory / name).write_bytes(base64.b64decode(content))
+            for name, content in files.items():
+                (directory / name).write_bytes(content)
     return directory
+
+
+def _configuration(api: Api, namespace: str, pod: Object) -> dict[str, bytes]:
+    """The files of a pod's Secret, or else those of its image, for which the lab's first chart mounts a directory."""
+    if "volumes" not in pod["spec"]:
+        return {file.name: file.read_bytes() for file in Path(os.environ[NAMENODE_DIRECTORY]).iterdir()}
+    (volume,) = pod["spec"]["volumes"]
+    secret = api.request("GET", path_of("api/v1/secrets", namespace, volume["secret"]["secretName"]))
+    return {name: base64.b64decode(content) for name, content in secret["data"].items()}
