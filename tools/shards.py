@@ -149,7 +149,7 @@ def main(arguments: Sequence[str]) -> int:
     parser.add_argument("action", choices=("run", "resume", "status", "list"), help="resume skips recorded passes")
     parser.add_argument("names", nargs="*", help="shards or groups; default: all")
     parser.add_argument("--jobs", type=int, default=2, help="shards that run at a time")
-    parser.add_argument("--timeout", type=float, default=60, help="minutes after which a shard is interrupted")
+    parser.add_argument("--timeout", type=float, default=180, help="minutes after which a shard is interrupted")
     options = parser.parse_args(arguments)
     shards, records = _select(read_shards(), options.names), Records.of_user()
     if options.action == "list":

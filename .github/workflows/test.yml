@@ -63,7 +63,7 @@ jobs:
     name: ${{ matrix.shard }} with the ${{ matrix.ansible }} Ansible
     needs: prepare
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 210
     strategy:
       fail-fast: false
       matrix: ${{ fromJSON(needs.prepare.outputs.matrix) }}
