@@ -788,6 +788,8 @@ releases:
         - teardown.yml - releases an Elastic IP address or deletes a route table whose
           association ended during the run. Under the operator policy, the resource
           was left with ``UnauthorizedOperation``.
+        - teardown.yml - retries when a network interface is detached just after AWS
+          rejected a deletion. The run failed and left the subnet and the VPC.
         - verify.yml - fails if ``stop.yml`` was interrupted after it scaled the Auto
           Scaling groups to zero.
         - whisk_deployments - upload a large jar to fewer deployments at a time. Eight

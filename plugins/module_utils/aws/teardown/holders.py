@@ -61,7 +61,9 @@ class Holder:
         if self.kind == "volumes":
             return False
         if self.kind == "network_interfaces":
-            return bool(self.resource["state"] == "available" or attached_instance(self.resource))
+            # An AWS service detaches its own interface before it deletes it
+            abandoned = self.resource["state"] == "available" and not self.resource.get("requester_managed")
+            return bool(abandoned or attached_instance(self.resource))
         return True
 
 
@@ -79,4 +81,5 @@ def holds(holder: Holder, held: Resource) -> bool:
         return not any(association.get("main") for association in resource.get("associations", []))
     if holder.kind == "security_groups":
         return bool(resource["id"] != held["id"] and resource["group_name"] != "default")
-    return True
+    # A volume or an interface can be detached between the rejected deletion and the query
+    return bool(resource["id"] != held["id"] or resource.get("state") != "available")

@@ -58,3 +58,9 @@ def test_only_holders_that_aws_removes_are_waited_for(holder: Holder, lasting: b
 )
 def test_resources_deleted_with_the_vpc_block_nothing(kind: str, resource: dict[str, Any], expected: bool) -> None:
     assert holds(Holder(kind, resource), HELD) is expected
+
+
+@pytest.mark.parametrize("kind", ["network_interfaces", "volumes"])
+@pytest.mark.parametrize(("state", "expected"), [("in-use", True), ("available", False)])
+def test_a_resource_blocks_its_own_deletion_only_while_it_is_attached(kind: str, state: str, expected: bool) -> None:
+    assert holds(Holder(kind, {"id": "id-1", "state": state}), {"id": "id-1", "state": "in-use"}) is expected
