@@ -2,7 +2,6 @@ from __future__ import annotations
 
 from typing import Any
 
-import boto3
 import pytest
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner
@@ -11,10 +10,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.remo
     remove_kind,
     remove_stages,
 )
-from botocore import UNSIGNED
-from botocore.config import Config
 from botocore.exceptions import ClientError, EndpointConnectionError
-from botocore.stub import Stubber
+from botocore.stub import ANY
+
+from tests.unit.plugins.eks_responses import recorded
 
 OWNER = Owner("lambdafs", "LambdaFS")
 TAGS = [{"Key": key, "Value": value} for key, value in OWNER.items()]
@@ -86,17 +85,17 @@ def test_an_interface_that_is_being_detached_is_waited_for() -> None:
 
 def test_an_interface_that_is_detached_between_the_error_and_the_query_is_deleted() -> None:
     interface = {"NetworkInterfaceId": "eni-1", "Status": "available"}
-    ec2 = boto3.client("ec2", region_name="us-east-1", config=Config(signature_version=UNSIGNED))
-    removal = Removal({"ec2": ec2}, OWNER, wait_timeout=1, release_timeout=5)
-    with Stubber(ec2) as stubber:
-        message = "Network interface 'eni-1' is currently in use."
-        stubber.add_client_error("delete_network_interface", "InvalidParameterValue", message)
-        stubber.add_response("describe_network_interfaces", {"NetworkInterfaces": [interface]})
-        stubber.add_response("delete_network_interface", {}, {"NetworkInterfaceId": "eni-1"})
-        stubber.add_response("describe_network_interfaces", {"NetworkInterfaces": []})
-
+    deletion = ("delete_network_interface", {"NetworkInterfaceId": "eni-1"})
+    query = ("describe_network_interfaces", {"Filters": ANY})
+    with recorded(
+        "ec2",
+        (*deletion, "InvalidParameterValue: Network interface 'eni-1' is currently in use."),
+        (*query, {"NetworkInterfaces": [interface]}),
+        (*deletion, {}),
+        (*query, {"NetworkInterfaces": []}),
+    ) as ec2:
+        removal = Removal({"ec2": ec2}, OWNER, wait_timeout=1, release_timeout=5)
         assert remove_kind(removal, "network_interfaces", [{"id": "eni-1", "name": "", "state": "in-use"}]) == []
-        stubber.assert_no_pending_responses()
 
 
 def test_a_detached_interface_that_an_aws_service_deletes_is_waited_for() -> None:
