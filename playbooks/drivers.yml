@@ -104,6 +104,17 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.file_system
         tasks_from: format.yml
+    - name: Restart λFS's NameNodes, whose caches hold the erased file system
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.eks_openwhisk
+        tasks_from: _restart_namenodes.yml
+        apply:
+          connection: local
+          delegate_to: localhost
+          become: false
+      when:
+        - file_system_confirm_format | length > 0 and _file_system_formatted is defined
+        - driver_vm_system == 'lambdafs' and lambdafs_eks | bool and not ansible_check_mode
 
 - name: Set up the HopsFS NameNodes
   hosts: namenode_hopsfs:!left_out

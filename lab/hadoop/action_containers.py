@@ -1,7 +1,7 @@
 """Containers of λFS's actions, as OpenWhisk's invokers start them: one for each action, made by its first invocation.
 
 A container holds what `namenode_image.py` laid out, and the deployment's configuration. Worker processes find the
-containers by files in a directory that they share. Another jar, memory or configuration means another container.
+containers by files in a directory that they share. Another revision or configuration means another container.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ import shutil
 import threading
 import urllib.error
 import urllib.request
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from time import monotonic
@@ -55,11 +55,12 @@ class Containers:
     content: Path
     directory: Path
 
-    def invoke(self, invocation: Invocation, conf: Path | None) -> dict[str, Any]:
+    def invoke(self, invocation: Invocation, conf: Path | None, logs: Sequence[Path] = ()) -> dict[str, Any]:
         """What the action returns.
 
         Args:
             conf: directory with the deployment's files; None where the release does not give them to NameNodes.
+            logs: the log file of the action's pod, if it has one.
 
         Raises:
             ActionFailed: it could not be started, or failed.
@@ -79,7 +80,7 @@ class Containers:
             "activation_id": invocation.activation_id,
         }
         try:
-            address = self._ready(invocation, conf)
+            address = self._ready(invocation, conf, logs)
             try:
                 return _post(address, "run", {**parameters, **about}, invocation.timeout_ms / 1000)
             except (ActionFailed, OSError):
@@ -97,7 +98,7 @@ class Containers:
         """Remove the containers of all actions."""
         podman.remove(*podman.podman("ps", "--all", "--quiet", "--filter", f"label={LABEL}={self.lab.name}").split())
 
-    def _ready(self, invocation: Invocation, conf: Path) -> str:
+    def _ready(self, invocation: Invocation, conf: Path, logs: Sequence[Path]) -> str:
         """The address of the action's container, which is started and initialised where there is none."""
         note = self._note(invocation)
         own = note.parent
@@ -108,7 +109,8 @@ class Containers:
                 return wanted["address"]
             podman.remove(name)
             self._write_conf(conf, own / "conf")
-            podman.podman(*self._command(invocation, name, own / "conf", wanted["address"]))
+            output = ["--log-driver=k8s-file", *(f"--log-opt=path={log}" for log in logs)]
+            podman.podman("run", *output, *self._command(invocation, name, own / "conf", wanted["address"]))
             _initialise(name, wanted["address"], invocation)
             write_atomically(note, json.dumps(wanted))
             return wanted["address"]
@@ -120,6 +122,7 @@ class Containers:
     def _identity(self, invocation: Invocation, conf: Path) -> str:
         """What makes another container necessary."""
         digest = hashlib.sha256(f"{invocation.code.name} {invocation.main} {invocation.memory_mb}".encode())
+        digest.update(str(invocation.revision).encode())
         for file in sorted(path for path in conf.iterdir() if path.is_file()):
             digest.update(file.name.encode() + file.read_bytes())
         digest.update((self.content / "signature").read_bytes())
@@ -139,7 +142,7 @@ class Containers:
                 shutil.copyfile(file, target / file.name)
 
     def _command(self, invocation: Invocation, name: str, conf: Path, address: str) -> list[str]:
-        """The arguments of podman: directories, variables and options are those of upstream's image."""
+        """The arguments of `podman run`: directories, variables and options are those of upstream's image."""
         volumes = {
             conf: "/conf",
             conf / NDB: f"/metadata-dal/{NDB}",
@@ -157,7 +160,6 @@ class Containers:
             "LD_LIBRARY_PATH": "/native/",
         }
         return [
-            "run",
             "--detach",
             "--pull=never",
             f"--name={name}",

@@ -102,9 +102,7 @@ class LambdaCaller:
 
     def call(self, operation: str, path: str, arguments: Mapping[str, Any]) -> Any:
         behavior.run_client()
-        # Entries belong to the deployment of the directory that holds them, a listing to that of the directory itself
-        directory = path if operation == "getListing" else inodes.parent_of(path)
-        deployment = inodes.deployment_of(directory, self._configuration.deployments)
+        deployment = inodes.deployment_of(inodes.parent_of(path), self._configuration.deployments)
         return self._invoke(deployment, operation, {"src": path, **arguments})["RESULT"]
 
     def prewarm(self) -> None:

@@ -15,6 +15,7 @@ from typing import Any
 from pymysql.cursors import Cursor
 
 from lab.hadoop import configuration, native, operations
+from lab.hadoop.cache import Cache
 from lab.hadoop.database import Database
 from lab.hadoop.errors import ACCESS, CONNECT, ILLEGAL, IO, STORAGE, HadoopError
 from lab.hadoop.log import java_trace
@@ -121,7 +122,7 @@ def run(directory: Path) -> int:
         host, port = loaded.file_system
         native.check()
         database = Database(loaded.login)
-        namespace = Namespace(database)
+        namespace = Namespace(database, Cache() if loaded.flag("metadatacache.enabled", True) else None)
         _check(database, namespace)
         server = _bind(host, port, namespace)
     except HadoopError as error:

@@ -235,7 +235,7 @@ class Commander:
         """A line of the table of results."""
         mean = sum(result.latencies) / max(len(result.latencies), 1)
         if self._is_lambda():
-            # The fake has no cache, so every operation is a miss
+            # The fake counts no cache hits, so every operation is a miss
             return f"{result.throughput:.4f} 0 {result.operations} 0 {mean:.4f} 0 {mean:.4f} {result.seconds:.4f}"
         return f"{result.throughput:.4f} {mean:.4f} {result.seconds:.4f} 0 0.0"
 

@@ -1,7 +1,7 @@
 """A NameNode as a member of its deployment, and the agreement that comes before a write.
 
 Who writes announces the operation below INV; every other live member of the deployment acknowledges it below ACK, and
-only then the write goes on. λFS's NameNodes drop cached inodes before they acknowledge; here there are none.
+only then the write goes on. `cache.py` emulates what the members drop from their caches.
 """
 
 from __future__ import annotations

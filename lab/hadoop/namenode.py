@@ -9,10 +9,12 @@ import socket
 import threading
 import time
 from collections.abc import Mapping
+from contextlib import closing
 from dataclasses import dataclass
 from typing import Any
 
 from lab.hadoop import inodes, operations
+from lab.hadoop.cache import IN_MEMORY, Cache
 from lab.hadoop.configuration import Configuration
 from lab.hadoop.database import Database
 from lab.hadoop.ensemble import Ensemble
@@ -91,10 +93,10 @@ def needed_tables(configuration: Configuration, deployment: int) -> list[str]:
 class NameNodes:
     """The NameNodes of one worker process and one configuration; they share connections and a session."""
 
-    def __init__(self, configuration: Configuration) -> None:
+    def __init__(self, configuration: Configuration, caches: str = IN_MEMORY) -> None:
         self._configuration = configuration
         self._database = Database(configuration.login)
-        self._namespace = Namespace(self._database)
+        self._caches = caches
         self._lock = threading.Lock()
         self._ensemble: Ensemble | None = None
         self._refused: tuple[float, HadoopError] | None = None
@@ -112,7 +114,7 @@ class NameNodes:
             answer["NAME_NODE_ID"] = member.namenode_id
             self._check_tables(deployment)
             self._greet(request, deployment, member.namenode_id)
-            answer["RESULT"] = self._perform(member, deployment, request)
+            answer["RESULT"] = self._perform(member, deployment, pod, request)
         except HadoopError as error:
             answer["EXCEPTIONS"] = [str(error)]
         return answer
@@ -196,7 +198,7 @@ class NameNodes:
                     f" {request.address}:{port}: {error.strerror or error}",
                 ) from error
 
-    def _perform(self, member: Membership, deployment: int, request: Request) -> Any:
+    def _perform(self, member: Membership, deployment: int, pod: str, request: Request) -> Any:
         if request.operation == operations.PREWARM:
             return True
         if operations.writes(request.operation):
@@ -206,4 +208,6 @@ class NameNodes:
             below = inodes.deployment_of(path, self._configuration.deployments)
             for number in sorted({deployment, below}):
                 member.agree(number, path, seconds)
-        return operations.perform(self._namespace, request.operation, request.arguments, request.client)
+        with closing(Cache(self._caches, pod, deployment, self._configuration.deployments)) as cache:
+            namespace = Namespace(self._database, cache)
+            return operations.perform(namespace, request.operation, request.arguments, request.client)

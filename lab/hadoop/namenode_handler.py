@@ -58,7 +58,7 @@ class Workers:
                     f" {configuration.NDB} from the invoker's pod template",
                 )
             if files not in self._by_files:
-                self._by_files[files] = NameNodes(configuration.load(pod))
+                self._by_files[files] = NameNodes(configuration.load(pod), f"{pod.parent}-caches.db")
             self._by_pod[pod] = self._by_files[files]
             return self._by_pod[pod]
 
@@ -158,7 +158,7 @@ def handle(invocation: Invocation) -> dict[str, Any]:
     conf = _pods.directory(Path(cluster), invocation) if cluster else None
     real = containers()
     if real is not None:
-        return real.invoke(invocation, conf)
+        return real.invoke(invocation, conf, node_logs.of_pod(Path(cluster), conf.name) if cluster and conf else [])
     try:
         namenodes = _workers.current(conf)
         if "TERMINATE" in invocation.parameters:  # λFS's handler calls System.exit

@@ -10,6 +10,7 @@ import pymysql
 from pymysql.cursors import Cursor
 
 from lab.hadoop import inodes
+from lab.hadoop.cache import Cache
 from lab.hadoop.database import Database
 from lab.hadoop.errors import EXISTS, IO, NO_PARENT, NOT_EMPTY, NOT_FOUND, HadoopError
 from lab.hadoop.inodes import Inode
@@ -36,7 +37,8 @@ def now_ms() -> int:
 class Namespace:
     """The tree of one database; thread-safe."""
 
-    def __init__(self, database: Database) -> None:
+    def __init__(self, database: Database, cache: Cache | None = None) -> None:
+        self._cache = cache
         self._database = database
 
     def format(self, cluster_id: str) -> int:
@@ -59,7 +61,7 @@ class Namespace:
         names = inodes.components(path)
 
         def work(cursor: Cursor) -> dict[str, Any] | None:
-            found = self._walk(cursor, names)
+            found = self._walk(cursor, names, is_read=True)
             return inodes.status(found[-1], path) if len(found) == len(names) + 1 else None
 
         return self._database.run(work)
@@ -73,13 +75,17 @@ class Namespace:
         names = inodes.components(path)
 
         def work(cursor: Cursor) -> list[dict[str, Any]]:
-            found = self._walk(cursor, names)
+            found = self._walk(cursor, names, is_read=True)
             if len(found) <= len(names):
                 raise HadoopError(NOT_FOUND, f"File {path} does not exist.")
             if not found[-1].is_dir:
                 return [inodes.status(found[-1], path)]
             base = "/".join(["", *names])
-            return [inodes.status(entry, f"{base}/{entry.name}") for entry in _children(cursor, found[-1].id)]
+            entries = {f"{base}/{entry.name}": entry for entry in _children(cursor, found[-1].id)}
+            if self._cache:
+                for name, entry in entries.items():
+                    self._cache.put(name, entry)
+            return [inodes.status(entry, name) for name, entry in entries.items()]
 
         return self._database.run(work)
 
@@ -162,14 +168,17 @@ class Namespace:
             target = _locked(cursor, found[-1])
             if target.is_dir and not recursive and _children(cursor, target.id):
                 raise HadoopError(NOT_EMPTY, f"`{path} is non empty': Directory is not empty")
-            for inode in reversed(_descendants(cursor, target)):
+            below = _descendants(cursor, target)
+            if self._cache:
+                self._cache.invalidate(path, [one.id for one in (target, *below)] if target.is_dir else [parent.id])
+            for inode in reversed(below):
                 cursor.execute(f"DELETE FROM hdfs_inodes WHERE {_BY_KEY}", inode.key)  # noqa: S608
             self._remove(cursor, parent, target)
             return True
 
         return self._database.run(work)
 
-    def _walk(self, cursor: Cursor, names: Sequence[str]) -> list[Inode]:
+    def _walk(self, cursor: Cursor, names: Sequence[str], *, is_read: bool = False) -> list[Inode]:
         """The inodes from the root along these names, up to the first that is missing."""
         root = _find(cursor, inodes.ROOT_PARTITION, inodes.ROOT_PARENT_ID, "")
         if root is None:
@@ -179,9 +188,13 @@ class Namespace:
             if not found[-1].is_dir:
                 above = "/".join(["", *names[: depth - 1]])
                 raise HadoopError(NO_PARENT, f"{above} (is not a directory)")
-            entry = _find(cursor, inodes.partition(found[-1].id, name, depth), found[-1].id, name)
+            path = "/".join(["", *names[:depth]])
+            cached = self._cache.get(path, found[-1].id) if self._cache and is_read else None
+            entry = cached or _find(cursor, inodes.partition(found[-1].id, name, depth), found[-1].id, name)
             if entry is None:
                 break
+            if self._cache and not cached:
+                self._cache.put(path, entry)
             found.append(entry)
         return found
 

@@ -72,10 +72,11 @@ def _run(file_system: FileSystem, command: str, options: argparse.Namespace) -> 
             print("\n".join(map(line_of, entries)), end="\n" if entries else "")
     elif command == "-mkdir":
         for path in options.paths:
-            if file_system.status(path) and not options.p:
+            if not file_system.status(path):
+                file_system.mkdirs(path)
+            elif not options.p:
                 print(f"mkdir: `{path}': File exists", file=sys.stderr)
                 return 1
-            file_system.mkdirs(path)
     elif command == "-test":
         found = file_system.status(options.paths[0])
         return 0 if found and (found["isDir"] or not options.d) else 1

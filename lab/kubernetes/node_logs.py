@@ -26,11 +26,16 @@ def container_log(cluster: Path, pod: Object, container: str) -> Path:
     return directory(cluster, pod["spec"]["nodeName"]) / "pods" / name / container / "0.log"
 
 
+def of_pod(cluster: Path, uid: str) -> list[Path]:
+    """The logs of a pod's containers; none if it is gone."""
+    return list(cluster.glob(f"nodes/*/var/log/pods/*_{uid}/*/0.log"))
+
+
 def append(cluster: Path, uid: str, text: str) -> None:
     """Add to the log of a pod, unless it is gone."""
     now = f"{datetime.now(UTC):%Y-%m-%dT%H:%M:%S.%f}000Z"
     with suppress(FileNotFoundError):
-        for path in cluster.glob(f"nodes/*/var/log/pods/*_{uid}/*/0.log"):
+        for path in of_pod(cluster, uid):
             with path.open("a", encoding="utf-8") as log:
                 log.write("".join(f"{now} stdout F {line}\n" for line in text.splitlines()))
 

@@ -11,7 +11,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import UNTHROTTLED
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import register_builds
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import build_warnings, register_builds
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import peak_inodes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import (
@@ -72,6 +72,8 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             return result | {"failed": True, "msg": msg}
         except ExperimentError as error:
             return result | {"failed": True, "msg": "\n".join(error.problems)}
+        for warning in build_warnings(definition):
+            Display().warning(warning)
         distribution = definition["operations"].get("random_workload", {}).get("workload_distribution")
         if distribution in UNTHROTTLED:
             Display().warning(

@@ -13,6 +13,7 @@ author: lambdafs.cluster developers (@lambdafs)
 from collections.abc import Callable
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._failure import failure_message
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._build_parts import build_parts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import (
     memory_verdict,
@@ -24,4 +25,9 @@ class FilterModule:
     """Registers the filters."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {"_build_parts": build_parts, "_memory_verdict": memory_verdict, "_peak_instances": peak_instances}
+        return {
+            "_benchmark_failure": failure_message,
+            "_build_parts": build_parts,
+            "_memory_verdict": memory_verdict,
+            "_peak_instances": peak_instances,
+        }

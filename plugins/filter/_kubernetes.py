@@ -23,7 +23,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.health import
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._balancer import scheme_problem, source_ranges
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._certificate import certificate_is_current
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._client_files import client_files
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._image_digests import image_digests
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._image_digests import image_digests, is_pinned
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import invoker_nodes
 
 
@@ -39,6 +39,7 @@ class FilterModule:
             "_invoker_nodes": invoker_nodes,
             "_openwhisk_client_files": client_files,
             "_openwhisk_image_digests": image_digests,
+            "_openwhisk_is_pinned": is_pinned,
             "_scheme_problem": scheme_problem,
             "_small_node_groups": _small_node_groups,
             "_source_ranges": source_ranges,

@@ -57,6 +57,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._hadoop_build import (
     compare_build,
     describe_build,
+    library_checksums,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import configured_home
 
@@ -83,6 +84,7 @@ def main() -> None:
             changed=False,
             system=given["system"],
             program_checksum=(given["program"] and module.sha256(given["program"])) or "",
+            libraries=library_checksums(Path(home)) if given["program"] else {},
             **describe_build(Path(home)),
             **compare_build(Path(home), [*map(Path, given["homes"])], given["links"], given["keep"]),
         )

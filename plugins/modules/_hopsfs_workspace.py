@@ -20,8 +20,8 @@ options:
     required: true
   state:
     description:
-      - V(reset) creates the directory, or discards what writing runs have left in it.
-      - V(new) also discards the prepared files.
+      - V(new) creates the directory, and V(reset) discards what writing runs have left in it.
+      - After V(absent), the NameNodes must restart, because their caches still hold the directory.
     type: str
     choices: [new, reset, absent]
     required: true
@@ -62,6 +62,10 @@ free_bytes:
   description: Data memory that one replica of new rows can use in NDB.
   returned: success
   type: int
+unused_path:
+  description: A path that no NameNode has cached, and that the next reset deletes.
+  returned: success
+  type: str
 directories:
   description: The tree for writing runs.
   returned: if O(state=new)
@@ -75,11 +79,10 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._inodes import Inodes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._workspace import (
-    Inodes,
     Workspace,
     WorkspaceError,
-    tree_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_client_config import (
     WrongConfig,
@@ -89,7 +92,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.logged_program im
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import read_free_memory
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     SqlError,
-    SqlServer,
     require_pymysql,
 )
 
@@ -103,7 +105,6 @@ ARGUMENT_SPEC = {
 }
 _LOG = Path("/var/log/lambdafs/experiment-workspace.log")
 _COMMAND_SECONDS = 3600
-_STALL_SECONDS = 30
 
 
 def _hdfs(environment: dict[str, str], arguments: Sequence[str]) -> str:
@@ -115,24 +116,24 @@ def _apply(module: AnsibleModule) -> dict[str, Any]:
     params, state = module.params, module.params["state"]
     environment = {name: str(value) for name, value in params["environment"].items()}
     config = read_database_config(Path(environment["HADOOP_CONF_DIR"]))
-    server = SqlServer(config.login(params["login_ca"]))
-    inodes = Inodes(server, config.database)
-    workspace = Workspace(params["path"], inodes, partial(_hdfs, environment), _STALL_SECONDS)
-    tree = tree_of(workspace.scratch, params["levels"], params["width"])
+    inodes = Inodes(config.login(params["login_ca"]), config.database)
+    workspace = Workspace(params["path"], params["levels"], params["width"], inodes)
     before = inodes.count()
-    changed = not workspace.is_reset(tree) if state == "reset" else workspace.exists() or state == "new"
-    if changed and not module.check_mode:
-        if state != "reset":
-            workspace.remove(tree)
-        if state != "absent":
-            workspace.reset(tree)
+    changed = workspace.exists() or state == "new"
+    if state == "reset":
+        changed = workspace.reset(check_mode=module.check_mode)
+    elif state == "new" and not module.check_mode:
+        workspace.create(partial(_hdfs, environment))
+    elif not module.check_mode:
+        workspace.remove()
     after = inodes.count()
     return {
         "changed": changed,
         "inodes": after,
-        "free_bytes": read_free_memory(server),
+        "free_bytes": read_free_memory(inodes.server),
+        "unused_path": workspace.unused_path(),
         "diff": {"before": {"inodes": before}, "after": {"inodes": after}},
-        **({"directories": tree} if state == "new" else {}),
+        **({"directories": workspace.tree} if state == "new" else {}),
     }
 
 

@@ -86,7 +86,8 @@ def main() -> None:
     def work(release: Release) -> dict[str, Any]:
         since = datetime.fromisoformat(given["since"]).timestamp()
         saved = save_namenode_logs(release, Path(given["path"]), since, given["max_bytes"], given["timeout"])
-        return {"changed": bool(saved.files), "problems": saved.problems}
+        silence = [] if saved.files else [f"no NameNode has logged a line since {given['since']}"]
+        return {"changed": bool(saved.files), "problems": saved.problems or silence}
 
     run_on_release(module, work)
 

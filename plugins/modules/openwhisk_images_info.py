@@ -18,6 +18,7 @@ author:
 requirements:
   - helm 3 or 4
   - docker (the Python package), for images on Docker Hub
+  - boto3 and AWS credentials in the environment, for images in private Amazon ECR
   - git, for O(git)
 options:
   release:

@@ -159,7 +159,7 @@ def test_both_versions_of_ansible_see_the_same_vms(site):
 
 def test_a_file_system_in_use_is_not_formatted(site):
     """Also with a confirmation, because the other system has the same database."""
-    on_driver(site, "hdfs dfs -mkdir /kept")
+    assert "Permission denied" not in on_driver(site, "hdfs dfs -mkdir /kept 2>&1")
     site.play("site.yml", "-e", f"confirm_format={CLUSTER}").rejected("lambdafs_hopsfs_database", DATABASE)
     site.play("site.yml", "-e", "confirm_format=another").rejected("confirm_format", "'another'")
     assert formats(site, DRIVER, HOPSFS_DRIVER) == 1

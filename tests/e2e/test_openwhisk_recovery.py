@@ -95,7 +95,7 @@ def test_a_rerun_restarts_nothing(site, platform):
     site.play(*OPENWHISK).unchanged()
     assert (namenodes(platform), pod_ids(platform)) == (running, before)
     policies = {pod["spec"]["containers"][0]["imagePullPolicy"] for pod in pods(platform, "user-action-pod=true")}
-    assert policies == {"IfNotPresent"}
+    assert policies == {"Always"}, "the lab resolves no digest"
 
 
 def test_a_changed_jar_replaces_every_namenode(site, platform):

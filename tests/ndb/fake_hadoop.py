@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.apply import Wanted, migrate
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login
 
-from lab.hadoop import configuration, format_command, native
+from lab.hadoop import configuration, format_command, inodes, native
 from lab.hadoop.database import Database
 from lab.hadoop.namespace import Namespace
 from tests.ndb.cluster import HOST, NdbCluster, free_port
@@ -41,6 +42,10 @@ def home(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
 
 @pytest.fixture(scope="module")
 def conf(ndb: NdbCluster, sql: Connection, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return create_database(ndb, sql, tmp_path_factory.mktemp("conf"))
+
+
+def create_database(ndb: NdbCluster, sql: Connection, directory: Path) -> Path:
     """A configuration for a database with the schema, and an account that must use TLS."""
     wanted = Wanted(DATABASE, deployments=2, confirm_loss=frozenset())
     migrate(Login(socket=str(ndb.socket)), collection_scripts(), wanted, dry=False)
@@ -48,7 +53,7 @@ def conf(ndb: NdbCluster, sql: Connection, tmp_path_factory: pytest.TempPathFact
     create_account(sql, USER, PASSWORD, DATABASE)
     query(sql, f"GRANT SELECT ON ndbinfo.* TO '{USER}'@'%'")
     return write_configuration(
-        tmp_path_factory.mktemp("conf"),
+        directory,
         sql=(HOST, ndb.sql_port),
         account=(USER, PASSWORD),
         database=DATABASE,
@@ -68,3 +73,15 @@ def database(conf: Path) -> Iterator[Database]:
 def namespace(conf: Path, database: Database) -> Namespace:
     assert format_command.run(conf) == 0
     return Namespace(database)
+
+
+def add_files(sql: Connection, directory: int, ids: range) -> None:
+    """Insert empty files in bulk, which is faster than any NameNode."""
+    parent = replace(inodes.root(1, 1, 0), id=directory)
+    places = ", ".join(["%s"] * (len(inodes.COLUMNS) + 1))
+    insert = f"INSERT INTO hdfs_inodes ({', '.join(inodes.COLUMNS)}, quota_enabled) VALUES ({places})"  # noqa: S608
+    with sql.cursor() as cursor:
+        for start in range(0, len(ids), 1000):
+            files = (inodes.child(parent, f"{one:024}", 2, one, 0, None) for one in ids[start : start + 1000])
+            cursor.executemany(insert, [(*replace(file, is_dir=False).values(), 0) for file in files])
+        cursor.execute("UPDATE hdfs_inodes SET children_num = children_num + %s WHERE id = %s", [len(ids), directory])

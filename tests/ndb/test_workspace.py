@@ -2,112 +2,152 @@
 
 from __future__ import annotations
 
-import threading
-from contextlib import closing
+from contextlib import ExitStack, closing
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import INODE_BYTES
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._inodes import Inodes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._workspace import (
-    Inodes,
+    MARKER,
     Workspace,
     WorkspaceError,
-    tree_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import read_free_memory
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login, SqlServer
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login
 
 from lab.hadoop import inodes as rows
-from lab.hadoop.shell import parse
-from tests.ndb.fake_hadoop import DATABASE, conf, database, home, namespace, sql
+from lab.hadoop import operations, shell
+from lab.hadoop.cache import Cache
+from lab.hadoop.clients import FileSystem
+from lab.hadoop.namespace import Namespace
+from tests.ndb.fake_hadoop import DATABASE, add_files, conf, database, home, namespace, sql
+from tests.ndb.schema_databases import query
 
 __all__ = ["conf", "database", "home", "namespace", "sql"]
 
-PATH = "/benchmark/experiment.lambdafs"
-TREE = tree_of(f"{PATH}/scratch", 2, 2)
+PATH = "/benchmark/deep/experiment.lambdafs"
+
+
+class NameNodes:
+    """NameNodes with caches, which a client selects by the parent's path."""
+
+    def __init__(self, database, caches):
+        self._namespaces = [Namespace(database, cache) for cache in caches]
+        self.client = FileSystem(self)
+
+    def call(self, operation, path, arguments):
+        selected = self._namespaces[rows.deployment_of(rows.parent_of(path), len(self._namespaces))]
+        return operations.perform(selected, operation, {"src": path, **arguments}, "me")
+
+    def dfs(self, words):
+        return "failed" if shell.run(self.client, words) else ""
 
 
 @pytest.fixture
-def server(ndb, namespace):
-    with closing(SqlServer(Login(socket=str(ndb.socket)))) as opened:
+def namenodes(request, namespace, database, tmp_path):
+    deployments = {"lambdafs": 10, "hopsfs_cache": 0}[getattr(request, "param", "lambdafs")]
+    with ExitStack() as stack:
+        caches = (Cache(str(tmp_path / "caches"), "", number, deployments) for number in range(deployments or 1))
+        yield NameNodes(database, [stack.enter_context(closing(cache)) for cache in caches])
+
+
+@pytest.fixture
+def inodes(ndb, namespace):
+    with closing(Inodes(Login(socket=str(ndb.socket)), DATABASE)) as opened:
         yield opened
 
 
 @pytest.fixture
-def inodes(server):
-    return Inodes(server, DATABASE)
+def workspace(inodes):
+    return Workspace(PATH, 2, 3, inodes)
 
 
-@pytest.fixture
-def shell(namespace):
-    def run(words):
-        command, options = parse(words)
-        for path in options.paths:
-            namespace.mkdirs(path) if command == "-mkdir" else namespace.delete(path, options.r)
-        return ""
-
-    return run
+def stored(sql):
+    return query(sql, "SELECT id, parent_id, name, children_num FROM hdfs_inodes ORDER BY id")
 
 
-@pytest.fixture
-def workspace(inodes, shell):
-    return Workspace(PATH, inodes, shell, 0)
+@pytest.mark.parametrize("namenodes", ["lambdafs", "hopsfs_cache"], indirect=True)
+def test_a_tree_that_is_deleted_and_recreated_through_the_caches_loses_directories(workspace, namenodes, inodes):
+    for words in (["-mkdir", "-p"], ["-rm", "-r"], ["-mkdir", "-p"]):
+        assert namenodes.dfs([*words, *sorted(workspace.tree, reverse="-rm" in words)]) == ""
+    assert not all(map(inodes.find, workspace.tree))
 
 
-def test_a_reset_discards_only_what_runs_wrote_and_a_removal_only_the_workspace(workspace, namespace, inodes):
-    namespace.create("/benchmark/mine", "me", overwrite=False)
-    original = inodes.below("", 100)
-    workspace.reset(TREE)
-    namespace.create(f"{PATH}/prepared/file", "me", overwrite=False)
-    prepared = sorted(inodes.below("", 100))
-    assert workspace.is_reset(TREE)
-    for path in (f"{TREE[-1]}/file", f"{PATH}/scratch/workload/host/file"):
-        namespace.create(path, "me", overwrite=False)
-        assert not workspace.is_reset(TREE)
-        workspace.reset(TREE)
-        assert sorted(inodes.below("", 100)) == prepared
-    workspace.remove(TREE)
-    assert inodes.below("", 100) == original
+@pytest.mark.parametrize("namenodes", ["lambdafs", "hopsfs_cache"], indirect=True)
+def test_each_run_finds_the_same_namespace_and_reads_its_own_writes(workspace, namenodes, inodes, sql):
+    original = stored(sql)
+    workspace.create(namenodes.dfs)
+    namenodes.client.create(f"{PATH}/prepared/file")
+    prepared = stored(sql)
+    for run in range(3):
+        for directory in (*workspace.tree, f"{workspace.unused_path()}/host"):
+            namenodes.client.create(f"{directory}/file{run}")
+            assert f"{directory}/file{run}" in {entry["path"] for entry in namenodes.client.listing(directory)}
+        add_files(sql, inodes.find(workspace.tree[0]).id, range(10_000, 11_200))
+        assert workspace.reset(check_mode=True) and workspace.reset()
+        assert stored(sql) == prepared
+    assert not workspace.reset()
+    workspace.remove()
+    assert stored(sql) == original
 
 
-@pytest.mark.parametrize(("is_ours", "name"), [(False, "scratch"), (False, "thesis"), (True, "thesis")])
-def test_a_directory_with_user_files_is_not_touched(workspace, namespace, inodes, is_ours, name):
+@pytest.mark.parametrize(("before", "meanwhile"), [("/benchmark", "/"), ("/", "/benchmark/mine")])
+def test_a_parent_stays_if_the_user_created_or_uses_it(workspace, namenodes, namespace, inodes, before, meanwhile):
+    namespace.mkdirs(before)
+    workspace.create(namenodes.dfs)
+    namespace.mkdirs(meanwhile)
+    workspace.remove()
+    assert inodes.find(before) and inodes.find(meanwhile) and not inodes.find("/benchmark/deep")
+
+
+def test_the_directory_of_release_0_3_0_is_removed_without_its_parents(workspace, namenodes, inodes):
+    namenodes.dfs(["-mkdir", "-p", f"{PATH}/{MARKER}", f"{PATH}/scratch/a/b"])
+    workspace.remove()
+    assert inodes.resolve(PATH)[-1][1:3] == ("/benchmark/deep", 0)
+
+
+@pytest.mark.parametrize(
+    ("is_ours", "name"), [(False, "scratch"), (False, "thesis"), (True, "thesis"), (True, "scratch/dir0")]
+)
+def test_a_directory_with_user_files_is_not_touched(workspace, namenodes, sql, is_ours, name):
     if is_ours:
-        workspace.reset(TREE)
-    namespace.create(f"{PATH}/{name}/file", "me", overwrite=False)
-    before = inodes.count()
-    for change in (workspace.reset, workspace.remove):
+        workspace.create(namenodes.dfs)
+    namenodes.client.create(f"{PATH}/{name}/file")
+    query(sql, "UPDATE hdfs_inodes SET size = 1 WHERE name = 'file'")
+    before = stored(sql)
+    for change in (workspace.reset, workspace.remove, lambda: workspace.create(namenodes.dfs)):
         with pytest.raises(WorkspaceError, match=f"{PATH}/{name}"):
-            change(TREE)
-    assert inodes.count() == before
+            change()
+    assert stored(sql) == before
 
 
-def test_a_command_that_changes_nothing_is_an_error(workspace, inodes):
-    with pytest.raises(WorkspaceError, match="create"):
-        Workspace(PATH, inodes, lambda _words: "", 0).reset(TREE)
-    workspace.reset(TREE)
-    with pytest.raises(WorkspaceError, match="no NameNode"):
-        Workspace(PATH, inodes, lambda _words: "no NameNode", 0).remove(TREE)
-    assert workspace.is_reset(TREE)
-
-
-def test_a_deletion_that_outlasts_its_client_is_awaited(workspace, inodes, shell):
-    def timing_out(words):
-        threading.Timer(0.3, shell, [words]).start()
-        return "timed out"
-
-    workspace.reset(TREE)
-    Workspace(PATH, inodes, timing_out, 10).remove(TREE)
-    assert inodes.find(PATH) is None
-
-
-def test_the_estimated_memory_of_an_inode_is_slightly_above_the_real_one(server, sql):
-    count, before = 20_000, read_free_memory(server)
-    places = ", ".join(["%s"] * (len(rows.COLUMNS) + 1))
-    insert = f"INSERT INTO hdfs_inodes ({', '.join(rows.COLUMNS)}, quota_enabled) VALUES ({places})"  # noqa: S608
-    files = [rows.child(rows.root(1, 1, 0), f"{number:024}", 1, number + 10, 0, None) for number in range(count)]
+def test_only_the_leases_of_deleted_files_are_released(workspace, namenodes, sql):
+    workspace.create(namenodes.dfs)
+    leases = [(1, f"{PATH}/scratch/a"), (2, f"{PATH}/scratch/b"), (2, f"{PATH}-mine/c")]
     with sql.cursor() as cursor:
-        for start in range(0, count, 1000):
-            cursor.executemany(insert, [(*file.values(), 0) for file in files[start : start + 1000]])
-        used = (before - read_free_memory(server)) / count
-        cursor.execute("TRUNCATE hdfs_inodes")
+        cursor.execute("INSERT INTO hdfs_leases (holder_id, holder) VALUES (1, 'killed'), (2, 'user')")
+        cursor.executemany("INSERT INTO hdfs_lease_paths (holder_id, path) VALUES (%s, %s)", leases)
+    workspace.remove()
+    assert [
+        *query(sql, "SELECT holder_id, path FROM hdfs_leases LEFT JOIN hdfs_lease_paths USING (holder_id)")
+    ] == leases[2:]
+
+
+@pytest.mark.parametrize(("error", "named"), [("", "caches"), ("no NameNode", "no NameNode")])
+def test_a_command_that_creates_nothing_is_an_error(workspace, error, named):
+    with pytest.raises(WorkspaceError, match=named):
+        workspace.create(lambda _words: error)
+
+
+def test_a_missing_scratch_directory_is_an_error_without_a_tree_too(inodes, namespace):
+    namespace.mkdirs(f"{PATH}/{MARKER}")
+    with pytest.raises(WorkspaceError, match="scratch is missing"):
+        Workspace(PATH, 0, 0, inodes).reset()
+
+
+def test_the_estimated_memory_of_an_inode_is_slightly_above_the_real_one(inodes, sql):
+    count, before = 20_000, read_free_memory(inodes.server)
+    add_files(sql, rows.ROOT_ID, range(10, 10 + count))
+    used = (before - read_free_memory(inodes.server)) / count
+    query(sql, "TRUNCATE hdfs_inodes")
     assert 0.7 * INODE_BYTES < used <= INODE_BYTES

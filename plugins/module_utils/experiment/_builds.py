@@ -9,7 +9,7 @@ platform's current build. Runs carry that ID in their labels, except those of re
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
@@ -41,7 +41,7 @@ def register_builds(known: Mapping[str, Any], found: Mapping[str, Any], label: s
     deployed = {platform: _build_id(platform, parts) for platform, parts in found.items()}
     builds = dict(known)
     for platform, build in deployed.items():
-        builds.setdefault(build, {"platform": platform, "label": label, "parts": found[platform]})
+        builds[build] = {"platform": platform, "label": label, **known.get(build, {}), "parts": found[platform]}
     labels = {builds[build]["label"] for build in deployed.values()}
     if label and labels and label not in labels:
         # λFS is what users modify: an unnamed HopsFS beside it must not hide that no new build was deployed
@@ -57,7 +57,34 @@ def register_builds(known: Mapping[str, Any], found: Mapping[str, Any], label: s
 
 
 def _build_id(platform: str, parts: Mapping[str, Any]) -> str:
-    return hashlib.sha256(key_of({platform: parts}).encode()).hexdigest()[:_ID_LENGTH]
+    # Hadoop's checksum covers the libraries, which the builds of release 0.3.0 do not list
+    identifying = {name: part for name, part in parts.items() if name != "libraries"}
+    return hashlib.sha256(key_of({platform: identifying}).encode()).hexdigest()[:_ID_LENGTH]
+
+
+def build_caveat(builds: Mapping[str, Any], build: str) -> str:
+    """A sentence if a build's libraries differ from those of the first build with the same NameNode image."""
+    parts = {name: one["parts"] for name, one in builds.items() if "libraries" in one.get("parts", {})}
+    if build not in parts:
+        return ""
+    first = next(name for name in parts if parts[name]["namenode_images"] == parts[build]["namenode_images"])
+    changed = sorted(
+        {name for name, _checksum in parts[first]["libraries"].items() ^ parts[build]["libraries"].items()}
+    )
+    if not changed:
+        return ""
+    old, new = (builds[name]["label"] or name for name in (first, build))
+    return (
+        f"The NameNodes of build {new} do not have its changes to {', '.join(changed)}:"
+        f" they run the image of build {old}."
+    )
+
+
+def build_warnings(definition: Mapping[str, Any]) -> Iterator[str]:
+    """Why the deployed NameNodes may not run what the build's name suggests."""
+    for build in definition["deployed"].values():
+        if caveat := build_caveat(definition["builds"], build):
+            yield f"{caveat} To measure those changes, put the jars into a new image in eks_openwhisk_runtimes"
 
 
 def build_of(definition: Mapping[str, Any], manifest: Mapping[str, Any]) -> tuple[str, str]:

@@ -53,14 +53,12 @@ def peak_instances(
 
 def peak_inodes(definition: Mapping[str, Any], plan: Mapping[str, Any]) -> int:
     """Return the most inodes that the experiment has at one time: the prepared ones, and those of one run."""
-    prepare = definition["prepare"]
-    tree = sum(int(prepare["subtree_width"]) ** (level + 1) for level in range(int(prepare["subtree_depth"]) + 1))
-    prepared = {TREE: tree, FILES: tree * int(prepare["operations"])}
+    tree = _tree_size(definition["prepare"])
     return max(
         (
-            sum(prepared[one["benchmark"]] for one in part["prepare"])
+            prepared_inodes(part["prepare"])
             + (tree if plan["workspaces"][PLATFORMS[system]]["levels"] else 0)
-            + _created_inodes(run["benchmark"], run["settings"], size["clients"] + 1)
+            + created_inodes(run["benchmark"], run["settings"], size["clients"] + 1)
             for system, part in plan["systems"].items()
             for size in part["sizes"]
             for run in size["runs"]
@@ -69,7 +67,19 @@ def peak_inodes(definition: Mapping[str, Any], plan: Mapping[str, Any]) -> int:
     )
 
 
-def _created_inodes(benchmark: str, settings: Mapping[str, Any], vms: int) -> int:
+def _tree_size(settings: Mapping[str, Any]) -> int:
+    width = int(settings["subtree_width"])
+    return sum(width ** (level + 1) for level in range(int(settings["subtree_depth"]) + 1))
+
+
+def prepared_inodes(preparations: Sequence[Mapping[str, Any]]) -> int:
+    """Return the number of directories and files that these runs create."""
+    settings = {run["benchmark"]: run["settings"] for run in preparations}
+    return _tree_size(settings[TREE]) * (1 + int(settings.get(FILES, {}).get("operations", 0))) if settings else 0
+
+
+def created_inodes(benchmark: str, settings: Mapping[str, Any], vms: int) -> int:
+    """Return the number of inodes that a measured run creates."""
     if benchmark in ("write", "mkdir"):
         trials = int(settings["trials"]) + int(settings["warmup_trials"])
         return vms * int(settings["threads"]) * int(settings["operations"]) * trials

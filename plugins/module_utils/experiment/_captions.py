@@ -28,6 +28,7 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
     """The conditions of the runs that limit what any figure of them shows."""
     if any(row.build.startswith(UNKNOWN) for row in rows):
         yield "Runs of an unknown build may mix builds, and their namespace grew from run to run."
+    yield from dict.fromkeys(row.build_caveat for row in rows if row.build_caveat)
     sizes = {row.namespace_inodes for row in rows if row.namespace_inodes is not None}
     if len(sizes) > 1:
         yield f"The namespace differed between runs: {min(sizes):,} to {max(sizes):,} inodes."

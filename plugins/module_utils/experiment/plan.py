@@ -12,6 +12,10 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, SYSTEMS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import BENCHMARKS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import axis_of, changes_of, points_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import (
+    created_inodes,
+    prepared_inodes,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import (
     FILES,
     LIMITS,
@@ -31,6 +35,10 @@ RUN_SECONDS = 120
 GROW_SECONDS, SHRINK_SECONDS = 420, 90
 # To apply a value of the axis to the deployment, including restarts
 _RECONFIGURE_SECONDS = 240
+# To restart the NameNodes of a system and create its directory
+_SETUP_SECONDS = 120
+# A fraction of what bench/reset.py measures on two cores
+_DELETIONS_PER_SECOND = 10_000
 # What the utility writes besides, by the benchmark that prepares: pattern of the file with its paths
 PATHS = {TREE: "output/createSubtree-*.txt", FILES: "output/writeToDirectoryPaths-*.txt"}
 _NAMENODES = "hopsfs_namenode"
@@ -49,8 +57,7 @@ def run_of(definition: Definition, system: str, benchmark: str, settings: Mappin
     if "workload" in needs:
         # Java's generator starts with almost the same number for consecutive seeds
         seed = zlib.crc32(str(labels.get("repetition", 0)).encode())
-        directory = f"{_workspace_path(definition, system)}/{SCRATCH}/workload"
-        applied["workload_extra"] = {SEED: seed, "base.dir": directory, **settings["workload_extra"]}
+        applied["workload_extra"] = {SEED: seed, **settings["workload_extra"]}
     # A run without kills has the labels that it had before that setting existed
     ignored = LIMITS if settings.get("workload_kill_interval") else (*LIMITS, "workload_kill_interval")
     return {
@@ -206,6 +213,11 @@ def estimate(plan: Mapping[str, Any], results: Iterable[Result], present: Mappin
             runs = size["runs"] if index else [*part["prepare"], *size["runs"]]
             seconds = sum(map(seconds_of, runs)) + (0 if not extra else SHRINK_SECONDS if index else GROW_SECONDS)
             seconds += _RECONFIGURE_SECONDS * size["reconfigure"]
+            inodes = sum(created_inodes(run["benchmark"], run["settings"], size["clients"] + 1) for run in runs)
+            if not index:
+                inodes += prepared_inodes(part["prepare"])
+                seconds += _SETUP_SECONDS
+            seconds += inodes / _DELETIONS_PER_SECOND
             total += seconds
             hours += seconds / 3600 * extra
             if _NAMENODES in present:

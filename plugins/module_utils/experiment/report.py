@@ -20,12 +20,13 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_l
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import DISTRIBUTION, HOPSFS, LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import measured_trials
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.output import Trial
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import BENCHMARKS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
     DEPLOYMENTS,
     HOPSFS_CACHE,
     HOPSFS_NAMENODES,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN, build_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN, build_caveat, build_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._namenode_prices import (
     namenode_price,
     vm_size,
@@ -94,6 +95,7 @@ class Row:
     distribution: str = ""
     seed: str = ""
     offered_ops_per_s: float | None = None
+    build_caveat: str = ""
 
 
 def read_definition(folder: Path) -> dict[str, Any]:
@@ -130,7 +132,8 @@ def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Pr
         for result in builds.get(_key_without_build(run["labels"]), []):
             if row := row_of(run, result, prices):
                 build, label = build_of(definition, result.manifest)
-                rows.append(replace(row, build=build, build_label=label))
+                caveat = build_caveat(definition.get("builds", {}), build)
+                rows.append(replace(row, build=build, build_label=label, build_caveat=caveat))
     return rows
 
 
@@ -152,6 +155,8 @@ def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row
     live, price = _namenodes(labels, result)
     busy = _busy_namenodes(live, latency, trials) if labels["system"] == LAMBDAFS else live
     lookups = sum(trial.cache_hits + trial.cache_misses for trial in trials)
+    # λFS counts a miss by inode ID as a hit, and a write makes no other lookup
+    has_hit_rate = lookups and "directories" not in BENCHMARKS[labels["benchmark"]].needs
 
     def per_million(usd_per_hour: float | None, count: float | None = 1) -> float | None:
         return round(usd_per_hour * count / (throughput * 3600) * 1e6, 6) if usd_per_hour and count else None
@@ -184,7 +189,7 @@ def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row
         axis=run.get("axis", ""),
         axis_value=run.get("axis_value"),
         killed_namenodes=len(result.kills),
-        cache_hit_rate=round(sum(trial.cache_hits for trial in trials) / lookups, 4) if lookups else None,
+        cache_hit_rate=round(sum(trial.cache_hits for trial in trials) / lookups, 4) if has_hit_rate else None,
         **_conditions(PLATFORMS[labels["system"]], result),
     )
 

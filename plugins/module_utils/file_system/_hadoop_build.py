@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 import hashlib
+import re
+import zipfile
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -14,6 +16,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import has_hadoop, unlinked
 
 CLIENT_CLASSES = ("org.apache.hadoop.hdfs.DFSClient", "org.apache.hadoop.hdfs.DistributedFileSystem")
+_NAMENODE_JAR = "hadoop-hdfs"
+_CODE = (".class", "-default.xml")
 _DIRECTORIES = ("hdfs", "common", "hdfs/lib", "common/lib")
 
 
@@ -45,6 +49,21 @@ def describe_build(home: Path) -> dict[str, Any]:
         "checksum": hashlib.sha256(" ".join(jars.values()).encode()).hexdigest() if jars else "",
         "classes": classes,
     }
+
+
+def library_checksums(home: Path) -> dict[str, str]:
+    """A checksum of each own jar that λFS's NameNodes load from their image, by its name without the version.
+
+    It covers classes and default settings, but not the timestamps that every rebuild changes.
+    """
+    found = {}
+    for jar in own_jars(home):
+        name = re.sub(r"-\d.*", "", jar.stem)
+        if name != _NAMENODE_JAR and zipfile.is_zipfile(jar):
+            with zipfile.ZipFile(jar) as archive:
+                members = sorted((one.filename, one.CRC) for one in archive.infolist() if one.filename.endswith(_CODE))
+            found[name] = hashlib.sha256(repr(members).encode()).hexdigest()
+    return found
 
 
 def compare_build(home: Path, homes: Sequence[Path], links: Mapping[str, str], keep: str) -> dict[str, Any]:

@@ -23,6 +23,13 @@ try:
 except ImportError:
     INDEX_URL = ""
 
+try:
+    import boto3
+    from botocore.exceptions import BotoCoreError, ClientError
+except ImportError:
+    boto3 = None
+
+_ECR = re.compile(r"(?P<account>\d{12})\.dkr[.-]ecr(-fips)?\.(?P<region>[a-z0-9-]+)\.(amazonaws\.com(\.cn)?|on\.aws)")
 DOCKER_HUB = INDEX_URL and f"https://{urlsplit(INDEX_URL).netloc}"
 """The address of Docker Hub's API; empty without the Docker SDK for Python."""
 FORMS = (
@@ -36,6 +43,7 @@ OUTDATED = "application/vnd.docker.distribution.manifest.v1"
 LOOPBACK = re.compile(r"(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])(?::\d+)?")
 """Registries that container runtimes access over plain HTTP."""
 CHALLENGE = re.compile(r'(\w+)="([^"]*)"')
+_ECR_LOCK = threading.Lock()  # boto3's default session is not thread-safe
 LARGEST_JSON = 1 << 22
 THERE, MISSING, UNKNOWN = "there", "missing", "unknown"
 
@@ -76,12 +84,14 @@ def query_images(images: Sequence[str], seconds: float) -> list[Finding]:
 
 
 def query_image(name: str, seconds: float) -> Finding:
-    """Check one image anonymously, as the nodes pull it.
+    """Check one image as the nodes pull it: with AWS credentials in private ECR, and anonymously elsewhere.
 
     Args:
         seconds: how long each request may take.
     """
     image = parsed(name)
+    if boto3 and (ecr := _ECR.fullmatch(image.host)):
+        return _query_ecr(name, ecr["account"], ecr["region"])
     if not image.host and not DOCKER_HUB:
         return Finding(name, UNKNOWN, reason="checking Docker Hub needs the Python package docker: pip install docker")
     try:
@@ -97,6 +107,23 @@ def query_image(name: str, seconds: float) -> Finding:
     if str(headers.get("Content-Type") or "").startswith(OUTDATED):
         return Finding(name, MISSING, reason="its manifest uses schema 1, which containerd on the nodes rejects")
     return Finding(name, THERE, str(headers.get("Docker-Content-Digest") or ""))
+
+
+def _query_ecr(name: str, account: str, region: str) -> Finding:
+    """An image that ECR lacks is unknown, not missing: a pull-through cache gets it at the first pull."""
+    image = parsed(name)
+    wanted = {"imageDigest": image.digest} if image.digest else {"imageTag": image.tag}
+    try:
+        with _ECR_LOCK:
+            client = boto3.client("ecr", region_name=region)
+        found = client.describe_images(registryId=account, repositoryName=image.path, imageIds=[wanted])
+    except ClientError as error:
+        code = error.response["Error"]["Code"]
+        advice = "; allow that action to pin the image to its digest" if code.startswith("AccessDenied") else ""
+        return Finding(name, UNKNOWN, reason=f"ecr:DescribeImages returned {code}{advice}")
+    except BotoCoreError as error:
+        return Finding(name, UNKNOWN, reason=f"ECR cannot be queried ({error})")
+    return Finding(name, THERE, found["imageDetails"][0]["imageDigest"])
 
 
 def _manifest_headers(image: Image, seconds: float) -> Any:

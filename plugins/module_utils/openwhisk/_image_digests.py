@@ -29,3 +29,14 @@ def image_digests(
     images = [runtime_image(entry) for entries in runtimes.values() for entry in entries]
     pulled = {image: ":".join(Source(registry).named(*image.rsplit(":", 1))) for image in images if "@" not in image}
     return {image: known[name] for image, name in pulled.items() if name in known}
+
+
+def is_pinned(runtimes: Mapping[str, Sequence[Mapping[str, Any]]], kind: str, digests: Mapping[str, str]) -> bool:
+    """Whether the image of a runtime kind, or each image of the family in `FAMILY:default`, has a digest."""
+    images = [
+        runtime_image(entry)
+        for family, entries in runtimes.items()
+        for entry in entries
+        if kind in (entry["kind"], f"{family}:default")
+    ]
+    return bool(images) and all("@" in image or digests.get(image) for image in images)

@@ -29,28 +29,30 @@ def invoker_options(settings: Mapping[str, Any]) -> str:
     Args:
         settings: the settings by their names in the role, without its prefix.
     """
+    template = pod_template(settings["release"], pinned=settings.get("images_pinned", False))
     properties = {
         f"{TIMEOUTS}.idle-container": settings["idle_container"],
         f"{TIMEOUTS}.pause-grace": settings["pause_grace"],
         f"{PODS}.timeouts.run": f"{settings['pod_start_timeout']} seconds",
         **_cpu_scaling(settings["namenode_memory_mb"], settings["namenode_millicpus"]),
-        f"{PODS}.pod-template": json.dumps(pod_template(settings["release"]), separators=(",", ":")),
+        f"{PODS}.pod-template": json.dumps(template, separators=(",", ":")),
     }
     own = " ".join(f"-D{name}='{value}'" for name, value in properties.items())
     return f"{_escaped(own)} {settings['invoker_options']}".strip()
 
 
-def pod_template(release: str) -> dict[str, Any]:
+def pod_template(release: str, *, pinned: bool = False) -> dict[str, Any]:
     """The pod template of every action, which mounts the deployment's configuration over that of the image.
 
-    The invoker takes JSON here, or YAML that does not begin with a brace.
+    The invoker takes JSON here, or YAML that does not begin with a brace. A node may use its own copy of an image
+    only if that is `pinned` to a digest, because a tag can move.
     """
     mounts = [
         {"name": CONFIGURATION, "mountPath": path, "subPath": key, "readOnly": True} for key, path in FILES.items()
     ]
     volume = {"name": CONFIGURATION, "secret": {"secretName": f"{release}-{CONFIGURATION}"}}
-    # With the tag latest, Kubernetes would otherwise query the registry at every cold start
-    container = {"name": ACTION_CONTAINER, "imagePullPolicy": "IfNotPresent", "volumeMounts": mounts}
+    policy = "IfNotPresent" if pinned else "Always"
+    container = {"name": ACTION_CONTAINER, "imagePullPolicy": policy, "volumeMounts": mounts}
     return {"apiVersion": "v1", "kind": "Pod", "spec": {"containers": [container], "volumes": [volume]}}
 
 

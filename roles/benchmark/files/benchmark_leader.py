@@ -400,7 +400,7 @@ def run(plan: Mapping[str, Any], outcome: Outcome) -> int:
             elif monotonic() > settled:
                 dialogue.problems.append(
                     f"{plan['followers'] - found} of {plan['followers']} followers ended during the benchmark,"
-                    " expected all to stay: see their logs"
+                    " expected all to stay"
                 )
                 lost = True  # the leader would wait for their results for ever
                 break

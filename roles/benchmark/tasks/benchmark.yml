@@ -69,8 +69,5 @@
 - name: Check that the benchmark has a valid result
   ansible.builtin.assert:
     that: __benchmark_outcome.phase == 'ended' and __benchmark_outcome.problems | length == 0
-    fail_msg: >-
-      {{ benchmark_name }} has no result: {{ __benchmark_outcome.problems | default([], true) | join('; ')
-         or 'stopped by systemd in phase ' ~ __benchmark_outcome.phase }}, expected one;
-      see {{ __benchmark_results }}/leader.log
+    fail_msg: "{{ __benchmark_outcome | lambdafs.cluster._benchmark_failure(benchmark_name, __benchmark_results) }}"
     success_msg: "{{ benchmark_name }} has finished; its results are in {{ __benchmark_results }}"

@@ -24,6 +24,14 @@
     mode: "{{ __driver_vm_java_line.mode }}"
   when: not ansible_check_mode or _driver_vm_found.installed
 
+- name: Give each user a log directory in hadoop-env.sh
+  ansible.builtin.lineinfile:
+    path: "{{ __driver_vm_log_line.path }}"
+    line: "{{ __driver_vm_log_line.line }}"
+    create: true
+    mode: "{{ __driver_vm_java_line.mode }}"
+  when: not ansible_check_mode or _driver_vm_found.installed
+
 - name: Write the shell profile and the driver's SSH key and known hosts
   lambdafs.cluster.vm_files:
     files: "{{ [__driver_vm_profile] + __driver_vm_own_ssh_files }}"

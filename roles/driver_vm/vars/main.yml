@@ -159,6 +159,12 @@ __driver_vm_java_line:
   prefix: export JAVA_HOME=
   line: "export JAVA_HOME={{ driver_vm_java_home | quote }}"
   mode: "0644"
+# Even `hdfs dfs` opens a log file, and the distribution's own directory `logs` belongs to root
+__driver_vm_log_line:
+  path: "{{ driver_vm_conf_dir }}/hadoop-env.sh"
+  line: >-
+    if [ -z "${HADOOP_LOG_DIR:-}" ] && [ "$(id -u)" != 0 ] && [ -w "${HOME:-/}" ];
+    then export HADOOP_LOG_DIR="$HOME/.hadoop/logs"; mkdir -p "$HADOOP_LOG_DIR"; fi
 _driver_vm_environment: "{{ __driver_vm_own_environment | combine(driver_vm_environment) }}"
 __driver_vm_own_environment:
   HADOOP_HOME: "{{ driver_vm_hadoop_home }}"
@@ -212,7 +218,7 @@ __driver_vm_all_files: >-
   {{ __driver_vm_hadoop_files | map('combine', {'owner': 'root'})
      + ([__driver_vm_java_line, __driver_vm_profile] + ([__driver_vm_time_file] if __driver_vm_runs_chrony else []))
        | map('combine', {'owner': 'root', 'group': 'root'})
-     + [__driver_vm_key_line]
+     + [__driver_vm_log_line, __driver_vm_key_line]
      + __driver_vm_own_ssh_files + ([__driver_vm_ssh_block] if __driver_vm_is_driver else []) }}
 __driver_vm_ssh_block:
   path: "{{ __driver_vm_ssh_config.path }}"

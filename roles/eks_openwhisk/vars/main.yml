@@ -98,6 +98,8 @@ __eks_openwhisk_settings:
   invoker_label: "{{ eks_openwhisk_invoker_label }}"
   image_registry: "{{ eks_openwhisk_image_registry }}"
   image_digests: "{{ __eks_openwhisk_image_digests }}"
+  images_pinned: >-
+    {{ eks_openwhisk_runtimes | lambdafs.cluster._openwhisk_is_pinned(eks_openwhisk_namenode_kind, __eks_openwhisk_image_digests) }}
 # The configured digests, and those that the preflight checks resolved for the NameNodes' images
 __eks_openwhisk_image_digests: >-
   {{ (eks_openwhisk_runtimes

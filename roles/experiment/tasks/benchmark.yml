@@ -45,7 +45,9 @@
     benchmark_workload_pareto_alpha: "{{ __experiment_settings.workload_pareto_alpha }}"
     benchmark_workload_pareto_location: "{{ __experiment_settings.workload_pareto_location }}"
     benchmark_workload_percentages: "{{ __experiment_settings.workload_percentages }}"
-    benchmark_workload_extra: "{{ __experiment_settings.workload_extra }}"
+    benchmark_workload_extra: >-
+      {{ ({'base.dir': __experiment_namespace.unused_path} if __experiment_run.benchmark == 'random_workload' else {})
+         | combine(__experiment_settings.workload_extra) }}
     benchmark_workload_kill_interval: "{{ __experiment_settings.workload_kill_interval }}"
   block:
     - name: Configure the benchmark utility

@@ -20,14 +20,11 @@
   when: __experiment_size.variables | length > 0
 
 # Deployments beyond the number in use stay registered, and nothing invokes them
-- name: Register the NameNodes with their new configuration
+- name: Restart the NameNodes with their new configuration
   ansible.builtin.include_role:
     name: lambdafs.cluster.eks_openwhisk
-    tasks_from: "{{ __experiment_tasks }}"
+    tasks_from: _restart_namenodes.yml
     apply: *here
-  loop: [find.yml, namenodes.yml]
-  loop_control:
-    loop_var: __experiment_tasks
 
 - name: Reconfigure λFS's clients
   lambdafs.cluster.hadoop_config:

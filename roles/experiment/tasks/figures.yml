@@ -8,6 +8,12 @@
       restore the configuration there: run the same command again when status.yml shows the drivers
     quiet: true
 
+- name: Drop the deleted directory from the caches of HopsFS's NameNodes
+  ansible.builtin.include_tasks: restart_hopsfs.yml
+  when:
+    - groups['namenode_hopsfs'] | default([]) | length > 0 and not ansible_check_mode
+    - _experiment_interrupted or 'hopsfs_cache' in _experiment_wanted
+
 - name: Remove the saved sizes of the Auto Scaling groups
   ansible.builtin.file:
     path: "{{ __experiment_groups_file }}"

@@ -17,8 +17,8 @@
       experiment_file: "{{ experiment_file }}"
       groups: "{{ __experiment_groups | to_json }}"
 
-# They may have older properties than the results will record, or the settings of an interrupted experiment
-- name: Apply the deployment's settings to λFS's NameNodes
+# They may have warm or stale caches, older properties than the results will record, or those of an interrupted experiment
+- name: Restart λFS's NameNodes with the deployment's settings
   ansible.builtin.include_tasks: restore_openwhisk.yml
   when: _experiment_system == 'lambdafs' and lambdafs_eks | bool
 

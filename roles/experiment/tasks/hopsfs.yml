@@ -22,29 +22,4 @@
 
 # Also when nothing changed, so that every point starts with empty caches
 - name: Restart HopsFS's NameNodes
-  ansible.builtin.systemd_service:
-    name: hopsfs-namenode.service
-    state: restarted
-  loop: "{{ groups['namenode_hopsfs'] }}"
-  delegate_to: "{{ item }}"
-  become: true
-
-- name: Wait for HopsFS's NameNodes
-  ansible.builtin.wait_for:
-    host: "{{ hostvars[item].private_ip_address }}"
-    port: "{{ __experiment_hopsfs_port }}"
-    msg: >-
-      {{ item }} does not listen on port {{ __experiment_hopsfs_port }} after its restart, expected HopsFS's NameNode
-  loop: "{{ groups['namenode_hopsfs'] }}"
-  register: __experiment_hopsfs_waits
-  failed_when: false # the next task reports it
-
-- name: Report why a NameNode does not listen
-  lambdafs.cluster._failed_wait:
-    unit: hopsfs-namenode
-    failure: "{{ __experiment_hopsfs_failures[0].msg }}"
-  vars:
-    __experiment_hopsfs_failures: "{{ __experiment_hopsfs_waits.results | selectattr('msg', 'defined') }}"
-  delegate_to: "{{ __experiment_hopsfs_failures[0].item | default(inventory_hostname) }}"
-  become: true
-  when: __experiment_hopsfs_failures | length > 0
+  ansible.builtin.import_tasks: restart_hopsfs.yml

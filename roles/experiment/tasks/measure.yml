@@ -6,6 +6,10 @@
       ansible.builtin.include_tasks: check_cache.yml
       when: __experiment_platform == 'hopsfs'
 
+    - name: Start HopsFS's series with empty caches
+      ansible.builtin.include_tasks: restart_hopsfs.yml
+      when: __experiment_platform == 'hopsfs'
+
     - name: Create an empty directory for the experiment
       ansible.builtin.import_tasks: workspace.yml
       vars:

@@ -4,6 +4,7 @@
   vars:
     __experiment_sizes: "{{ __experiment_groups }}"
 
-- name: Restore the settings of OpenWhisk and λFS's NameNodes
+# Their caches still hold the deleted directory
+- name: Restore the settings of OpenWhisk and restart λFS's NameNodes
   ansible.builtin.include_tasks: restore_openwhisk.yml
-  when: lambdafs_eks | bool and (_experiment_interrupted or __experiment_lambdafs_changes | length > 0)
+  when: lambdafs_eks | bool and (_experiment_interrupted or 'lambdafs' in _experiment_wanted)

@@ -5,13 +5,10 @@
     name: lambdafs.cluster.eks_openwhisk
   when: __experiment_release_marker is file or __experiment_ran_elsewhere
 
-- name: Register the NameNodes with the deployment's own configuration
+- name: Restart the NameNodes with the deployment's own configuration
   ansible.builtin.include_role:
     name: lambdafs.cluster.eks_openwhisk
-    tasks_from: "{{ __experiment_tasks }}"
-  loop: [find.yml, namenodes.yml]
-  loop_control:
-    loop_var: __experiment_tasks
+    tasks_from: _restart_namenodes.yml
 
 - name: Record that OpenWhisk's release is restored
   ansible.builtin.file:

@@ -1,3 +1,4 @@
 ---
 results:
+  _file_system_formatted: defined on a driver that has formatted its file system in this run
   _file_system_kept: the result of storing the NameNode configuration in its Secret

@@ -34,7 +34,7 @@
 # A confirmation is valid for one format, even if these tasks run again in the same run
 - name: Record that this run formatted the file system
   ansible.builtin.set_fact:
-    __file_system_formatted: true
+    _file_system_formatted: true
   when: __file_system_is_first and __file_system_format is changed
   tags: [driver, configure]
 

@@ -29,7 +29,13 @@
 
 - name: Record whether the NameNode needs a restart
   ansible.builtin.set_fact:
-    __hopsfs_namenode_restart_pending: "{{ __hopsfs_namenode_service.restart_reasons | length > 0 }}"
+    __hopsfs_namenode_restart_pending: >-
+      {{ __hopsfs_namenode_service.restart_reasons | length > 0
+         or __hopsfs_namenode_service.running and __hopsfs_namenode_formats | length > 0 }}
+  vars:
+    # Its caches would still hold the erased file system
+    __hopsfs_namenode_formats: >-
+      {{ groups['driver_hopsfs'] | default([]) | map('extract', hostvars, '_file_system_formatted') | select('defined') }}
 
 - name: Enable and start the NameNode
   ansible.builtin.systemd_service:

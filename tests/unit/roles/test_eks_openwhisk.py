@@ -139,6 +139,7 @@ def test_the_namenode_image_is_pinned_to_its_digest(given, resolved, installed, 
     (container,) = found.value("__eks_openwhisk_puller")["spec"]["template"]["spec"]["containers"]
     assert container["image"].endswith(f"@{expected}" if expected else IMAGE)
     assert container.get("imagePullPolicy") == ("IfNotPresent" if expected else None)
+    assert ("IfNotPresent" if expected else "Always") in found.value("__eks_openwhisk_values.invoker.options")
 
 
 def test_etcd_leases_last_as_long_as_openwhisks_default() -> None:

@@ -43,7 +43,20 @@ LONGEST |= {
     f"deadline {name}": policy
     for name, policy in deadline_policies(SETTINGS | {"region": "us-gov-west-1"}, "n" * 40).items()
 }
-SERVICES = ("autoscaling", "ec2", "eks", "elb", "freetier", "iam", "kms", "logs", "pricing", "service-quotas", "ssm")
+SERVICES = (
+    "autoscaling",
+    "ec2",
+    "ecr",
+    "eks",
+    "elb",
+    "freetier",
+    "iam",
+    "kms",
+    "logs",
+    "pricing",
+    "service-quotas",
+    "ssm",
+)
 OWN = ("aws", "eks", "scaling", "state")
 # Permissions that AWS requires besides the call: tagging new resources, and acting on the caller's behalf
 IN_PASSING = {

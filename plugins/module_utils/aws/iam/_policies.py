@@ -175,7 +175,8 @@ def _general(scope: Scope) -> list[Statement]:
         # AWS has no resource-level permission for DeleteSubnetCidrReservation
         allow(
             """autoscaling:Describe* ec2:DeleteSubnetCidrReservation Describe* GetEbsDefaultKmsKeyId
-            GetSubnetCidrReservations eks:Describe* List* elasticloadbalancing:Describe* freetier:GetAccountPlanState
+            GetSubnetCidrReservations ecr:DescribeImages eks:Describe* List* elasticloadbalancing:Describe*
+            freetier:GetAccountPlanState
             iam:GetOpenIDConnectProvider GetRole ListAttachedRolePolicies ListInstanceProfiles*
             ListOpenIDConnectProviders ListPolicies ListRole* ListServerCertificates SimulatePrincipalPolicy
             kms:DescribeKey GetKeyPolicy ListGrants logs:DescribeLogGroups pricing:GetProducts

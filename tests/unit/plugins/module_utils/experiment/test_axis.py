@@ -121,8 +121,11 @@ def test_only_runs_with_kills_have_that_label():
 def test_the_estimate_bills_the_hopsfs_namenodes_of_each_point():
     plan = plan_of(definition(f"{BASE}systems: hopsfs\naxis: {{hopsfs_namenodes: [1, 4]}}".encode()), [])
     found = estimate(plan, [], {"hopsfs": 1, "hopsfs_namenode": 0})
-    assert found["seconds"] == 360 + 360
-    assert found["client_hours"]["hopsfs_namenode"] == pytest.approx((4 * 360 + 360) / 3600, abs=1e-3)
+    written = plan["systems"]["hopsfs"]["sizes"][0]["runs"][0]["settings"]
+    reset = 2 * written["threads"] * written["operations"] * (written["trials"] + 1) / 10_000
+    first, second = 120 + 360 + reset, 360 + reset
+    assert found["seconds"] == round(first + second)
+    assert found["client_hours"]["hopsfs_namenode"] == pytest.approx((4 * first + second) / 3600, abs=1e-3)
 
 
 def test_the_cost_of_a_namenode_follows_its_cpu(tmp_path):

@@ -7,7 +7,7 @@ import json
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._build_parts import build_parts
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import register_builds
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import build_warnings, register_builds
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements, plan_of
@@ -88,7 +88,7 @@ def test_a_label_that_would_not_stay_text_is_rejected(label):
 def parts(live=None, desired=None, client=None, **namenodes):
     file = {"path": "/missing/hdfs-site.xml", "format": "xml", "properties": {"capacity": "1"}}
     return build_parts(
-        {"checksum": "a", "program_checksum": "b", **(client or {})},
+        {"checksum": "a", "libraries": {}, "program_checksum": "b", **(client or {})},
         [{**file, "properties": desired or file["properties"]}],
         [base64.b64encode(edit(None, "xml", live or {}).encode()).decode()],
         {"deployments": [{"code_sha256": "c"}], "images": ["d"], "files": [file], **namenodes},
@@ -99,7 +99,7 @@ def parts(live=None, desired=None, client=None, **namenodes):
     "change",
     [
         {"client": {"checksum": "x"}},
-        {"client": {"program_checksum": "x"}},
+        {"client": {"libraries": {}, "program_checksum": "x"}},
         {"deployments": [{"code_sha256": "x"}]},
         {"images": ["x"]},
         {"files": [{"path": "/missing/hdfs-site.xml", "format": "xml", "properties": {"capacity": "2"}}]},
@@ -115,3 +115,26 @@ def test_each_part_changes_the_identity_of_a_run(change):
 @pytest.mark.parametrize("name", ["capacity", "serverless.endpoint", "mysqlserver.password"])
 def test_an_interrupted_axis_a_new_address_and_a_new_password_do_not(name):
     assert parts(live={name: "other"}) == parts()
+
+
+def with_libraries(hadoop, common, image):
+    libraries = {"hadoop-common": common, "hops-metadata-dal": "same"}
+    return {**FIRST, "lambdafs": {"hadoop": hadoop, "libraries": libraries, "namenode_images": [image]}}
+
+
+@pytest.mark.parametrize(
+    ("common", "image", "is_missing"), [("new", "old", True), ("new", "new", False), ("old", "old", False)]
+)
+def test_a_change_that_the_namenodes_lack_is_reported_in_the_run_and_the_figure(tmp_path, common, image, is_missing):
+    measure(tmp_path, with_libraries("a", "old", "old"), "baseline", 100)
+    measure(tmp_path, with_libraries("b", common, image), "modified", 300)
+    figure = figure_of(report_of([tmp_path])[0])
+    caption = "".join(text.get_text() for text in figure.texts).replace("\n", "")
+    for text in (" ".join(build_warnings(read_definition(tmp_path))), caption):
+        assert ("hadoop-common" in text) == is_missing
+        assert "hops-metadata-dal" not in text
+
+
+def test_a_build_of_release_0_3_0_keeps_its_results(tmp_path):
+    measure(tmp_path, {**FIRST, "lambdafs": {"hadoop": "a", "namenode_images": ["old"]}}, "baseline", 100)
+    assert measure(tmp_path, with_libraries("a", "old", "old"), "baseline", 1) == []

@@ -37,8 +37,13 @@ def included(name):
 def test_writing_runs_never_use_the_directories_that_others_read():
     paths = {run["benchmark"]: run["paths"] for run in all_measurements(included("operations-paper"))}
     assert {name for name, kind in paths.items() if kind == "scratch"} == {"write", "mkdir"}
-    mixed = next(all_measurements(included("mixed-paper")))
-    assert mixed["settings"]["workload_extra"]["base.dir"].startswith("/benchmark/experiment.lambdafs/scratch/")
+
+
+def test_writes_have_no_cache_hit_rate(tmp_path):
+    directory = measured(tmp_path / "one", "clients: 1\nrepetitions: 1\nsystems: lambdafs\noperations: [write, stat]\n")
+    for log in directory.glob("runs/*/leader.log"):
+        log.write_text(LOG.format(throughput=5).replace(" 0 0 0 ", " 30 0 1.0 "), encoding="utf-8")
+    assert [row.cache_hit_rate for row in report_of([directory])[0]] == [None, 1]
 
 
 @pytest.mark.parametrize("root", ["/user/*", "/{a,b}", "/a/../b", "/a/."])

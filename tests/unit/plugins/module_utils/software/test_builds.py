@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import subprocess
+import zipfile
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._hadoop_build import (
     compare_build,
     describe_build,
+    library_checksums,
     own_jars,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import configured_home
@@ -98,3 +100,17 @@ def test_a_benchmark_needs_the_same_client_and_utility_everywhere(old, new, tmp_
         (problem,) = client_problems([leader, other])
         assert "follower" in problem
     assert behavior.CLIENT in client_problems([build(tmp_path, item="leader")])[0]
+
+
+def test_a_library_changes_with_its_classes_but_not_with_a_rebuild(tmp_path):
+    def checksums(code, year):
+        for name in ("common/hadoop-common-3.2", "hdfs/hadoop-hdfs-3.2", "hdfs/lib/hops-metadata-dal-3.2-SNAPSHOT"):
+            jar = tmp_path / f"share/hadoop/{name}.jar"
+            jar.parent.mkdir(parents=True, exist_ok=True)
+            with zipfile.ZipFile(jar, "w") as archive:
+                archive.writestr(zipfile.ZipInfo("A.class", (year, 1, 1, 0, 0, 0)), code)
+                archive.writestr("version-info.properties", f"date={year}")
+        return library_checksums(tmp_path)
+
+    assert set(checksums("old", 2020)) == {"hadoop-common", "hops-metadata-dal"}
+    assert checksums("old", 2020) == checksums("old", 2021) != checksums("new", 2021)

@@ -1,0 +1,21 @@
+---
+# Runs on the control node. A new version of the Secret outdates every NameNode, so any later run finishes the restart
+- name: Find the OpenWhisk API
+  ansible.builtin.import_tasks: find.yml
+
+- name: Mark the running NameNodes as outdated
+  kubernetes.core.k8s:
+    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    state: patched
+    kind: Secret
+    namespace: "{{ lambdafs_openwhisk_namespace }}"
+    name: "{{ __eks_openwhisk_configuration }}"
+    definition:
+      metadata:
+        annotations:
+          lambdafs.cluster/restarted-at: "{{ now(utc=true).isoformat() }}"
+  no_log: true
+  diff: false
+
+- name: Register the NameNodes and stop the outdated ones
+  ansible.builtin.import_tasks: namenodes.yml

@@ -1,0 +1,32 @@
+---
+# Runs on a driver or on the control node
+- name: Empty the caches of HopsFS's NameNodes
+  connection: ssh
+  become: true
+  block:
+    - name: Restart HopsFS's NameNodes
+      ansible.builtin.systemd_service:
+        name: hopsfs-namenode.service
+        state: restarted
+      loop: "{{ groups['namenode_hopsfs'] }}"
+      delegate_to: "{{ item }}"
+
+    - name: Wait for HopsFS's NameNodes
+      ansible.builtin.wait_for:
+        host: "{{ hostvars[item].private_ip_address }}"
+        port: "{{ __experiment_hopsfs_port }}"
+        msg: >-
+          {{ item }} does not listen on port {{ __experiment_hopsfs_port }} after its restart, expected HopsFS's NameNode
+      loop: "{{ groups['namenode_hopsfs'] }}"
+      delegate_to: "{{ item }}"
+      register: __experiment_hopsfs_waits
+      failed_when: false # the next task reports it
+
+    - name: Report why a NameNode does not listen
+      lambdafs.cluster._failed_wait:
+        unit: hopsfs-namenode
+        failure: "{{ __experiment_hopsfs_failures[0].msg }}"
+      vars:
+        __experiment_hopsfs_failures: "{{ __experiment_hopsfs_waits.results | selectattr('msg', 'defined') }}"
+      delegate_to: "{{ __experiment_hopsfs_failures[0].item | default(inventory_hostname) }}"
+      when: __experiment_hopsfs_failures | length > 0
