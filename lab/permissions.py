@@ -11,11 +11,12 @@ from xml.sax.saxutils import escape
 from moto.core import DEFAULT_ACCOUNT_ID
 from moto.iam.models import iam_backends
 
+from lab import faults
 from lab.api import LIMITED_KEY, ApiRequest, error_body, read_request
 from lab.moto_fixes.identities import OPERATOR, operator_arn
 from lab.policy import ROLE_BOUNDARY, Permission, Policy, allows
 from lab.required_permissions import parameters_of, required_permissions
-from lab.service_roles import role_policies
+from lab.service_roles import boundaries, role_policies
 from lab.simulator import simulation
 
 _BOUNDARY_PATH, _BOUNDARY = "/LambdaFS/", "lambda-fs-eks-cluster-boundary"
@@ -49,7 +50,9 @@ class PolicyEnforcer:
         is_limited = f"Credential={LIMITED_KEY}/" in authorization
         policy = self._operator_policy() if is_limited else None
         if request.action == "SimulatePrincipalPolicy":
-            status, answer = simulation(policy, parameters_of(query, body))
+            parameters = parameters_of(query, body)
+            simulated = next(iter(boundaries(str(parameters.get("PolicySourceArn")))), policy)
+            status, answer = simulation(simulated, parameters, faults.listed(faults.CONDITIONAL_ACTIONS))
             return _respond(start_response, status, _XML, answer)
         if limits := role_policies(authorization) if policy is None else [policy]:
             required = required_permissions(request, parameters_of(query, b"" if request.service == "s3" else body))

@@ -24,8 +24,18 @@ def role_policies(authorization: str) -> list[Policy]:
     key = re.search(f"Credential={_PREFIX}([^/]+)/", authorization)
     if not key:
         return []
-    iam = iam_backends[DEFAULT_ACCOUNT_ID]["aws"]
-    role = iam.roles[key[1]]
+    role = iam_backends[DEFAULT_ACCOUNT_ID]["aws"].roles[key[1]]
     inline = {"Statement": [one for text in role.policies.values() for one in json.loads(text)["Statement"]]}
-    versions = iam.managed_policies[role.permissions_boundary_arn].versions if role.permissions_boundary_arn else []
-    return [inline, *(json.loads(one.document) for one in versions if one.is_default)]
+    return [inline, *boundaries(role.arn)]
+
+
+def boundaries(principal: str) -> list[Policy]:
+    """The permissions boundary of the role with this ARN, if there is one."""
+    iam = iam_backends[DEFAULT_ACCOUNT_ID]["aws"]
+    return [
+        json.loads(version.document)
+        for role in iam.roles.values()
+        if role.arn == principal and role.permissions_boundary_arn
+        for version in iam.managed_policies[role.permissions_boundary_arn].versions
+        if version.is_default
+    ]

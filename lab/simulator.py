@@ -3,13 +3,14 @@
 - An ARN that is not of one of the action's resource types is denied, whatever the policy allows.
 - Each denial lists the missing condition keys of the whole policy, not only those of the action.
 - With ARNs, a request that mixes known and unknown actions is rejected.
+- A service control policy with a condition denies the action, and its condition keys are not listed.
 """
 
 from __future__ import annotations
 
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from functools import cache
 from importlib.resources import files
 from xml.sax.saxutils import escape
@@ -19,6 +20,10 @@ from lab.policy import Permission, Policy, allows
 from lab.required_permissions import Parameters
 
 _ADMINISTRATOR = {"Statement": [{"Effect": "Allow", "Action": "*", "Resource": "*"}]}
+_BY_ORGANIZATION = (
+    "<member><EvalActionName>{}</EvalActionName><EvalDecision>explicitDeny</EvalDecision><OrganizationsDecisionDetail>"
+    "<AllowedByOrganizations>false</AllowedByOrganizations></OrganizationsDecisionDetail></member>"
+)
 _PLACE = re.compile(r"\\\$\\\{(?:Partition|Region|Account)\\\}")
 _NAME = re.compile(r"\\\$\\\{\w+\\\}")
 
@@ -45,7 +50,7 @@ def fits(action: str, resource: str) -> bool:
     return any(re.fullmatch(pattern, resource) for pattern in patterns)
 
 
-def simulation(policy: Policy | None, parameters: Parameters) -> tuple[str, bytes]:
+def simulation(policy: Policy | None, parameters: Parameters, conditional: Collection[str] = ()) -> tuple[str, bytes]:
     """The status and body of SimulatePrincipalPolicy's response. A caller without a policy is an administrator."""
     actions, resources = _members("ActionNames", parameters), _members("ResourceArns", parameters) or ["*"]
     known = [action for action in actions if action in _arn_formats()]
@@ -59,7 +64,12 @@ def simulation(policy: Policy | None, parameters: Parameters) -> tuple[str, byte
         for name, value in parameters.items()
         if name.endswith(".ContextKeyName")
     }
-    results = "".join(_result(policy or _ADMINISTRATOR, action, resources, context) for action in actions)
+    results = "".join(
+        _BY_ORGANIZATION.format(escape(action))
+        if action in conditional
+        else _result(policy or _ADMINISTRATOR, action, resources, context)
+        for action in actions
+    )
     body = (
         '<SimulatePrincipalPolicyResponse xmlns="https://iam.amazonaws.com/doc/2010-05-08/">'
         "<SimulatePrincipalPolicyResult><IsTruncated>false</IsTruncated>"

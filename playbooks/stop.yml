@@ -108,10 +108,15 @@
       tags: [eks, openwhisk]
       block:
         - name: Scale the node groups to zero
-          ansible.builtin.import_role:
+          ansible.builtin.import_role: &stop_nodes
             name: lambdafs.cluster.aws_eks
             tasks_from: stop.yml
-      rescue: *record
+          vars:
+            _aws_eks_defers_waits: true
+      rescue:
+        - name: Report that the EKS nodes are stopped last
+          ansible.builtin.debug:
+            msg: The node groups are tried again after the other tiers.
     - name: Stop the drivers
       tags: [driver]
       block:
@@ -151,6 +156,17 @@
           vars:
             _aws_compute_components: "{{ 'zookeeper' | lambdafs.cluster._components }}"
       rescue: *record
+    - name: Stop the EKS nodes that would have delayed the other tiers
+      tags: [eks, openwhisk]
+      block:
+        - name: Scale the remaining node groups to zero
+          ansible.builtin.import_role: *stop_nodes
+      rescue: *record
+      always:
+        - name: Record that no EKS node should run
+          ansible.builtin.set_fact:
+            __stop_node_tags: [eks]
+
     - name: List the resources that are still billed
       lambdafs.cluster.aws_deployment_info:
         region: "{{ lambdafs_region }}"
@@ -177,7 +193,7 @@
       ansible.builtin.assert:
         that: __stop_failures is not defined and __stop_running | length == 0
         fail_msg: |-
-          Expected everything to be stopped. Still running and billed: {{ __stop_running | join('; ') or 'unknown' }}.
+          Expected everything to be stopped. Still running and billed: {{ __stop_running | join('; ') or 'no instance' }}.
           Failed steps: {{ __stop_failures | default(['none']) | join('; ') }}.
           Fix the cause, and run:
             {{ 'stop' | lambdafs.cluster._playbook_command({}) }} {{ __stop_selection | select | join(' ') }}
@@ -188,6 +204,7 @@
           - "{{ '--skip-tags ' ~ ansible_skip_tags | join(',') if ansible_skip_tags else '' }}"
         __stop_running: >-
           {{ __stop_found.resources.instances
-             | lambdafs.cluster._still_running(__stop_members.instances | default([]), [] if ansible_check_mode else __stop_tags,
+             | lambdafs.cluster._still_running(__stop_members.instances | default([]),
+                                               [] if ansible_check_mode else __stop_tags + __stop_node_tags | default([]),
                                                {'Cluster': lambdafs_cluster_name, 'Project': lambdafs_project}) }}
       tags: [always]

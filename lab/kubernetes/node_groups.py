@@ -16,8 +16,8 @@ from lab.moto_fixes.eks_store import now
 _NODES = "api/v1/nodes"
 _PODS = "api/v1/pods"
 _DRAIN_SECONDS = 5
-_NEVER_JOINED = ("CREATE_FAILED", "NodeCreationFailure", "Instances failed to join the kubernetes cluster")
-_LOST_ACCESS = ("DEGRADED", "AccessDenied", "The worker nodes do not have access to the cluster")
+_NEVER_JOINED = ("NodeCreationFailure", "Instances failed to join the kubernetes cluster")
+_LOST_ACCESS = ("AccessDenied", "The worker nodes do not have access to the cluster")
 
 
 class NodeGroups:
@@ -63,7 +63,10 @@ class NodeGroups:
         # As in EKS, an update that scales a group in is done before the nodes have drained
         if is_deleting or (now() - group.since).total_seconds() >= CHANGE_SECONDS + _DRAIN_SECONDS:
             for instance in running[desired:]:
-                node_instances.end(instance)
+                # The last replica of CoreDNS has nowhere to go, so its PodDisruptionBudget blocks the drain
+                is_last = sum(len(node_instances.of_group(self._cluster, one)) for one in self._groups()) == 1
+                (node_instances.hold if is_last and "coredns" in self._cluster.addons else node_instances.end)(instance)
+        node_instances.end_held(group)
         node_instances.launch(self._cluster, group, desired - len(running))
         if not eks_access.can_join(self._cluster, group.shown["nodeRole"]):
             return []
@@ -93,9 +96,7 @@ class NodeGroups:
                 eks_access.delete_node_entry(self._cluster, group.shown["nodeRole"])
         elif not eks_access.can_join(self._cluster, group.shown["nodeRole"]):
             is_new = group.shown["status"] in ("CREATING", "CREATE_FAILED")
-            group.shown["status"], code, words = _NEVER_JOINED if is_new else _LOST_ACCESS
-            group.shown["health"] = {"issues": [{"code": code, "message": words, "resourceIds": []}]}
-            eks_store.finish_updates(group)
+            node_instances.set_unhealthy(group, *(_NEVER_JOINED if is_new else _LOST_ACCESS))
         elif group.shown["status"] in ("CREATING", "UPDATING", "DEGRADED"):
             running = len(node_instances.of_group(self._cluster, group))
             if running >= group.shown["scalingConfig"]["desiredSize"]:

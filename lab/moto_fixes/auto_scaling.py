@@ -23,6 +23,7 @@ from moto.core.responses import ActionResult, EmptyResult
 from moto.core.utils import utcnow
 
 from lab.errors import LabError
+from lab.moto_fixes.capacity import InsufficientCapacity
 from lab.moto_fixes.patching import replace
 
 RESPONSE_METHODS = (
@@ -88,7 +89,21 @@ class Refresh:
 
 
 def _launch(self: Any, count_needed: int, propagated_tags: dict[str, str]) -> None:
-    """Replaces FakeAutoScalingGroup.replace_autoscaling_group_instances."""
+    """Replaces FakeAutoScalingGroup.replace_autoscaling_group_instances. A launch that fails becomes an activity."""
+    self.lab_failures = []
+    try:
+        _launch_members(self, count_needed, propagated_tags)
+    except InsufficientCapacity as error:
+        message = f"{error.message} Launching EC2 instance failed."
+        self.lab_failures = [{"StatusCode": "Failed", "StatusMessage": message, "StartTime": utcnow()}]
+
+
+def _describe_activities(self: Any) -> ActionResult:
+    group = self.autoscaling_backend.autoscaling_groups.get(self._get_param("AutoScalingGroupName"))
+    return ActionResult({"Activities": getattr(group, "lab_failures", [])})
+
+
+def _launch_members(self: Any, count_needed: int, propagated_tags: dict[str, str]) -> None:
     tags = {**self.instance_tags, **propagated_tags, ASG_NAME_TAG: self.name}
     subnet_ids = self.vpc_zone_identifier.split(",") if self.vpc_zone_identifier else []
     template = self.ec2_launch_template
@@ -193,9 +208,12 @@ def _describe_refreshes(self: Any) -> ActionResult:
 
 
 def settle() -> None:
-    """Advance every refresh: once all members are in service, replace the next outdated one."""
+    """Retry failed launches, and advance every refresh: once all members are in service, replace the next one."""
     for account in list(autoscaling_backends.values()):
         for backend in list(account.values()):
+            for group in backend.autoscaling_groups.values():
+                if vars(group).pop("lab_failures", None):
+                    group.set_desired_capacity(group.desired_capacity)
             for refresh in _refreshes(backend):
                 if refresh.status == "InProgress":
                     _advance(backend, refresh)
@@ -227,6 +245,7 @@ def _disable_metrics(self: Any) -> ActionResult:
 def apply() -> None:
     """Patch Auto Scaling groups."""
     replace(FakeAutoScalingGroup, "replace_autoscaling_group_instances", _launch)
+    replace(AutoScalingResponse, "describe_scaling_activities", _describe_activities)
     replace(FakeAutoScalingGroup, "active_instances", _active)
     FakeAutoScalingGroup.current_template = _current_template  # type: ignore[attr-defined]
     InstanceState.launch_template = property(lambda self: self.__dict__.get("lab_launched_by"))  # type: ignore[assignment]

@@ -12,6 +12,7 @@ from moto.ec2.models.instance_types import INSTANCE_TYPES
 from moto.ec2.models.instances import Instance, InstanceBackend, InstanceState, StateReason
 
 from lab.controller import LAB_REASON, Vm
+from lab.moto_fixes import capacity
 from lab.moto_fixes.patching import ec2_error, replace
 
 CODES = {"pending": 0, "running": 16, "shutting-down": 32, "terminated": 48, "stopping": 64, "stopped": 80}
@@ -109,6 +110,7 @@ def _start(self: Instance) -> InstanceState:
         raise ec2_error(
             "IncorrectInstanceState", f"The instance '{self.id}' is not in a state from which it can be started."
         )
+    capacity.require(self.instance_type, str(self._placement.zone), is_start=True)
     # On AWS a new type takes a moment to propagate. Here the first attempt always comes too early
     if vars(self).pop("lab_type_changed", False):
         raise ec2_error(

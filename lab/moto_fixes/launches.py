@@ -7,6 +7,7 @@ from typing import Any
 from moto.ec2.models.instances import Instance, InstanceBackend, Reservation
 from moto.ec2.utils import convert_tag_spec
 
+from lab.moto_fixes import capacity
 from lab.moto_fixes.images import check_root_volume
 from lab.moto_fixes.patching import replace
 
@@ -67,6 +68,8 @@ def apply() -> None:
             kwargs["subnet_id"] = default_subnet(self.get_default_subnets(), kwargs.get("placement"))
         if image_id in self.amis:
             check_root_volume(self.amis[image_id], kwargs.get("block_device_mappings") or [])
+        if subnet := kwargs.get("subnet_id") or next(iter(kwargs.get("nics") or []), {}).get("SubnetId"):
+            capacity.require(kwargs.get("instance_type", ""), self.get_subnet(subnet).availability_zone)
         before = set(self.reservations)
         try:
             return original_run(self, image_id, *args, **kwargs)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from time import monotonic
 from typing import Any
 
 from moto.ec2.models import ec2_backends
@@ -10,11 +11,13 @@ from moto.ec2.utils import convert_tag_spec
 
 from lab.moto_fixes import images, instances
 from lab.moto_fixes.auto_scaling import least_used
+from lab.moto_fixes.capacity import InsufficientCapacity
 from lab.moto_fixes.eks_clusters import OWNED, cluster_tag
-from lab.moto_fixes.eks_store import Cluster, NodeGroup
+from lab.moto_fixes.eks_store import Cluster, NodeGroup, finish_updates
 
 NODE_MARK = "lab_node_of"
 GONE = ("shutting-down", "terminated")
+_HOOK_SECONDS = 900
 
 
 def is_node(instance: Instance) -> bool:
@@ -33,7 +36,22 @@ def of_group(cluster: Cluster, group: NodeGroup) -> list[Any]:
 
 
 def launch(cluster: Cluster, group: NodeGroup, number: int) -> None:
-    """Launch this many nodes of a group, spread over its subnets."""
+    """Launch this many nodes of a group, spread over its subnets. A shortage in one of them fails a new group."""
+    try:
+        _launch(cluster, group, number)
+    except InsufficientCapacity as error:
+        message = f"Could not launch On-Demand Instances. InsufficientInstanceCapacity - {error.message}"
+        set_unhealthy(group, "AsgInstanceLaunchFailures", message)
+
+
+def set_unhealthy(group: NodeGroup, code: str, message: str) -> None:
+    """Give a group a health issue. One that has never been active does not recover."""
+    group.shown["status"] = "CREATE_FAILED" if group.shown["status"].startswith("CREAT") else "DEGRADED"
+    group.shown["health"] = {"issues": [{"code": code, "message": message, "resourceIds": []}]}
+    finish_updates(group)
+
+
+def _launch(cluster: Cluster, group: NodeGroup, number: int) -> None:
     ec2 = ec2_backends[cluster.account][cluster.region]
     image = images.image_id(cluster.region, next(iter(images.UBUNTU)))
     for _ in range(number):
@@ -82,8 +100,26 @@ def end(instance: Any) -> None:
     instances.finish_termination(instance)
 
 
-def settle() -> None:
-    """Finish the termination of nodes that were terminated through EC2's API."""
+def hold(instance: Any) -> None:
+    """Take a node that cannot be drained out of its group. It runs until EKS's lifecycle hook times out."""
+    instance.lab_held_by, instance.lab_held_until = getattr(instance, NODE_MARK)[1], monotonic() + _HOOK_SECONDS
+    setattr(instance, NODE_MARK, None)
+
+
+def end_held(group: NodeGroup) -> None:
+    """Terminate the nodes that a group holds, once their time is up or the group is deleted."""
     for instance in instances.all_instances():
-        if is_node(instance) and instance.state == "shutting-down":
+        is_held = vars(instance).get("lab_held_by") == group.shown["nodegroupArn"] and instance.state not in GONE
+        if is_held and (group.shown["status"] == "DELETING" or monotonic() > vars(instance)["lab_held_until"]):
+            end(instance)
+
+
+def settle() -> None:
+    """Finish the stop or termination of nodes through EC2's API. A group replaces a member that has stopped."""
+    for instance in filter(is_node, instances.all_instances()):
+        if instance.state == "shutting-down":
             instances.finish_termination(instance)
+        elif instance.state == "stopping":
+            instances.finish_stop(instance)
+        elif instance.state == "stopped" and getattr(instance, NODE_MARK):
+            end(instance)

@@ -13,6 +13,7 @@ author: lambdafs.cluster developers (@lambdafs)
 from collections.abc import Callable
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._shortage import start_shortage
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import components
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._tier_plan import tier_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._power_plan import (
@@ -22,7 +23,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._powe
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tag_drift import tag_drift
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tier_settings import vm_tiers
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._volume_plan import volume_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import select_group
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import select_group, tagged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import policies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._role_plan import iam_role_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._plan import network_plan
@@ -34,6 +35,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._summary import teardown_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._duration import estimate_line, parse_duration
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import deadline_policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import node_stop_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._inventory_freshness import inventory_is_current
 
 
@@ -55,8 +57,11 @@ class FilterModule:
             "_pending_sizing": pending_sizing,
             "_remembered_settings": still_valid,
             "_security_group_plan": security_group_plan,
+            "_node_stop_plan": node_stop_plan,
+            "_start_shortage": start_shortage,
             "_still_running": still_running,
             "_tag_drift": tag_drift,
+            "_tagged": tagged,
             "_teardown_plan": teardown_plan,
             "_tier_plan": tier_plan,
             "_vm_tiers": vm_tiers,

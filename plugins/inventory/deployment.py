@@ -37,6 +37,7 @@ filters:
   tag:Cluster: "{{ lambdafs_cluster_name }}"
 """
 
+import os
 from collections.abc import Mapping
 from functools import partial
 from pathlib import Path
@@ -59,6 +60,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags 
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._nodes import NODE_COMPONENTS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import software_tags
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import mfa_problem
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._remembered_sizing import read_sizing
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.inventory_errors import query_problem, unreadable_file
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import (
@@ -131,6 +133,8 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
         finder = inventory_loader.get(FINDER)
         if finder is None:
             raise AnsibleParserError(f"{FINDER} is missing; expected it beside this collection; install amazon.aws")
+        if not config.keys() & {"profile", "aws_profile", "access_key"} and (problem := mfa_problem(os.environ)):
+            raise AnsibleParserError(problem)
         finder.templar = settings
         self._add_vms(finder, _Loader(loader, path, config), path, cache, sought["region"])
         inventory.set_variable("all", "__lambdafs_inventory", {**sought, "path": path})

@@ -40,6 +40,11 @@ options:
     description: Whether to keep the add-on's Kubernetes objects when the add-on is deleted.
     type: bool
     default: false
+  replace_failed:
+    description:
+      - Tags that prove ownership. If the creation or deletion of the add-on has failed and it has these tags, it is
+        deleted and created again. If it lacks them, the module fails.
+    type: dict
 extends_documentation_fragment:
   - lambdafs.cluster.eks.state
   - lambdafs.cluster.eks
@@ -88,6 +93,7 @@ ARGUMENT_SPEC = {
     "service_account_role_arn": {"type": "str"},
     "configuration_values": {"type": "dict"},
     "preserve": {"type": "bool", "default": False},
+    "replace_failed": {"type": "dict"},
     **wait_spec(1800),
 }
 

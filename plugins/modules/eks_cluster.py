@@ -63,6 +63,11 @@ options:
     description: Whether the principal that creates the cluster becomes its administrator. Used only at creation.
     type: bool
     default: true
+  replace_failed:
+    description:
+      - Tags that prove ownership. If the creation or deletion of the cluster has failed and it has these tags, it is
+        deleted and created again. If it lacks them, the module fails.
+    type: dict
 extends_documentation_fragment:
   - lambdafs.cluster.eks.state
   - lambdafs.cluster.eks.wait
@@ -130,6 +135,7 @@ ARGUMENT_SPEC = {
     "logging": {"type": "list", "elements": "str", "choices": list(LOG_TYPES)},
     "authentication_mode": {"type": "str", "choices": list(AUTHENTICATION_MODES)},
     "creator_is_admin": {"type": "bool", "default": True},
+    "replace_failed": {"type": "dict"},
     **wait_spec(1800),
 }
 REQUIRED_IF = [("state", "present", ("role_arn", "subnets"))]

@@ -103,6 +103,11 @@ options:
     description: Whether a change of O(version) evicts pods that are protected by a pod disruption budget.
     type: bool
     default: false
+  replace_failed:
+    description:
+      - Tags that prove ownership. If the creation or deletion of the node group has failed and it has these tags, it is
+        deleted and created again. If it lacks them, the module fails.
+    type: dict
 extends_documentation_fragment:
   - lambdafs.cluster.eks.state
   - lambdafs.cluster.eks
@@ -171,6 +176,7 @@ ARGUMENT_SPEC = {
     "max_unavailable": {"type": "int"},
     "version": {"type": "str"},
     "force": {"type": "bool", "default": False},
+    "replace_failed": {"type": "dict"},
     **wait_spec(1800),
 }
 REQUIRED_IF = [("state", "present", ("node_role", "subnets"))]

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from shlex import quote
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity import FALLBACK_REGION
@@ -44,10 +45,10 @@ def is_region_from_config(variables: Mapping[str, Any], environment: Mapping[str
 
 
 def credentials_problem(environment: Mapping[str, str]) -> str:
-    """The message for a profile beside access keys, which amazon.aws rejects, or an empty string."""
+    """The message for credentials that Ansible's AWS modules cannot use, or an empty string."""
     profiles, keys = _set(environment, _PROFILES), _set(environment, _KEYS)
     if not (profiles and keys):
-        return ""
+        return mfa_problem(environment)
     return (
         f"Found {', '.join(profiles + keys)} in the environment; expected a profile or access keys, because "
         f"Ansible's AWS modules reject both together. To use the keys, as the AWS CLI does, run: unset "
@@ -55,25 +56,54 @@ def credentials_problem(environment: Mapping[str, str]) -> str:
     )
 
 
+def mfa_problem(environment: Mapping[str, str]) -> str:
+    """The message for a profile that would prompt for an MFA code in every task, or an empty string."""
+    if _set(environment, _KEYS):
+        return ""
+    chain = [_profile_name(environment)]
+    for name in chain:
+        try:
+            profile = _profile(environment, name)
+        except ValueError as error:
+            return str(error)
+        if profile.get("role_arn") and profile.get("mfa_serial"):
+            return (
+                f"The AWS profile {name} has an mfa_serial; expected credentials that need no prompt, because "
+                f'tasks have no terminal. Run: eval "$(aws configure export-credentials --profile {quote(chain[0])} '
+                f'--format env)" && export AWS_REGION={quote(default_region(environment))} && '
+                f"unset {' '.join(_PROFILES)}"
+            )
+        if profile.get("role_arn") and profile.get("source_profile", name) not in chain:
+            chain.append(profile["source_profile"])
+    return ""
+
+
 def _set(environment: Mapping[str, str], names: tuple[str, ...]) -> list[str]:
     return [name for name in names if environment.get(name)]
 
 
+def _profile_name(environment: Mapping[str, str]) -> str:
+    return next((environment[name] for name in _set(environment, _PROFILES)), "default")
+
+
 def _profile_region(environment: Mapping[str, str]) -> str:
+    return str(_profile(environment, _profile_name(environment)).get("region", ""))
+
+
+def _profile(environment: Mapping[str, str], name: str) -> dict[str, Any]:
     """Read the two files directly: nearly every task evaluates the region, and a botocore session is slow."""
     if not HAS_BOTOCORE:
-        return ""
-    profile = next((environment[name] for name in _set(environment, _PROFILES)), "default")
+        return {}
+    settings: dict[str, Any] = {}
     for variable, default, read in (
         ("AWS_SHARED_CREDENTIALS_FILE", "~/.aws/credentials", raw_config_parse),
         ("AWS_CONFIG_FILE", "~/.aws/config", lambda file: load_config(file)["profiles"]),
     ):
         file = environment.get(variable) or default
         try:
-            if region := read(file).get(profile, {}).get("region"):
-                return str(region)
+            settings = {key: value for key, value in read(file).get(name, {}).items() if value} | settings
         except ConfigNotFound:
             continue
         except ConfigParseError:
             raise ValueError(f"{file} cannot be parsed, expected AWS's INI format in UTF-8: correct it") from None
-    return ""
+    return settings

@@ -21,6 +21,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.ki
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_kind
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import table
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import mfa_problem
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.next_commands import next_commands
 
 try:
@@ -83,7 +84,7 @@ def failure_report(
         passed_preflight: whether the run may have created anything. If not, a failed query repeats the run's own error.
         options: the parsed command line.
     """
-    if not HAS_BOTOCORE:
+    if not HAS_BOTOCORE or mfa_problem(os.environ):
         return []
     owner = Owner(*(str(deployment[key]) for key in ("cluster_name", "project", "region", "eks_cluster_name")))
     try:

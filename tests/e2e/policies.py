@@ -15,7 +15,7 @@ from lab.moto_fixes.identities import OPERATOR
 from tests.e2e.site import CHECKOUT
 
 DEFAULTS = {"project": "LambdaFS", "region": "us-east-1", "eks_cluster": "lambda-fs-eks-cluster"}
-RELEASES = {"0.1.0": "991f2bb", "0.2.0": "212d619"}
+RELEASES = {"0.1.0": "991f2bb", "0.2.0": "212d619", "0.3.0": "d2420cae"}
 
 
 @contextmanager
@@ -52,9 +52,9 @@ def generated_policy(iam: Any, **settings: str) -> Iterator[None]:
         yield
 
 
-def released_policy(release: str = "0.1.0") -> str:
+def released_policy(release: str = "0.1.0", name: str = "operator-policy") -> str:
     """The policy that a release shipped."""
-    command = ["git", "show", f"{RELEASES[release]}:roles/preflight/files/operator-policy.json"]
+    command = ["git", "show", f"{RELEASES[release]}:roles/preflight/files/{name}.json"]
     shown = subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, check=False)
     assert shown.returncode == 0, f"expected a clone with the full history: {shown.stderr}"
     return shown.stdout

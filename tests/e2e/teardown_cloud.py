@@ -48,6 +48,7 @@ def settle() -> None:
             delete_cluster(cluster)
         for group in list(cluster.node_groups.values()):
             settle_group(cluster, group)
+    node_instances.settle()
     auto_scaling.settle()
     nat_gateways.settle(utcnow())
 
@@ -56,7 +57,8 @@ def settle_group(cluster: eks_store.Cluster, group: eks_store.NodeGroup) -> None
     """Launch the nodes of a new node group, and terminate those of a deleted one."""
     if group.shown["status"] == "CREATING":
         node_instances.launch(cluster, group, group.shown["scalingConfig"]["desiredSize"])
-        group.shown["status"] = "ACTIVE"
+        if not group.shown["health"]["issues"]:
+            group.shown["status"] = "ACTIVE"
     elif group.shown["status"] == "UPDATING":
         # Scaling in ends once the test has terminated the surplus nodes
         if len(node_instances.of_group(cluster, group)) == group.shown["scalingConfig"]["desiredSize"]:

@@ -10,21 +10,24 @@ from datetime import datetime
 import psutil
 import pytest
 
+from lab.faults import SHORTAGES
 from tests.e2e.deadline import Deadline, create_policies
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.scaling import group_sizes, running
+from tests.e2e.shell import extra_vars
 from tests.e2e.site import COMPLETE, running_site
 from tests.e2e.teardown_account import cluster_tags, spec
 from tests.e2e.writers import Writers
 
 pytestmark = pytest.mark.e2e
 
+INVOKERS = ("lambdafs_eks_invoker_instance_type=r5.4xlarge", "lambdafs_eks_invoker_count=2")
 ADMINISTRATOR = {"AWS_ACCESS_KEY_ID": "administrator"}
 
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory):
-    with running_site("deadline", tmp_path_factory.mktemp("deadline"), *COMPLETE) as started:
+    with running_site("deadline", tmp_path_factory.mktemp("deadline"), *COMPLETE, *INVOKERS) as started:
         generated = started.shell(
             "ansible-playbook playbooks/iam_policy.yml -e lambdafs_stop_after=8h", environment=ADMINISTRATOR
         )
@@ -61,13 +64,29 @@ def launch_bystander(site):
     return site.client("ec2").run_instances(MinCount=1, MaxCount=1, **same, **tags)["Instances"][0]["InstanceId"]
 
 
+def test_a_first_run_whose_node_group_fails_is_stopped_and_then_started(site, deadline):
+    ssm, eks = site.client("ssm"), site.client("eks")
+    ssm.put_parameter(Name=SHORTAGES, Type="String", Value="r5.4xlarge:us-east-1c")
+    settings = extra_vars("lambdafs_stop_after=5m", "lambdafs_client_count=1")
+    site.shell("ansible-playbook site.yml -e lambdafs_stop_after=8h", *settings).failed(
+        "CREATE_FAILED", "us-east-1c", "lambdafs_eks_invoker_instance_type"
+    )
+    assert running(site, Component="OpenWhiskInvokerNode")
+    ended = deadline.outcome(deadline.timer().arn, 900)
+    assert (ended.status, all_running(site)) == ("SUCCEEDED", []), ended.cause
+    assert eks.list_nodegroups(clusterName="lambda-fs-eks-cluster")["nodegroups"] == ["core-nodes"]
+    ssm.delete_parameter(Name=SHORTAGES)
+    assert "[SUCCESS]" in site.play("playbooks/start.yml").succeeded().output
+
+
 def test_the_first_run_arms_it_first_and_keeps_moving_it(site, deadline):
-    settings = ("-e", "lambdafs_stop_after=5m", "-e", "lambdafs_client_count=1")
-    site.shell("ansible-playbook site.yml -e lambdafs_stop_after=8h", *settings).succeeded()
     current = deadline.timer()
     executions = deadline.client.list_executions(stateMachineArn=deadline.machines()[0])["executions"]
-    assert {one["status"] for one in executions if one["executionArn"] != current.arn} == {"ABORTED"}
-    assert executions[-1]["startDate"] < min(one["LaunchTime"] for one in running(site))
+    assert {one["status"] for one in executions if one["executionArn"] != current.arn} == {"ABORTED", "SUCCEEDED"}
+    assert executions[-1]["startDate"] < min(
+        one["CreateTime"]
+        for one in site.client("ec2").describe_volumes(Filters=[{"Name": "tag-key", "Values": ["Cluster"]}])["Volumes"]
+    )
 
 
 def test_everything_stops_and_starts_again_with_no_write_lost(site, deadline, tmp_path):

@@ -3,63 +3,22 @@
 from __future__ import annotations
 
 import json
-import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 
-import boto3
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
-from lab.api import LIMITED_KEY
-from tests.e2e.api_only import CLUSTER, EKS_CLUSTER, await_settled, play
-from tests.e2e.deadline import Deadline, create_policies
+from tests.e2e.api_only import CLUSTER, EKS_CLUSTER, await_settled
+from tests.e2e.api_operator import SET, client, deadline, policies, run, running
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.policies import attached, released_policy
-from tests.e2e.result import Result
-from tests.e2e.shell import extra_vars
 from tests.e2e.site import ONLY_ZOOKEEPER
 from tests.e2e.teardown_account import cluster_tags, spec
 
+__all__ = ["client", "deadline", "policies", "run"]
+
 pytestmark = pytest.mark.e2e
-
-SET = "lambdafs_stop_after=8h"
-
-
-@pytest.fixture
-def client(endpoint, account):
-    session = boto3.Session("testing-key-id", "testing-secret-key", region_name="us-east-1")
-    return lambda service: session.client(service, endpoint_url=endpoint)
-
-
-@pytest.fixture
-def deadline(client):
-    return Deadline(client("stepfunctions"))
-
-
-@pytest.fixture
-def run(environment, tmp_path):
-    key = tmp_path / "key"
-    subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(key)], check=True)
-    common = (
-        f"lambdafs_ssh_private_key_file={key}",
-        "lambdafs_host_keys=first_contact",
-        "lambdafs_operator_cidrs=203.0.113.7/32",
-        "lambdafs_size=trial",
-        "preflight_check_software=false",
-    )
-
-    def as_operator(*settings, playbook="tests/e2e/deadline_only.yml", options=()):
-        limited = environment | {"AWS_ACCESS_KEY_ID": LIMITED_KEY}
-        done = play(limited, *extra_vars(*common, *settings), *options, playbook=playbook)
-        return Result(done.returncode, done.stdout + done.stderr)
-
-    return as_operator
-
-
-@pytest.fixture
-def policies(run, client):
-    create_policies(client("iam"), run(SET, playbook="playbooks/iam_policy.yml").succeeded().output)
 
 
 def launch(account, component, instance_type="m5.large"):
@@ -69,16 +28,6 @@ def launch(account, component, instance_type="m5.large"):
         ImageId=image, MinCount=1, MaxCount=1, InstanceType=instance_type, **spec("instance", tags)
     )
     await_settled(account)
-
-
-def running(account, cluster=CLUSTER):
-    """The component of each running instance."""
-    filters = [{"Name": "tag:Cluster", "Values": [cluster]}, {"Name": "instance-state-name", "Values": ["running"]}]
-    return {
-        one["InstanceId"]: {tag["Key"]: tag["Value"] for tag in one["Tags"]}.get("Component")
-        for reservation in account.ec2.describe_instances(Filters=filters)["Reservations"]
-        for one in reservation["Instances"]
-    }
 
 
 def stopped_together(deadline, arn, components):

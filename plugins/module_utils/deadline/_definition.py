@@ -26,10 +26,14 @@ NODE_GROUP_TAG = "DesiredSize"
 
 # Per wait. The history of an execution is limited to 25,000 events
 _POLLS = 120
+# EKS takes up to 30 minutes to finish an update, or to give up the drain of a node
+_EKS_PAUSE = 20
+# The step that waits for no node group. The step EKS, at the end, repeats it and reports what fails
+_FIRST_ATTEMPT = "NameNodes"
 _ANY = "States.ALL"
 # A response above 256 KiB. States.ALL does not match this error
 _TOO_LARGE = "States.DataLimitExceeded"
-_NO_CLUSTER = "Eks.ResourceNotFoundException"
+_NOT_FOUND, _IN_USE = "Eks.ResourceNotFoundException", "Eks.ResourceInUseException"
 _RETRY = {"ErrorEquals": [_ANY], "IntervalSeconds": 2, "MaxAttempts": 5, "BackoffRate": 2}
 _RUNNING = ("pending", "running")
 _DONE = {"Type": "Pass", "End": True}
@@ -45,9 +49,19 @@ def definition(target: Target, timeout: int) -> str:
 
     clients = {**tier(*(one.component for one in SCALED)), "tag-key": ["aws:autoscaling:groupName"]}
     nodes = {"tag:eks:cluster-name": [target.eks_cluster], "tag-key": ["eks:nodegroup-name"]}
+
+    def stop_nodes(step: str, what: str, *, is_last: bool) -> States:
+        """PodDisruptionBudgets block the drain of the last nodes, so those are stopped until EKS terminates them."""
+        draining = _wait(f"draining {what}s", nodes, pause, _POLLS // 5, required=False)
+        return (
+            _scale_node_groups(target, step, f"{what} group", is_last)
+            | draining
+            | _stop(f"{what}s", nodes | own, pause)
+        )
+
     steps = {
         "Clients": _scale_groups(own) | _wait("clients", clients, pause),
-        "EKS": _scale_node_groups(target) | _wait("nodes", nodes, pause),
+        _FIRST_ATTEMPT: stop_nodes(_FIRST_ATTEMPT, "node", is_last=False),
         "Drivers": _stop("drivers", tier(*components("driver")), pause),
         "NDB": _require_ebs("data nodes", tier(COMPONENTS["ndb_datanode"]))
         | _stop("SQL nodes", tier(COMPONENTS["ndb_sql"]), pause)
@@ -59,8 +73,9 @@ def definition(target: Target, timeout: int) -> str:
     states = {
         **_timer(target),
         **{name: _step(name, content) for name, content in steps.items()},
-        "Has a step failed?": _choice(_present("$.failed"), "Describe the failures"),
+        "Has a step failed?": _choice(_present("$.failed"), "EKS"),
         "Others": _step("Others", others),
+        "EKS": _step("EKS", stop_nodes("EKS", "remaining node", is_last=True) | _wait("last nodes", nodes, _EKS_PAUSE)),
         "Is everything stopped?": _choice(_present("$.failed", False), "Stopped"),
         "Describe the failures": {"Type": "Pass", "Parameters": {"cause.$": "States.JsonToString($.failed)"}},
         "Failed": {"Type": "Fail", "Error": "StillRunning", "CausePath": "$.cause"},
@@ -106,40 +121,60 @@ def _scale_groups(own: Filters) -> States:
     }
 
 
-def _scale_node_groups(target: Target) -> States:
-    cluster = {"ClusterName": target.eks_cluster}
-    tag = {"ResourceArn.$": "$.Nodegroup.NodegroupArn", "Tags": {NODE_GROUP_TAG: "0"}}
-    sizes = {"MinSize": 0, "DesiredSize": 0, "MaxSize.$": "$.Nodegroup.ScalingConfig.MaxSize"}
-    zero = {**cluster, "NodegroupName.$": "$.Nodegroup.NodegroupName", "ScalingConfig": sizes}
-    # EKS rejects an update while it creates or updates the group, which an interrupted run may have requested
-    busy = {"ErrorEquals": ["Eks.ResourceInUseException"], "IntervalSeconds": 30, "MaxAttempts": 60, "BackoffRate": 1}
-    is_empty = {"Variable": "$.Nodegroup.ScalingConfig.DesiredSize", "NumericEquals": 0}
-    skip = [_catch(_ANY, Next="Node group done")]
-    each = {
-        "Read the node group": _call(
-            "eks:describeNodegroup", {**cluster, "NodegroupName.$": "$"}, ResultPath="$", Catch=skip
-        ),
-        "Tag the node group": _call("eks:tagResource", tag, Catch=[_catch(_ANY)]),
-        "Is the node group empty?": _choice(is_empty, "Node group done"),
-        "Scale the node group to zero": _call("eks:updateNodegroupConfig", zero, Retry=[busy, _RETRY], Catch=skip),
-        "Node group done": _DONE,
-    }
+def _scale_node_groups(target: Target, step: str, what: str, is_last: bool) -> States:
     is_own = [
         rule
         for key, value in target.tags.items()
         for rule in (_present(f"$.Cluster.Tags.{key}"), {"Variable": f"$.Cluster.Tags.{key}", "StringEquals": value})
     ]
+    cluster = {"ClusterName": target.eks_cluster}
     return {
-        "Read the cluster": _call(
+        f"Read the cluster of the {what}s": _call(
             "eks:describeCluster",
             {"Name": target.eks_cluster},
             ResultPath="$",
-            Retry=[{"ErrorEquals": [_NO_CLUSTER], "MaxAttempts": 0}, _RETRY],
-            Catch=[_catch(_NO_CLUSTER, Next="EKS done")],
+            **_unless(_NOT_FOUND, f"{step} done"),
         ),
-        "Is the cluster foreign?": _choice({"Not": {"And": is_own}}, "EKS done"),
-        "List the node groups": _call("eks:listNodegroups", cluster, ResultPath="$"),
-        "Scale the node groups": _for_each("$.Nodegroups", each),
+        f"Are the {what}s foreign?": _choice({"Not": {"And": is_own}}, f"{step} done"),
+        f"List the {what}s": _call("eks:listNodegroups", cluster, ResultPath="$"),
+        f"Scale the {what}s": _for_each("$.Nodegroups", _scale_node_group(cluster, what, is_last)),
+    }
+
+
+def _scale_node_group(cluster: Mapping[str, str], what: str, is_last: bool) -> States:
+    """EKS rejects an update while it creates or updates the group, and forever if the creation has failed."""
+    read, delete, busy, done = f"Read the {what}", f"Delete the {what}", f"The {what} is busy", f"The {what} is done"
+    group, named = "$.found.Nodegroup", {**cluster, "NodegroupName.$": "$.name"}
+    tag = {"ResourceArn.$": f"{group}.NodegroupArn", "Tags": {NODE_GROUP_TAG: "0"}}
+    zero = {**named, "ScalingConfig": {"MinSize": 0, "DesiredSize": 0, "MaxSize.$": f"{group}.ScalingConfig.MaxSize"}}
+    skip = [] if is_last else [_catch(_ANY, Next=done)]
+    retry: States = {
+        busy: {"Type": "Pass", "Parameters": {"name.$": "$.name", "polls.$": "States.MathAdd($.polls, 1)"}},
+        f"Pause for the {what}": {"Type": "Wait", "Seconds": _EKS_PAUSE},
+        f"Is there time for the {what}?": _choice({"Variable": "$.polls", "NumericLessThan": _POLLS}, read),
+        f"Give up on the {what}": _fail("Timeout", f"a node group accepted no update for {_EKS_PAUSE * _POLLS} s"),
+    }
+    return {
+        f"Name the {what}": {"Type": "Pass", "Parameters": {"name.$": "$", "polls": 0}},
+        read: _call("eks:describeNodegroup", named, ResultPath="$.found", **_unless(_NOT_FOUND, done, *skip)),
+        f"Has the {what} failed?": _choice({"Variable": f"{group}.Status", "StringEquals": "CREATE_FAILED"}, delete),
+        f"Is the {what} deleted?": _choice({"Variable": f"{group}.Status", "StringMatches": "DELET*"}, done),
+        f"Tag the {what}": _call("eks:tagResource", tag, Catch=[_catch(_ANY)]),
+        f"Is the {what} empty?": _choice({"Variable": f"{group}.ScalingConfig.DesiredSize", "NumericEquals": 0}, done),
+        f"Scale the {what} to zero": _call(
+            "eks:updateNodegroupConfig", zero, Next=done, **_unless(_IN_USE, busy if is_last else done, *skip)
+        ),
+        delete: _call("eks:deleteNodegroup", named, Next=done, **_unless(_NOT_FOUND, done, *skip)),
+        **(retry if is_last else {}),
+        done: _DONE,
+    }
+
+
+def _unless(error: str, then: str, *handlers: State) -> State:
+    """The fields of a call that continues with another state after an expected error, without a retry."""
+    return {
+        "Retry": [{"ErrorEquals": [error], "MaxAttempts": 0}, _RETRY],
+        "Catch": [_catch(error, Next=then), *handlers],
     }
 
 
@@ -175,7 +210,7 @@ def _stop(what: str, filters: Filters, pause: int) -> States:
     }
 
 
-def _wait(what: str, filters: Filters, pause: int) -> States:
+def _wait(what: str, filters: Filters, pause: int, polls: int = _POLLS, *, required: bool = True) -> States:
     poll, count, done = f"Poll the {what}", f"Count the polls of the {what}", f"The {what} are down"
     timed_out = f"Give up on the {what}"
     return {
@@ -183,9 +218,11 @@ def _wait(what: str, filters: Filters, pause: int) -> States:
         poll: _list(filters, (*_RUNNING, "stopping")) | {"Catch": [_catch(_TOO_LARGE, Next=count)]},
         f"Are the {what} down?": _choice(_present("$.found.values[0]", False), done),
         count: {"Type": "Pass", "Parameters": {"polls.$": "States.MathAdd($.polls, 1)"}},
-        f"Have the {what} timed out?": _choice({"Variable": "$.polls", "NumericGreaterThan": _POLLS}, timed_out),
+        f"Have the {what} timed out?": _choice({"Variable": "$.polls", "NumericGreaterThan": polls}, timed_out),
         f"Pause for the {what}": {"Type": "Wait", "Seconds": pause, "Next": poll},
-        timed_out: _fail("Timeout", f"the {what} were still running after {pause * _POLLS} s"),
+        timed_out: _fail("Timeout", f"the {what} were still running after {pause * polls} s")
+        if required
+        else {"Type": "Pass"},
         done: {"Type": "Pass"},
     }
 
@@ -205,11 +242,12 @@ def _filters(filters: Filters) -> dict[str, Any]:
 
 def _step(name: str, states: States) -> State:
     """A single branch, which gives its states one error handler."""
+    record = {} if name == _FIRST_ATTEMPT else {"ResultPath": f"$.failed.{name}"}
     return {
         "Type": "Parallel",
         "Branches": [_chain({**states, f"{name} done": _DONE})],
         "ResultPath": None,
-        "Catch": [_catch(error, ResultPath=f"$.failed.{name}") for error in (_TOO_LARGE, _ANY)],
+        "Catch": [_catch(error, **record) for error in (_TOO_LARGE, _ANY)],
     }
 
 

@@ -7,8 +7,10 @@ from __future__ import annotations
 from contextlib import suppress
 from datetime import UTC, datetime
 from typing import Any
+from uuid import UUID
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions import Simulation, request
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._duration import parse_duration
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._plan import plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._report import report
@@ -24,8 +26,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import po
 with suppress(ImportError):  # AnsibleAWSModule reports the missing library
     from botocore.exceptions import BotoCoreError, ClientError
 
-# A stop waits for this many sets of instances
-_WAITS = 7
+# The longest stop, as a multiple of the timeout
+_WAITS = 15
 
 
 def perform(task: Any) -> dict[str, Any]:
@@ -66,7 +68,25 @@ def _move(task: Any, found: Resources) -> dict[str, Any]:
             "The deadline of lambdafs_stop_after has passed, and the deployment is being stopped; expected a running "
             "deployment: run playbooks/start.yml, which waits for the stop to finish"
         )
-    return {"heartbeat": {"machine": machine, "seconds": seconds}}
+    return {"heartbeat": {"machine": machine, "seconds": seconds}, **_boundary_warnings(found)}
+
+
+def _boundary_warnings(found: Resources) -> dict[str, list[str]]:
+    """The boundary of release 0.3.0 lacks a permission. The operator may not read it, but may simulate the role."""
+    target, action = found.target, "eks:DeleteNodegroup"
+    group = target.arn("eks", f"nodegroup/{target.eks_cluster}/example/{UUID(int=0)}")
+    query = Simulation(group, [action], {f"aws:ResourceTag/{key}": value for key, value in target.tags.items()})
+    with suppress(AnsibleAWSError, BotoCoreError, ClientError):  # the deadline works without this answer
+        if found.role and found.role["boundary"]:
+            (result,) = found.iam.simulate_principal_policy(**request(target.role_arn, query))["EvaluationResults"]
+            detail = result.get("PermissionsBoundaryDecisionDetail", {})
+            if not detail.get("AllowedByPermissionsBoundary", result["EvalDecision"] == "allowed"):
+                warning = (
+                    f"{found.role['boundary']} does not allow {action}, so the deadline cannot end the bill of a node "
+                    "group whose creation has failed; update it with the file that playbooks/iam_policy.yml generates"
+                )
+                return {"warnings": [warning]}
+    return {}
 
 
 def _report(task: Any, found: Resources) -> dict[str, Any]:

@@ -54,6 +54,7 @@ def role_policy(target: Target) -> Policy:
             ),
             allow("eks:DescribeCluster ListNodegroups", target.arn("eks", f"cluster/{target.eks_cluster}")),
             allow("eks:DescribeNodegroup UpdateNodegroupConfig", node_groups, when=not_foreign),
+            allow("eks:DeleteNodegroup", node_groups, when=own),
             allow("eks:TagResource", node_groups, when={**not_foreign, **_only_tag(NODE_GROUP_TAG)}),
         ]
     )

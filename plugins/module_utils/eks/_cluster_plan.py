@@ -15,6 +15,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._r
     select_group,
     subnet_ids,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
 
 
 def eks_cluster_plan(
@@ -48,7 +49,7 @@ def node_group_subnets(group: Mapping[str, Any], subnets: Sequence[str], existin
         existing: the cluster's node groups.
     """
     for one in existing:
-        if one["nodegroup_name"] == group["name"] and one["status"] != "DELETING":
+        if one["nodegroup_name"] == group["name"] and one["status"] not in ("DELETING", *UNRECOVERABLE):
             return list(subnets[:1] if list(one["subnets"]) == list(subnets[:1]) else subnets)
     return list(subnets[:1] if group["single_zone"] else subnets)
 

@@ -112,7 +112,7 @@ def changes(found: Item, params: Params) -> list[Call]:
     before = settings_of(found)
     after = wanted_settings(params, before)
     calls = tag_calls(found["addonArn"], before["tags"], params["tags"], params["purge_tags"])
-    if any(before[key] != after[key] for key in before if key != "tags"):
+    if found["status"] == "UPDATE_FAILED" or any(before[key] != after[key] for key in before if key != "tags"):
         text = configuration_text(params)
         arguments = {
             **address(params),

@@ -7,6 +7,9 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import has_tags
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import (
     Call,
     Item,
@@ -56,6 +59,14 @@ def ensure(client: Any, resource: Resource, params: Mapping[str, Any], check_mod
         return _remove(client, resource, params, check_mode)
     timeout = params["wait_timeout"]
     found = resource.describe()
+    if found and found["status"] in UNRECOVERABLE and (owner := params.get("replace_failed")):
+        if not has_tags(found, owner):
+            raise AnsibleAWSError(
+                f"{resource.title} is {found['status']} and lacks the tags {dict(owner)}; expected one that may be "
+                "replaced; delete it if it is yours, and run again"
+            )
+        _remove(client, resource, {**params, "wait": True}, check_mode)
+        found = None
     if found and found["status"] == "DELETING" and not check_mode:
         wait_until_gone(resource.title, resource.describe, timeout)
         found = None

@@ -7,6 +7,9 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._shortage import reported_shortage
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
+
 Answer = Mapping[str, Any]
 GROUP_LABEL = "eks.amazonaws.com/nodegroup"
 
@@ -37,10 +40,11 @@ def state_problem(what: str, name: str, found: Answer | None) -> str:
         return ""
     issues = found.get("health", {}).get("issues", [])
     words = "; ".join(f"{issue.get('code', 'unknown')}: {issue.get('message', 'no message')}" for issue in issues)
-    return (
-        f"{what} {name} is {found['status']} ({words or 'EKS reports no cause'}); expected ACTIVE; fix the cause and "
-        "run the eks stage again"
-    )
+    state = f"{what} {name} is {found['status']}"
+    if shortage := reported_shortage(words, found.get("tags") or {}):
+        return f"{state}: {shortage}"
+    step = "run site.yml, which replaces it" if found["status"] in UNRECOVERABLE else "run the eks stage again"
+    return f"{state} ({words or 'EKS reports no cause'}); expected ACTIVE; fix the cause and {step}"
 
 
 def node_problems(nodes: Iterable[Answer], nodegroups: Iterable[Answer]) -> list[str]:

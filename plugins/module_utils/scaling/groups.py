@@ -5,6 +5,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from ansible.module_utils.common.dict_transformations import camel_dict_to_snake_dict
@@ -12,6 +13,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorH
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._shortage import reported_shortage
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     KINDS_BY_NAME,
     OWNER_SPEC,
@@ -33,6 +35,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan impo
 
 POLL_INTERVAL = 3.0
 MAX_ACTIVITIES = 20
+# Time for Auto Scaling to try another Availability Zone
+_SHORTAGE_GRACE = timedelta(seconds=30)
 GROUPS = "auto_scaling_groups"
 TEMPLATES = "launch_templates"
 PLACES = ("subnets", "security_groups")
@@ -109,10 +113,24 @@ def read_first_page(client: Any, operation: str, arguments: Mapping[str, Any]) -
 
 def last_failure(clients: Clients, name: str) -> str:
     """Return the status message of a group's latest failed activity, or an empty string."""
-    arguments = {"AutoScalingGroupName": name, "MaxRecords": MAX_ACTIVITIES}
-    answer = read_first_page(clients["autoscaling"], "describe_scaling_activities", arguments)
-    failed = [one for one in answer["Activities"] if one["StatusCode"] in ("Failed", "Cancelled")]
+    failed = [one for one in _activities(clients, name) if one["StatusCode"] in ("Failed", "Cancelled")]
     return " ".join(failed[0].get("StatusMessage", "").split()) if failed else ""
+
+
+def _activities(clients: Clients, name: str) -> list[dict[str, Any]]:
+    """Return a group's latest activities, newest first."""
+    arguments = {"AutoScalingGroupName": name, "MaxRecords": MAX_ACTIVITIES}
+    return list(read_first_page(clients["autoscaling"], "describe_scaling_activities", arguments)["Activities"])
+
+
+def _check_capacity(clients: Clients, group: Resource, started: datetime) -> None:
+    """Raise AnsibleAWSError if a group lacks instances, and its latest launch has met a shortage during this wait."""
+    if datetime.now(UTC) - started < _SHORTAGE_GRACE or len(group.get("instances", [])) >= group["desired_capacity"]:
+        return
+    for latest in _activities(clients, group["name"])[:1]:
+        problem = reported_shortage(latest.get("StatusMessage", ""), group["tags"])
+        if problem and latest["StartTime"] > started - _SHORTAGE_GRACE:
+            raise AnsibleAWSError(message=f"{group['name']} lacks instances, and keeps trying: {problem}")
 
 
 def listing(module: AnsibleAWSModule) -> dict[str, Any]:
@@ -166,8 +184,16 @@ def wait(module: AnsibleAWSModule) -> dict[str, Any]:
     params = module.params
     owner = Owner(params["cluster_name"], params["project"])
     clients = connect(module, [GROUPS])
+    started = datetime.now(UTC)
+
+    def read() -> dict[str, dict[str, Any]]:
+        found = {name: state_of(clients, owner, name) for name in params["groups"]}
+        for state in found.values():
+            _check_capacity(clients, state["group"], started)
+        return found
+
     states = poll(
-        read=lambda: {name: state_of(clients, owner, name) for name in params["groups"]},
+        read=read,
         done=lambda found: module.check_mode or not any(state["lacks"] for state in found.values()),
         timeout=params["timeout"],
         interval=POLL_INTERVAL,

@@ -43,37 +43,13 @@
   when: __aws_compute_security_group_id == __aws_compute_placeholder_id
 
 - name: Create the missing VMs
-  amazon.aws.ec2_instance:
+  lambdafs.cluster._ec2_launch:
     region: "{{ lambdafs_region }}"
-    state: present
-    wait: false
-    name: "{{ item.name }}"
-    filters:
-      tag:Cluster: "{{ lambdafs_cluster_name }}"
-      tag:Project: "{{ lambdafs_project }}"
-      tag:Component: "{{ item.tags.Component }}"
-      tag:Index: "{{ item.tags.Index }}"
-      instance-state-name: [pending, running, stopping, stopped]
-    image_id: "{{ item.image_id }}"
-    instance_type: "{{ item.instance_type }}"
+    instances: "{{ _aws_compute_plan.create }}"
     key_name: "{{ lambdafs_key_name }}"
-    vpc_subnet_id: "{{ item.subnet_id }}"
-    network_interfaces:
-      - device_index: 0
-        subnet_id: "{{ item.subnet_id }}"
-        private_ip_address: "{{ item.private_ip_address or omit }}"
-        assign_public_ip: true
-        groups: ["{{ __aws_compute_security_group_id }}"]
-        delete_on_termination: true
-    volumes: "{{ item.volumes }}"
-    metadata_options:
-      http_endpoint: enabled
-      http_tokens: required
-    tags: "{{ __lambdafs_tags | combine(item.tags) }}"
-  loop: "{{ _aws_compute_plan.create }}"
-  loop_control:
-    label: "{{ item.name }}"
-  when: __aws_compute_security_group_id != __aws_compute_placeholder_id
+    security_group_id: "{{ __aws_compute_security_group_id }}"
+    tags: "{{ __lambdafs_tags }}"
+  when: _aws_compute_plan.create | length > 0 and __aws_compute_security_group_id != __aws_compute_placeholder_id
 
 - name: Change the instance type of stopped VMs
   amazon.aws.ec2_instance:

@@ -9,8 +9,26 @@
     state: "{{ __aws_compute_request.state }}"
     wait: "{{ __aws_compute_request.wait | default(true) }}"
     wait_timeout: "{{ lambdafs_instance_timeout }}"
+    aws_config:
+      retries: {max_attempts: 2} # botocore retries a capacity shortage for each instance
   register: __aws_compute_switched
   until: "'LaunchPlan instance type does not match' not in __aws_compute_switched.msg | default('')"
   retries: 24
   delay: 5
+  failed_when: __aws_compute_switched is failed and 'InsufficientInstanceCapacity' not in __aws_compute_switched | string
   when: __aws_compute_request.ids | length > 0
+
+- name: Report a capacity shortage
+  when: "'InsufficientInstanceCapacity' in __aws_compute_switched | string"
+  block:
+    - name: List the VMs that EC2 could not start
+      amazon.aws.ec2_instance_info:
+        region: "{{ lambdafs_region }}"
+        instance_ids: "{{ __aws_compute_request.ids }}"
+        filters:
+          instance-state-name: stopped
+      register: __aws_compute_unstarted
+
+    - name: Fail for lack of capacity
+      ansible.builtin.fail:
+        msg: "{{ __aws_compute_unstarted.instances | lambdafs.cluster._start_shortage or __aws_compute_switched.msg }}"

@@ -1,15 +1,8 @@
 ---
-- name: Wait until the node groups are active
-  lambdafs.cluster.eks_nodegroup_info:
-    region: "{{ lambdafs_region }}"
-    cluster_name: "{{ lambdafs_eks_cluster_name }}"
-    names: "{{ __aws_eks_groups | map(attribute='name') }}"
-  register: __aws_eks_group_states
-  until: >-
-    __aws_eks_group_states.nodegroups | selectattr('status', 'in', __aws_eks_in_progress) | length == 0
-    or ansible_check_mode
-  retries: "{{ __aws_eks_retries }}"
-  delay: 5
+- name: Wait for the node groups
+  ansible.builtin.import_tasks: group_health.yml
+  vars:
+    __aws_eks_awaited: "{{ __aws_eks_groups | map(attribute='name') }}"
 
 - name: Wait until the add-ons are active
   lambdafs.cluster.eks_addon_info:
@@ -23,14 +16,11 @@
   retries: "{{ __aws_eks_retries }}"
   delay: 5
 
-- name: Check that the node groups and add-ons are healthy
+- name: Check that the add-ons are healthy
   ansible.builtin.assert:
     that: __aws_eks_problems | length == 0
     fail_msg: "{{ __aws_eks_problems | join('\n') }}"
     quiet: true
   vars:
-    __aws_eks_problems: >-
-      {{ __aws_eks_group_states.nodegroups
-         | lambdafs.cluster.eks_problems(__aws_eks_addon_states.addons, __aws_eks_groups | map(attribute='name'),
-                                         __aws_eks_addons | list) }}
+    __aws_eks_problems: "{{ [] | lambdafs.cluster.eks_problems(__aws_eks_addon_states.addons, [], __aws_eks_addons | list) }}"
   when: not ansible_check_mode

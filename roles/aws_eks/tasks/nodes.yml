@@ -5,6 +5,8 @@
     cluster_name: "{{ lambdafs_eks_cluster_name }}"
     name: "{{ item }}"
     version: "{{ lambdafs_eks_addon_versions[item] | default(omit) }}"
+    replace_failed: "{{ __aws_eks_owner }}"
+    preserve: true # its pods keep running while a failed add-on is replaced
     resolve_conflicts: "{{ lambdafs_eks_addon_conflicts }}"
     service_account_role_arn: "{{ __aws_eks_addons[item].service_account_role_arn | default(omit) }}"
     configuration_values: "{{ __aws_eks_addons[item].configuration_values | default(omit) }}"
@@ -54,6 +56,7 @@
     max_size: "{{ item.max_count }}"
     desired_size: "{{ item.count }}"
     desired_size_tag: DesiredSize
+    replace_failed: "{{ __aws_eks_owner }}"
     restore_size: "{{ _aws_eks_restores_sizes | default(false) }}"
     labels:
       openwhisk-role: "{{ item.label }}"
@@ -66,6 +69,15 @@
   loop_control:
     label: "{{ item.name }}"
   register: __aws_eks_core_started
+
+- name: Check that EKS can launch the core nodes
+  ansible.builtin.include_tasks:
+    file: group_health.yml
+    apply:
+      tags: [configure]
+  vars:
+    __aws_eks_awaited: "{{ __aws_eks_core_started.results | map(attribute='item.name') }}"
+  when: __aws_eks_core_started is changed and not ansible_check_mode
 
 - name: Wait until the core nodes are ready
   kubernetes.core.k8s_info:

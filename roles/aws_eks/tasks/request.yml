@@ -28,6 +28,7 @@
     endpoint_private_access: "{{ lambdafs_eks_endpoint_private }}"
     public_access_cidrs: "{{ __lambdafs_eks_endpoint_cidrs }}"
     logging: "{{ __lambdafs_eks_logging }}"
+    replace_failed: "{{ __aws_eks_owner }}"
     authentication_mode: "{{ lambdafs_eks_authentication_mode }}"
     tags: "{{ __lambdafs_tags }}"
     purge_tags: false

@@ -17,6 +17,6 @@
     fail_msg: >-
       Found EKS cluster {{ lambdafs_eks_cluster_name }} {{ __aws_eks_live.status | default('absent') }}
       ({{ __aws_eks_live.health.issues | default([]) | map(attribute='message') | join('; ') or 'no reason given' }}),
-      expected ACTIVE: run site.yml --tags provision, or fix the cause, delete the cluster and run again.
+      expected ACTIVE: fix the cause and run site.yml, which creates a missing cluster and replaces a failed one.
     quiet: true
   when: not ansible_check_mode

@@ -117,8 +117,9 @@ __aws_eks_groups:
 
 # AWS cannot add a launch template to an existing node group
 __aws_eks_new_groups: >-
-  {{ __aws_eks_groups | rejectattr('name', 'in', __aws_eks_found_groups.nodegroups | rejectattr('status', 'eq', 'DELETING')
-                                                 | map(attribute='nodegroup_name')) }}
+  {{ __aws_eks_groups | rejectattr('name', 'in', __aws_eks_kept_groups | map(attribute='nodegroup_name')) }}
+__aws_eks_kept_groups: >-
+  {{ __aws_eks_found_groups.nodegroups | rejectattr('status', 'in', ['CREATE_FAILED', 'DELETE_FAILED', 'DELETING']) }}
 __aws_eks_empty_groups: >-
   {{ __aws_eks_found_groups.nodegroups | rejectattr('scaling_config.desired_size') | map(attribute='nodegroup_name') }}
 __aws_eks_size_report: "{{ __aws_eks_nodegroups | lambdafs.cluster._small_node_groups(__aws_eks_groups) }}"
@@ -161,6 +162,8 @@ __aws_eks_class:
   reclaimPolicy: Delete
   allowVolumeExpansion: true
 __aws_eks_class_plan: "{{ __aws_eks_classes.resources | lambdafs.cluster._storage_class_plan(__aws_eks_class) }}"
+__aws_eks_owner: {Cluster: "{{ lambdafs_cluster_name }}", Project: "{{ lambdafs_project }}"}
+__aws_eks_stop_plan: "{{ __aws_eks_running.resources.eks_nodegroups | lambdafs.cluster._node_stop_plan(__aws_eks_owner) }}"
 __aws_eks_in_progress: [CREATING, UPDATING]
 __aws_eks_retries: "{{ (lambdafs_eks_timeout | int) // 5 }}"
 __aws_eks_check_name: lambdafs-volume-check

@@ -50,3 +50,10 @@
     quiet: true
   vars:
     __aws_network_problems: "{{ __aws_network_plan.problems + __aws_network_group_plan.problems }}"
+
+- name: Warn that the NAT gateway is still billed
+  ansible.builtin.debug:
+    msg: >-
+      lambdafs_nat_gateway is false, but {{ __aws_network_resources.nat_gateways | map(attribute='id') | join(', ') }} stays,
+      and is billed until you delete it or tear the deployment down
+  when: not lambdafs_nat_gateway | bool and __aws_network_resources.nat_gateways | length > 0

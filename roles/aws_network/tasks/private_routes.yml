@@ -17,7 +17,7 @@
     fail_msg: >-
       Found NAT gateway {{ __aws_network_plan.nat_gateway.id }} in state {{ __aws_network_nat_state.result[0].state }}
       ({{ __aws_network_nat_state.result[0].failure_message | default('no reason given') }}), expected available:
-      delete it and run again.
+      run site.yml again, which creates another one.
     quiet: true
   when: __aws_network_nat_state is not skipped
 

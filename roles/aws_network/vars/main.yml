@@ -19,6 +19,7 @@ __aws_network_wanted:
   public_cidrs: "{{ __lambdafs_public_subnet_cidrs }}"
   private_cidrs: "{{ __lambdafs_private_subnet_cidrs }}"
   nat_gateway: "{{ lambdafs_nat_gateway | bool }}"
+  zones: "{{ __lambdafs_availability_zones }}"
   vpc_subnets: "{{ __aws_network_vpc_subnets.subnets | default([]) }}"
 __aws_network_created:
   vpc: "{{ __aws_network_vpc | default({}) }}"

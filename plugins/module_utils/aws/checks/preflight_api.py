@@ -186,6 +186,7 @@ def _examine_permissions(account: Account, wanted: Wanted, report: Report) -> No
         return
     report.add(permissions_problem(simulator.principal, denied, boundary))
     report.warn(permissions_warning(simulator.principal, denied, undecided))
+    report.warn(simulator.organization_warning())
 
 
 def _examine_ebs_key(account: Account, wanted: Wanted, report: Report) -> None:

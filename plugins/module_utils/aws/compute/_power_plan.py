@@ -55,14 +55,15 @@ def still_running(
     Args:
         instances: the deployment's instances, as aws_deployment_info returns them.
         members: the instances in its security groups, as amazon.aws.ec2_instance_info returns them.
-        tags: those of the playbook's tags `zookeeper`, `ndb` and `driver` that were selected.
+        tags: those of the playbook's tags `zookeeper`, `ndb`, `driver` and `eks` that were selected.
         owner: the tags Cluster and Project.
     """
     found = []
     for one in instances:
-        if one["state"] not in _RUNNING or not tags or "eks:nodegroup-name" in one["tags"]:
+        is_node = "eks:nodegroup-name" in one["tags"]
+        if one["state"] not in _RUNNING or not ("eks" in tags if is_node else set(tags) - {"eks"}):
             continue
-        if _PLAYBOOK_TAGS.get(_component(one)) in tags or (_component(one) == UNKNOWN and _is_in_group(one)):
+        if is_node or _PLAYBOOK_TAGS.get(_component(one)) in tags or (_component(one) == UNKNOWN and _is_in_group(one)):
             found.append(_named(one["id"], one))
         elif _component(one) == UNKNOWN:
             component = one["tags"].get("Component", "")

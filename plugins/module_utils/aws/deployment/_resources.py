@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 Resource = Mapping[str, Any]
@@ -34,3 +34,8 @@ def select_group(groups: Iterable[Resource], name: str, cluster_name: str) -> Re
     """Return the group of the VMs among the deployment's security groups, or an empty mapping."""
     by_name = {group["group_name"]: group for group in groups}
     return next((by_name[one] for one in group_names(name, cluster_name) if one in by_name), {})
+
+
+def tagged(resources: Sequence[Resource], tags: Mapping[str, str]) -> list[Resource]:
+    """Return the resources that have these tags."""
+    return [resource for resource in resources if has_tags(resource, tags)]

@@ -85,7 +85,7 @@ KINDS: tuple[Kind, ...] = (
         ("NatGateways",),
         "NatGatewayId",
         state_path=("State",),
-        gone=frozenset({"deleted"}),
+        gone=frozenset({"deleted", "failed"}),  # AWS deletes a failed one within an hour, and does not bill it
         filter_parameter="Filter",
     ),
     Kind("elastic_ips", "Elastic IP", "ec2", "describe_addresses", ("Addresses",), "AllocationId", name_key="PublicIp"),

@@ -30,6 +30,7 @@ class Simulator:
     def __init__(self, account: Account) -> None:
         """Look up the caller's user or role."""
         self._account = account
+        self._by_organization: set[str] = set()
         self.principal = principal_of(account.caller)
         if self.principal != account.caller:
             # A session ARN lacks the role's path, which the simulator needs
@@ -43,7 +44,24 @@ class Simulator:
         named = [query for query in questions if query.resource != ANY_RESOURCE]
         if len(named) > 1 and are_allowed(named, self._request(*named) or []):
             questions = [query for query in questions if query not in named]
-        return missing_permissions(result for query in questions for result in self._results(query))
+        results = [result for query in questions for result in self._results(query)]
+        self._by_organization |= {
+            result["EvalActionName"]
+            for result in results
+            if result["EvalDecision"] != "allowed"
+            and result.get("OrganizationsDecisionDetail", {}).get("AllowedByOrganizations") is False
+        }
+        return missing_permissions(one for one in results if one["EvalActionName"] not in self._by_organization)
+
+    def organization_warning(self) -> str | None:
+        """The warning for the simulated actions that a service control policy has denied, or None."""
+        if not self._by_organization:
+            return None
+        return (
+            f"a service control policy of the organization may deny {', '.join(sorted(self._by_organization))}; the "
+            "IAM policy simulator cannot evaluate its conditions, such as one that requires IMDSv2; if a call fails, "
+            "ask the organization's administrator"
+        )
 
     def missing_with_boundary(self, questions: Sequence[Simulation], project: str) -> tuple[list[str], list[str], str]:
         """Like missing, with the permissions boundary that new roles will get: none, unless it exists.

@@ -14,6 +14,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._r
     has_tags,
     subnet_ids,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._fixed_settings import fixed_setting_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._route_table_plan import route_table_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._subnet_conflicts import subnet_conflicts
 
@@ -71,7 +72,9 @@ def network_plan(
         "nat_gateway": {"id": nat_id, "is_current": bool(available)},
         "public": public,
         "private": private,
-        "problems": vpc["problems"] or [*overlaps, *public["problems"], *private["problems"]],
+        "problems": vpc["problems"]
+        or [*fixed_setting_problems(resources["subnets"], wanted)]
+        or [*overlaps, *public["problems"], *private["problems"]],
     }
 
 

@@ -42,6 +42,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan
     summarize,
     untagged_addresses,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import health_issues
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 BUSY_CODES = frozenset(
@@ -246,12 +247,17 @@ def wait_until_gone(removal: Removal, kind: str, ids: Iterable[str]) -> list[Lef
             for resource in list_kind(removal.clients, KINDS_BY_NAME[kind], removal.owner)
             if resource["id"] in expected
         ],
-        done=lambda resources: not resources,
+        done=lambda resources: all(map(_deletion_failure, resources)),
         timeout=removal.wait_timeout,
         interval=POLL_INTERVAL,
     )
     reason = f"still exists {removal.wait_timeout:.0f} s after its deletion was requested"
-    return [Leftover(kind, resource, reason) for resource in remaining]
+    return [Leftover(kind, resource, _deletion_failure(resource) or reason) for resource in remaining]
+
+
+def _deletion_failure(resource: Resource) -> str:
+    """Why EKS has given up a deletion, or an empty string. The next teardown requests it again."""
+    return f"DELETE_FAILED ({health_issues(resource)})" if resource.get("state") == "DELETE_FAILED" else ""
 
 
 def teardown(module: AnsibleAWSModule, owner: Owner) -> dict[str, Any]:

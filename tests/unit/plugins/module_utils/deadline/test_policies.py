@@ -14,6 +14,7 @@ CHANGES = [
     ("ec2:StopInstances", "instance/i-1", {}),
     ("autoscaling:UpdateAutoScalingGroup", GROUP, {"autoscaling:MaxSize": "0"}),
     ("autoscaling:CreateOrUpdateTags", GROUP, request_tags({"SizeBeforeStop": "0 1"})),
+    ("eks:DeleteNodegroup", "nodegroup/my-eks/core/1", {}),
     ("eks:UpdateNodegroupConfig", "nodegroup/my-eks/core/1", {}),
     ("eks:TagResource", "nodegroup/my-eks/core/1", request_tags({"DesiredSize": "0"})),
 ]

@@ -1,0 +1,17 @@
+"""Conditions of a real account that the lab's user switches on, with comma-separated lists in Parameter Store."""
+
+from __future__ import annotations
+
+from moto.core import DEFAULT_ACCOUNT_ID
+from moto.ssm.models import ssm_backends
+
+SHORTAGES = "/lab/shortages"
+"""Each TYPE:ZONE for which EC2 has no capacity."""
+CONDITIONAL_ACTIONS = "/lab/conditional-actions"
+"""Actions that a service control policy allows only under a condition, which real requests meet."""
+
+
+def listed(name: str) -> list[str]:
+    """The entries of one of these parameters in us-east-1."""
+    parameter = ssm_backends[DEFAULT_ACCOUNT_ID]["us-east-1"].get_parameter(name)
+    return [entry.strip() for entry in parameter.value.split(",")] if parameter else []

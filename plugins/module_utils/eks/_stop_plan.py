@@ -1,0 +1,30 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""How each node group loses its instances. Makes no AWS calls."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import Resource, has_tags
+
+UNRECOVERABLE = ("CREATE_FAILED", "DELETE_FAILED", "FAILED")
+"""States of a cluster, node group or add-on in which EKS accepts only its deletion."""
+
+
+def node_stop_plan(groups: Sequence[Resource], owner: Mapping[str, str]) -> dict[str, list[Resource]]:
+    """Sort the groups into those to `delete`, to `scale`, that are `busy` for now, and that are `stuck`.
+
+    A stuck group has failed, and lacks the tags of the `owner`. The instances of `released` groups are not replaced.
+    """
+    plan: dict[str, list[Resource]] = {key: [] for key in ("delete", "scale", "busy", "stuck", "released")}
+    for group in groups:
+        if group["status"] in UNRECOVERABLE:
+            keys = ["delete", "released"] if has_tags(group, owner) else ["stuck"]
+        elif group["status"] in ("CREATING", "UPDATING") and group["scaling_config"]["desired_size"]:
+            keys = ["busy"]
+        else:
+            keys = ["released"] if group["status"] == "DELETING" else ["scale", "released"]
+        for key in keys:
+            plan[key].append(group)
+    return plan

@@ -1,0 +1,87 @@
+"""Capacity shortages and an organization's policies, against the lab's API without VMs."""
+
+from __future__ import annotations
+
+from contextlib import contextmanager
+
+import pytest
+
+from lab import faults
+from tests.e2e.api_only import CLUSTER, EKS_CLUSTER, await_settled
+from tests.e2e.api_operator import SET, client, deadline, policies, run, running
+from tests.e2e.lab_under_test import wait_for
+from tests.e2e.policies import released_policy
+
+__all__ = ["client", "deadline", "policies", "run"]
+
+pytestmark = pytest.mark.e2e
+
+SCARCE, ZONES = "r5.4xlarge", ("us-east-1b", "us-east-1c")
+PROVISION = {"playbook": "tests/e2e/account_lifecycle.yml", "options": ("--tags", "provision")}
+IN_ZONES = f"lambdafs_availability_zones={','.join(ZONES)}"
+SHORT_DRAIN = "lambdafs_instance_timeout=50"
+
+
+@contextmanager
+def fault(client, name, *entries):
+    client("ssm").put_parameter(Name=name, Type="String", Value=",".join(entries))
+    yield
+    client("ssm").delete_parameter(Name=name)
+
+
+def shortage(client, *zones):
+    return fault(client, faults.SHORTAGES, *(f"{SCARCE}:{zone}" for zone in zones))
+
+
+def test_a_launch_a_start_and_a_group_name_the_zone_and_the_setting(run, client, account):
+    settings = (IN_ZONES, "lambdafs_eks=false", f"lambdafs_ndb_mgmd_instance_type={SCARCE}")
+    with shortage(client, *ZONES), fault(client, faults.CONDITIONAL_ACTIONS, "ec2:RunInstances"):
+        result = run(*settings, **PROVISION).failed(ZONES[0], "lambdafs_ndb_mgmd_instance_type")
+    assert "service control policy" in result.warnings
+    await_settled(account)
+    assert set(running(account).values()) == {"ZooKeeperVM"}, "no later VM is launched"
+    run(*settings, "lambdafs_availability_zones=us-east-1d,us-east-1c", **PROVISION).rejected(
+        "lambdafs_availability_zones"
+    )
+    with fault(client, faults.SHORTAGES, *(f"m5.large:{zone}" for zone in ZONES)):
+        clients = ("lambdafs_client_count=1", "lambdafs_client_instance_type=m5.large")
+        run(*settings, *clients, **PROVISION).failed(ZONES[0], "lambdafs_client_instance_type")
+    account.ec2.stop_instances(InstanceIds=[one for one, name in running(account).items() if name.startswith("NDB")])
+    with shortage(client, *ZONES):
+        result = run(*settings, playbook="playbooks/start.yml", options=("--tags", "ndb"))
+    assert "datanode" not in result.failed(ZONES[0], "lambdafs_ndb_mgmd_instance_type").errors
+
+
+def test_a_failed_node_group_is_replaced_and_its_bill_can_be_stopped(run, policies, deadline, client, account):
+    settings = (IN_ZONES, SHORT_DRAIN, f"lambdafs_eks_invoker_instance_type={SCARCE}", "lambdafs_eks_invoker_count=2")
+    eks, named = client("eks"), {"clusterName": EKS_CLUSTER, "nodegroupName": "invoker-nodes"}
+
+    def create_groups():
+        run(*settings, playbook="tests/e2e/account_eks.yml").succeeded()
+        wait_for(lambda: eks.describe_nodegroup(**named)["nodegroup"]["status"] == "CREATE_FAILED", "the failure")
+        return eks.describe_nodegroup(**named)["nodegroup"]["nodegroupArn"]
+
+    assert "eks:DeleteNodegroup" not in run(SET, SHORT_DRAIN).succeeded().warnings
+    run(*settings, **PROVISION).succeeded()
+    with shortage(client, ZONES[1]):
+        first, second = create_groups(), create_groups()
+        assert first != second
+        eks.untag_resource(resourceArn=second, tagKeys=["Cluster"])
+        (node,) = (one for one, name in running(account).items() if name == "OpenWhiskInvokerNode")
+        run(*settings, playbook="playbooks/stop.yml", options=("--tags", "eks")).failed(node, "invoker-nodes")
+        assert "OpenWhiskCoreNode" not in running(account).values(), "a node that never drains is terminated"
+        eks.tag_resource(resourceArn=second, tags={"Cluster": CLUSTER})
+        run(*settings, playbook="playbooks/stop.yml", options=("--tags", "eks")).succeeded()
+        assert node not in running(account)
+        eks.delete_nodegroup(clusterName=EKS_CLUSTER, nodegroupName="core-nodes")  # its start would need Kubernetes
+        create_groups()
+        ended = deadline.outcome(deadline.start())
+    assert (ended.status, running(account)) == ("SUCCEEDED", {}), ended.cause
+    assert eks.list_nodegroups(clusterName=EKS_CLUSTER)["nodegroups"] == ["core-nodes"]
+    client("iam").create_policy_version(
+        PolicyArn=f"arn:aws:iam::123456789012:policy/LambdaFS/{CLUSTER}-deadline-boundary",
+        PolicyDocument=released_policy("0.3.0", "deadline-boundary"),
+        SetAsDefault=True,
+    )
+    assert "eks:DeleteNodegroup" in run(SHORT_DRAIN).unchanged().warnings
+    run(f"confirm_teardown={CLUSTER}", playbook="playbooks/teardown.yml").succeeded()
