@@ -172,14 +172,12 @@ def create_command(new: NewContainer) -> list[str]:
 def create(new: NewContainer) -> None:
     """Create a container that is not yet started, with the operator's key for user `ubuntu` in place."""
     podman(*create_command(new))
-    if not new.authorized_key:
-        return
-    with tempfile.TemporaryDirectory(prefix="lambdafs-lab-") as directory:
-        key_file = Path(directory) / "authorized_keys"
-        key_file.write_text(new.authorized_key.strip() + "\n", encoding="utf-8")
-        key_file.chmod(0o600)
-        os.chown(key_file, VM_USER_ID, VM_USER_ID)
-        podman("cp", "--archive=false", str(key_file), f"{new.name}:/home/ubuntu/.ssh/authorized_keys")
+    files = {".ssh/authorized_keys": new.authorized_key, ".bashrc": os.environ.get("LAMBDAFS_LAB_BASHRC", "")}
+    for name in filter(files.get, files):
+        with tempfile.NamedTemporaryFile("w", encoding="utf-8", prefix="lambdafs-lab-") as file:
+            print(files[name].strip(), file=file, flush=True)
+            os.chown(file.name, VM_USER_ID, VM_USER_ID)
+            podman("cp", "--archive=false", file.name, f"{new.name}:/home/ubuntu/{name}")
 
 
 def unpack(tar: Path, name: str) -> None:

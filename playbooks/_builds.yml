@@ -3,6 +3,9 @@
 # __builds_hosts limits the check to a host pattern, and __builds_skipped skips it
 - name: Identify the build on each host
   hosts: "{{ __builds_hosts | default('driver_lambdafs:driver_hopsfs:client_lambdafs:client_hopsfs:namenode_hopsfs') }}:!left_out"
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
@@ -22,6 +25,9 @@
 - name: Compare the builds
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   roles:
     - role: lambdafs.cluster.values

@@ -5,6 +5,8 @@
   tags: [verify, zookeeper]
   <<: &on_vms
     become: true
+    become_user: root
+    strategy: ansible.builtin.linear
     gather_facts: false
     any_errors_fatal: true
     roles:
@@ -40,6 +42,9 @@
 - name: Verify the EKS cluster
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [verify, eks]
   tasks:
@@ -55,6 +60,9 @@
 - name: Verify OpenWhisk
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [verify, openwhisk]
   tasks:

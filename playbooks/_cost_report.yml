@@ -3,6 +3,9 @@
 - name: Prepare the cost report of a failed run
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [always]
   roles:

@@ -3,6 +3,9 @@
 - name: Determine the members of each tier
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [provision, compute]
   roles:

@@ -3,6 +3,9 @@
 - name: Stop the NameNodes of surplus deployments
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [namenodes]
   tasks:

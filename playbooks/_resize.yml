@@ -7,6 +7,9 @@
 - name: Select the VMs to resize
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [provision, compute]
   tasks:
@@ -19,6 +22,8 @@
   hosts: growing
   <<: &on_vms
     become: true
+    become_user: root
+    strategy: ansible.builtin.linear
     gather_facts: false
     any_errors_fatal: true
     max_fail_percentage: 0
@@ -63,6 +68,9 @@
 - name: Record the instance types that have passed their checks
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [provision, compute]
   roles:
@@ -153,6 +161,9 @@
 - name: Check that every selected VM was resized
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [provision, compute]
   tasks:

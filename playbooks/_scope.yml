@@ -4,6 +4,9 @@
 - name: Check --tags, --skip-tags and --limit
   # Ansible's main process evaluates this and so loads the collection's filters, which each task would otherwise do again
   hosts: "{{ ansible_limit | default('', true) | lambdafs.cluster._scope_hosts(groups['all'] | length > 0) }}"
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   tasks:

@@ -3,6 +3,9 @@
 # drivers, they must already run it: otherwise it would reach only a part of the deployment
 - name: Check the software of the drivers
   hosts: driver_lambdafs:driver_hopsfs:!left_out
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0

@@ -11,6 +11,9 @@
 - name: Create the deployment's objects in AWX
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [awx]
   roles:

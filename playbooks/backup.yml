@@ -14,6 +14,9 @@
 - name: List or verify backups
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [never, list, verify]
   tasks:
@@ -42,6 +45,9 @@
 - name: Find the servers that are running
   hosts: zookeeper:ndb_mgmd:ndb_datanode:ndb_sql:!left_out
   become: true
+  become_user: root
+  strategy: ansible.builtin.linear
+  any_errors_fatal: false
   gather_facts: false
   tags: [backup]
   roles:
@@ -56,6 +62,9 @@
 - name: Back up NDB and ZooKeeper
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [backup]
   roles:

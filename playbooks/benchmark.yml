@@ -20,6 +20,9 @@
 
 - name: Check for a driver
   hosts: localhost:all
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   tags: [benchmark]
@@ -43,6 +46,9 @@
 
 - name: Run a benchmark from the driver
   hosts: "driver_{{ benchmark_system | default('lambdafs') }}[0]"
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   tags: [benchmark]

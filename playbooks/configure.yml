@@ -5,6 +5,9 @@
 
 - name: Wait for SSH on new VMs
   hosts: aws_ec2
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
@@ -30,6 +33,8 @@
   tags: [configure, zookeeper]
   <<: &on_vms
     become: true
+    become_user: root
+    strategy: ansible.builtin.linear
     gather_facts: false
     any_errors_fatal: true
     max_fail_percentage: 0
@@ -124,6 +129,8 @@
 - name: Install the software of every tier
   hosts: zookeeper:ndb_mgmd:ndb_datanode:ndb_sql:driver_lambdafs:driver_hopsfs:!left_out
   become: true
+  become_user: root
+  any_errors_fatal: false
   gather_facts: false
   strategy: ansible.builtin.free
   tags: [configure]
@@ -162,6 +169,9 @@
 # The free strategy cannot end the run itself
 - name: Check that the installation succeeded on every VM
   hosts: localhost:all
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   tags: [configure, zookeeper, ndb, driver, install]
@@ -195,6 +205,8 @@
 - name: Remove surplus servers from the ZooKeeper ensemble
   hosts: zookeeper
   become: true
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
@@ -221,6 +233,9 @@
 - name: Route the private subnets through the NAT gateway
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [provision, network]
   tasks:

@@ -8,6 +8,9 @@
 - name: Write the configuration of the λFS NameNodes
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [configure, driver, namenodes]
   pre_tasks: &skip
@@ -42,6 +45,8 @@
   tags: [configure, driver, namenodes]
   <<: &on_vms
     become: true
+    become_user: root
+    strategy: ansible.builtin.linear
     gather_facts: false
     any_errors_fatal: true
     max_fail_percentage: 0

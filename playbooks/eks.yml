@@ -3,6 +3,9 @@
 - name: Finish the EKS cluster
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [eks]
   tasks:

@@ -14,6 +14,9 @@
 - name: Check the experiment's file
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [benchmark]
   tasks:
@@ -42,6 +45,9 @@
 
 - name: Inspect the deployed builds
   hosts: driver_lambdafs[0]:driver_hopsfs[0]
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
@@ -57,6 +63,9 @@
 - name: Plan the experiment
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [benchmark]
   tasks:
@@ -69,6 +78,9 @@
 
 - name: Check the values of the axis
   hosts: driver_lambdafs[0]
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
@@ -99,6 +111,9 @@
 - name: Restore the deployment
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [benchmark]
   tasks:
@@ -117,6 +132,9 @@
 - name: Draw the figure
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [benchmark]
   tasks:

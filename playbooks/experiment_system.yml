@@ -4,6 +4,9 @@
 - name: Scale the clients of the system
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [benchmark]
   roles:
@@ -22,6 +25,10 @@
 
 - name: Run the benchmarks from the system's driver
   hosts: "driver_{{ _experiment_system | default('lambdafs') | replace('_cache', '') }}[0]"
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
+  any_errors_fatal: false
   gather_facts: false
   tags: [benchmark]
   vars:

@@ -21,6 +21,9 @@
 # On every host, so that --limit cannot skip it
 - name: Check the export's settings
   hosts: localhost:all
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   roles:
@@ -28,6 +31,9 @@
 
 - name: Copy the software of the first driver of each file system
   hosts: driver_lambdafs:driver_hopsfs
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
@@ -43,6 +49,9 @@
 - name: Write the software bundle
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tasks:
     - name: Add the archives to the bundle

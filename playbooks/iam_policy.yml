@@ -10,6 +10,9 @@
 - name: Generate the IAM policies of the deployment
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   roles:
     - role: lambdafs.cluster.values

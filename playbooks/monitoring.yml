@@ -22,6 +22,9 @@
 - name: Set up the metrics of the VMs
   hosts: all
   become: true
+  become_user: root
+  strategy: ansible.builtin.linear
+  any_errors_fatal: false
   gather_facts: false
   tags: [monitoring]
   roles:
@@ -30,6 +33,9 @@
 - name: Write the files for Prometheus and Grafana
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [monitoring]
   tasks:

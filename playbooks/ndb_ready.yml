@@ -4,6 +4,8 @@
 - name: Check that NDB is ready for restarts
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
   become: true
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0

@@ -7,6 +7,9 @@
 - name: Generate the database password
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [configure, ndb]
   roles:
@@ -27,6 +30,8 @@
   hosts: without_sql_node
   <<: &on_vms
     become: true
+    become_user: root
+    strategy: ansible.builtin.linear
     gather_facts: false
     any_errors_fatal: true
     max_fail_percentage: 0

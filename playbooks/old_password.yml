@@ -3,6 +3,9 @@
 # Ends a run that has distributed the database password to all its users
 - name: Check that the run reached every user of the password
   hosts: localhost:all
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -12,6 +15,8 @@
 - name: Discard the old database password, if any
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
   become: true
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0

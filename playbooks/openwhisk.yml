@@ -6,6 +6,9 @@
 - name: Install OpenWhisk
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [openwhisk]
   tasks:
@@ -19,6 +22,9 @@
 
 - name: Give the drivers access to OpenWhisk
   hosts: driver_lambdafs
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
@@ -34,6 +40,9 @@
 - name: Register the NameNode deployments
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [openwhisk]
   tasks:

@@ -3,6 +3,9 @@
 - name: Run the preflight checks
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [always]
   roles:

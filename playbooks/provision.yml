@@ -3,6 +3,9 @@
 - name: Provision the network and the VMs
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [provision]
   # The VMs are launched before NAT gateway and EKS cluster are created, and awaited afterwards: EC2 can refuse a launch

@@ -26,6 +26,8 @@
 - name: Inspect the database account
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
   become: true
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
@@ -40,12 +42,18 @@
 - name: Generate the certificates, keys and passwords that are due
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   roles:
     - role: lambdafs.cluster.renew
 
 - name: Make the drivers trust the old and the new certificate
   hosts: driver_lambdafs
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
@@ -62,6 +70,8 @@
 - name: Make the drivers use the old and the new SSH key
   hosts: driver_lambdafs:driver_hopsfs
   become: true
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
@@ -77,6 +87,8 @@
 - name: Make NDB accept the old and the new password
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
   become: true
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
@@ -105,6 +117,8 @@
 - name: Revoke the old SSH key
   hosts: client_lambdafs:client_hopsfs:driver_lambdafs:driver_hopsfs
   become: true
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
@@ -120,6 +134,9 @@
 - name: Discard the old certificate and record the rotation
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   roles:
     - role: lambdafs.cluster.values
@@ -140,6 +157,9 @@
 
 - name: Make the drivers trust only the new certificate
   hosts: driver_lambdafs
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0

@@ -29,6 +29,9 @@
   tags: [restore, drill, namenodes]
   <<: &on_vms
     become: true
+    become_user: root
+    strategy: ansible.builtin.linear
+    any_errors_fatal: false
     gather_facts: false
     roles:
       - role: lambdafs.cluster.members
@@ -42,6 +45,9 @@
   <<: &on_control_node
     hosts: localhost
     connection: local
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
     gather_facts: false
   tags: [restore, drill]
   tasks:

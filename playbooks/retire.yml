@@ -7,6 +7,8 @@
 - name: Check that surplus ZooKeeper servers have left the ensemble
   hosts: zookeeper
   become: true
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
@@ -45,6 +47,8 @@
 - name: Check that no SQL node runs on a surplus VM
   hosts: ndb_mgmd:ndb_sql
   become: true
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
@@ -71,6 +75,9 @@
 - name: Terminate surplus VMs, if any
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [provision, compute]
   vars:

@@ -23,6 +23,9 @@
 
 - name: Record the restart request
   hosts: localhost:all
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   roles:
@@ -43,6 +46,8 @@
   tags: [zookeeper]
   <<: &on_vms
     become: true
+    become_user: root
+    strategy: ansible.builtin.linear
     gather_facts: false
     any_errors_fatal: true
     max_fail_percentage: 0
@@ -107,6 +112,9 @@
 - name: Restart OpenWhisk's controllers, schedulers and invokers
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [never, openwhisk]
   vars:
@@ -124,6 +132,9 @@
 
 - name: Record that the restart is complete
   hosts: localhost:all
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   roles:

@@ -27,6 +27,9 @@
 - name: Resize the Auto Scaling groups
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [scaling]
   roles:

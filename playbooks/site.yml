@@ -43,6 +43,9 @@
 - name: Record the software of the deployment
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [always]
   tasks:
@@ -74,6 +77,9 @@
 - name: Record the number of NameNode deployments and replicas
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [ndb, namenodes]
   tasks:
@@ -104,6 +110,9 @@
 - name: Check that the volumes were modified
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [provision, compute]
   tasks:
@@ -115,6 +124,9 @@
 - name: Print how to log in
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [verify]
   roles:

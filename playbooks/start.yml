@@ -17,6 +17,9 @@
 - name: Start the instances of the selected tiers
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   vars:
     _aws_compute_state: running

@@ -17,6 +17,10 @@
 
 - name: Prepare SSH access to the VMs
   hosts: localhost:all
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
+  any_errors_fatal: false
   gather_facts: false
   tags: [status, always]
   vars:
@@ -43,13 +47,24 @@
 
 # In parallel, so that an unreachable VM delays no other tier
 - name: Query ZooKeeper, NDB and OpenWhisk
-  hosts: ndb_mgmd:ndb_sql:localhost:zookeeper:driver_lambdafs:driver_hopsfs:client_lambdafs:client_hopsfs:namenode_hopsfs
+  hosts: [ndb_mgmd, ndb_sql, localhost, zookeeper, ndb_datanode, driver_lambdafs, driver_hopsfs, client_lambdafs, client_hopsfs,
+          namenode_hopsfs]
+  become: false
+  become_user: root
+  any_errors_fatal: false
   gather_facts: false
   strategy: ansible.builtin.free
   tags: [status, always]
   roles:
     - role: lambdafs.cluster.members
   tasks:
+    - name: Warn about file systems that are full or almost full
+      lambdafs.cluster._vm_check:
+        fail: false
+      register: _status_vm_check
+      when: >-
+        inventory_hostname != 'localhost'
+        and group_names | map('regex_replace', '_.*', '') | intersect(ansible_skip_tags) | length == 0
     - name: Query the tier of this host
       ansible.builtin.include_role:
         name: lambdafs.cluster.status
@@ -67,6 +82,9 @@
 - name: Print the status of the deployment
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [status, always]
   roles:

@@ -16,6 +16,9 @@
 - name: Find the data nodes that may have an instance store
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [ndb]
   roles:
@@ -52,6 +55,9 @@
 - name: Check where those data nodes store their data
   hosts: ndb_datanode
   become: true
+  become_user: root
+  strategy: ansible.builtin.linear
+  any_errors_fatal: false
   gather_facts: false
   ignore_unreachable: true
   tags: [ndb]
@@ -83,6 +89,9 @@
 - name: Stop the VMs and EKS nodes
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   vars:
     _aws_compute_state: stopped
@@ -103,7 +112,7 @@
           ansible.builtin.set_fact:
             __stop_failures: >-
               {{ __stop_failures | default([])
-                 + [ansible_failed_task.name ~ ': ' ~ ansible_failed_result.msg | default('see above')] }}
+                 + [ansible_failed_task.name ~ ': ' ~ ansible_failed_result | lambdafs.cluster._failure_text] }}
     - name: Stop the EKS nodes
       tags: [eks, openwhisk]
       block:

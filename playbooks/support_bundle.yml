@@ -15,6 +15,9 @@
 - name: Prepare the support bundle
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tasks:
     - name: Check the settings and prepare SSH access
@@ -25,6 +28,9 @@
 # In parallel, so that an unreachable VM delays no other host
 - name: Collect from the VMs and from Kubernetes
   hosts: localhost:all
+  become: false
+  become_user: root
+  any_errors_fatal: false
   gather_facts: false
   strategy: ansible.builtin.free
   roles:
@@ -38,6 +44,9 @@
 - name: Write the support bundle
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   roles:
     - role: lambdafs.cluster.support_bundle

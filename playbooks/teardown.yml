@@ -14,6 +14,9 @@
 - name: Tear down the deployment
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [teardown]
   roles:

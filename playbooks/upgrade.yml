@@ -34,6 +34,8 @@
   tags: [zookeeper]
   <<: &on_vms
     become: true
+    become_user: root
+    strategy: ansible.builtin.linear
     gather_facts: false
     any_errors_fatal: true
     max_fail_percentage: 0
@@ -90,6 +92,9 @@
 - name: Check that OpenWhisk can be upgraded
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [openwhisk]
   roles:
@@ -106,6 +111,9 @@
 - name: Report the planned upgrades
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [zookeeper, ndb, openwhisk]
   roles:
@@ -120,6 +128,9 @@
 
 - name: Check that the upgrade may begin
   hosts: localhost:all
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   roles:
@@ -154,6 +165,9 @@
 - name: Record that the upgrade has started
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [zookeeper, ndb]
   tasks:
@@ -172,6 +186,9 @@
 - name: Record that ZooKeeper and NDB are upgraded
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [zookeeper, ndb]
   tasks:

@@ -18,6 +18,32 @@
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: vms.yml
 
+# First, because every other task would fail on a full root volume without naming it
+- name: Check the volumes of ZooKeeper
+  hosts: zookeeper:!left_out
+  tags: [verify, zookeeper]
+  <<: &check_volumes
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
+    any_errors_fatal: true
+    roles:
+      - role: lambdafs.cluster.members
+    tasks:
+      - name: Check that no file system is full
+        lambdafs.cluster._vm_check:
+
+- name: Check the volumes of NDB
+  hosts: ndb_mgmd:ndb_datanode:ndb_sql:!left_out
+  tags: [verify, ndb]
+  <<: *check_volumes
+
+- name: Check the volumes of drivers, clients and HopsFS NameNodes
+  hosts: driver_lambdafs:driver_hopsfs:client_lambdafs:client_hopsfs:namenode_hopsfs:!left_out
+  tags: [verify, driver]
+  <<: *check_volumes
+
 - name: Check for unfinished operations
   ansible.builtin.import_playbook: _unfinished.yml
   when: __scope_nested is not defined

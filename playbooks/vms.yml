@@ -4,6 +4,9 @@
 # are added to the groups left_out and without_sql_node
 - name: Load the inventory and host keys
   hosts: localhost:all
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   tags: [always] # the groups must be filled whichever tags are skipped

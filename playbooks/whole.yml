@@ -4,6 +4,9 @@
 - name: Check the tags
   hosts: localhost
   connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [always]
   tasks:

@@ -27,6 +27,7 @@ _SPEC = STORE_SPEC | {
     "job": {"type": "str", "required": True},
 }
 _ATTEMPTS = 3
+_QUOTED_BYTES = 80
 
 
 class ActionModule(JobAction):
@@ -72,6 +73,13 @@ class ActionModule(JobAction):
             self.reconnecting(lambda: self._connection.fetch_file(remote, str(target)))
             if is_intact(target, file["size"], file["sha256"]):
                 return
+        if (surplus := target.stat().st_size - file["size"]) > 0:
+            with target.open("rb") as stream:
+                greeting = stream.read(min(surplus, _QUOTED_BYTES)).decode(errors="replace")
+            raise BackupError(
+                f"The shell on {self._target} added {greeting!r} to a transferred file, expected no output without a"
+                " terminal: remove it from ~/.bashrc"
+            )
         raise BackupError(
             f"{target} differs from the file on the data node, expected an exact copy: check the disks of both hosts"
         )

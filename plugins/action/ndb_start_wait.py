@@ -7,6 +7,7 @@ from __future__ import annotations
 from time import monotonic, time
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_text import failure_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._journal import (
     journal_command,
     quote_journal,
@@ -70,7 +71,5 @@ class ActionModule(JobAction):
             lambda: self._execute_module("ansible.legacy.command", {"argv": list(argv)}, task_vars=self._variables)
         )
         if result.get("failed"):
-            raise JobFailed(
-                {"failed": True, "msg": f"{' '.join(argv)} failed: {result.get('stderr') or result['msg']}"}
-            )
+            raise JobFailed({"failed": True, "msg": f"{' '.join(argv)} failed: {failure_text(result)}"})
         return str(result["stdout"])

@@ -21,6 +21,7 @@ from typing import Any
 from ansible import constants, context
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import VaultLib, VaultSecret
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_text import failure_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils._upgrade_plan import upgrade_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_tags import HIDDEN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.control_node import missing_requirements
@@ -91,6 +92,7 @@ class FilterModule:
         return {
             "_decrypted": _decrypted,
             "_excluded_hosts": excluded_hosts,
+            "_failure_text": failure_text,
             "_missing_requirements": missing_requirements,
             "_playbook_command": _playbook_command,
             "_public_settings": partial(public_settings, placeholder=HIDDEN),

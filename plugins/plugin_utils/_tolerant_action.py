@@ -8,6 +8,7 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_text import failure_text
 
 
 class TolerantAction(ActionBase):  # type: ignore[misc] # ansible-core has no types
@@ -23,5 +24,5 @@ class TolerantAction(ActionBase):  # type: ignore[misc] # ansible-core has no ty
         except AnsibleError as error:
             found = {"failed": True, "msg": error.message}
         if found.get("failed"):
-            return result | {"changed": False, "problem": " ".join(str(found.get("msg")).split())}
+            return result | {"changed": False, "problem": failure_text(found)}
         return result | found

@@ -41,7 +41,7 @@ COMPOSED = ("instance_id", "lambdafs_cluster", "lambdafs_component", "lambdafs_i
 @pytest.fixture(scope="module")
 def empty_site(tmp_path_factory):
     root = tmp_path_factory.mktemp("life")
-    with running_site("life", root, *COMPLETE, f"backup_location={root}/backups") as site:
+    with running_site("life", root, *COMPLETE, f"backup_location={root}/backups", BASHRC="umask 077") as site:
         yield site, account_summary(site)
 
 
@@ -70,6 +70,7 @@ def test_site_ends_with_a_file_system_that_responds(site, platform, first_run):
         Task("Start the new ZooKeeper server"),
         Task("Wait for the data nodes to start"),
     ), "data nodes start while ZooKeeper is configured"
+    assert site.ssh(site.instance(MANAGER), "sudo sh -c umask").strip() == "0077", "as on a hardened image"
     assert formats(site, DRIVER, HOPSFS_DRIVER) == 1
     assert set(platform.actions()) == action_names(COMPLETE_DEPLOYMENTS)
     assert platform.revisions() == [(1, "superseded"), (2, "deployed")]

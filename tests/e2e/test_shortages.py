@@ -43,8 +43,8 @@ def test_a_launch_a_start_and_a_group_name_the_zone_and_the_setting(run, client,
     run(*settings, "lambdafs_availability_zones=us-east-1d,us-east-1c", **PROVISION).rejected(
         "lambdafs_availability_zones"
     )
-    with fault(client, faults.SHORTAGES, *(f"m5.large:{zone}" for zone in ZONES)):
-        clients = ("lambdafs_client_count=1", "lambdafs_client_instance_type=m5.large")
+    with fault(client, faults.SHORTAGES, *(f"m5.xlarge:{zone}" for zone in ZONES)):
+        clients = ("lambdafs_client_count=1", "lambdafs_client_instance_type=m5.xlarge")
         run(*settings, *clients, **PROVISION).failed(ZONES[0], "lambdafs_client_instance_type")
     account.ec2.stop_instances(InstanceIds=[one for one, name in running(account).items() if name.startswith("NDB")])
     with shortage(client, *ZONES):

@@ -151,3 +151,22 @@ def test_the_health_check_of_zookeeper_bypasses_a_proxy(tmp_path: Path) -> None:
 def test_only_requests_to_the_internet_use_a_proxy() -> None:
     requests = [(file, content["ansible.builtin.uri"]) for file, content in tasks() if "ansible.builtin.uri" in content]
     assert {file for file, options in requests if options.get("use_proxy") != "false"} == EXTERNAL_REQUESTS
+
+
+@pytest.mark.parametrize("uses_inventory", [True, False])
+def test_a_profile_with_mfa_gets_one_message_and_no_prompt(tmp_path, monkeypatch, uses_inventory) -> None:
+    config = tmp_path / "config"
+    role = "role_arn = arn:aws:iam::123456789012:role/example"
+    config.write_text(
+        f"[profile work]\n{role}\nsource_profile = mfa\nregion = eu-west-1\n"
+        f"[profile mfa]\n{role}\nsource_profile = keys\nmfa_serial = arn:aws:iam::123456789012:mfa/me\n"
+        "[profile keys]\naws_access_key_id = testing\naws_secret_access_key = testing\n",
+        encoding="utf-8",
+    )
+    for name in [name for name in os.environ if name.startswith("AWS_")]:
+        monkeypatch.delenv(name)
+    sources = ["-i", "inventory/lambdafs.aws_ec2.yml"] * uses_inventory
+    shell = {"AWS_CONFIG_FILE": str(config), "AWS_PROFILE": "work"}
+    code, output = play("playbooks/start.yml", write_inventory(tmp_path, {}), *sources, **shell)
+    assert code and "aws configure export-credentials --profile work" in output and "AWS_REGION=eu-west-1" in output
+    assert "Enter MFA code" not in output

@@ -38,12 +38,13 @@ def ensure(module: AnsibleModule, wanted: Mapping[str, Any]) -> list[dict[str, A
     if is_directory and not path.exists():
         differences = [{**headers, "before": {"state": "absent"}, "after": {"state": "directory"}}]
         if not module.check_mode:
-            path.mkdir(parents=True)
+            _create_parents(path)
+            path.mkdir()
     elif not is_directory and _text_of(path) != text:
         shown = ("", "(hidden)\n") if wanted.get("secret") else (_text_of(path) or "", text)
         differences = [{**headers, "before": shown[0], "after": shown[1]}]
         if not module.check_mode:
-            path.parent.mkdir(parents=True, exist_ok=True)
+            _create_parents(path)
             put(module, path, text.encode())
     owner, group = wanted["owner"] or str(os.geteuid()), wanted["group"] or str(os.getegid())
     attributes: dict[str, Any] = {}
@@ -51,6 +52,14 @@ def ensure(module: AnsibleModule, wanted: Mapping[str, Any]) -> list[dict[str, A
     if attributes or (differs and not differences):
         differences.append({**headers, **attributes})
     return differences
+
+
+def _create_parents(path: Path) -> None:
+    """Create the missing parents so that services can traverse them, whatever the umask."""
+    for parent in reversed(path.parents):
+        if not parent.exists():
+            parent.mkdir(exist_ok=True)
+            parent.chmod(0o755)
 
 
 def _text_of(path: Path) -> str | None:

@@ -1,14 +1,20 @@
 ---
 # Runs on one VM
-- name: Wait for SSH on the VM
-  ansible.builtin.wait_for_connection:
-    timeout: "{{ lambdafs_ssh_timeout }}"
-  when: not ansible_check_mode
+- name: Grow the file systems with temporary files in memory, because the root volume may be full
+  environment:
+    TMPDIR: /dev/shm
+  vars:
+    ansible_remote_tmp: /dev/shm
+  block:
+    - name: Wait for SSH on the VM
+      ansible.builtin.wait_for_connection:
+        timeout: "{{ lambdafs_ssh_timeout }}"
+      when: not ansible_check_mode
 
-- name: Grow the file systems
-  lambdafs.cluster.ebs_file_systems:
-    volumes: "{{ hostvars['localhost']._aws_compute_changes.growing[inventory_hostname] }}"
-    timeout: "{{ lambdafs_instance_timeout }}"
+    - name: Grow the file systems
+      lambdafs.cluster.ebs_file_systems:
+        volumes: "{{ hostvars['localhost']._aws_compute_changes.growing[inventory_hostname] }}"
+        timeout: "{{ lambdafs_instance_timeout }}"
 
 - name: Tag the volumes whose file systems were grown
   amazon.aws.ec2_tag:

@@ -58,7 +58,7 @@
       ansible.builtin.fail:
         msg: >-
           Found no volume for a claim of StorageClass {{ lambdafs_eks_storage_class }} within {{ aws_eks_check_timeout }} s
-          ({{ ansible_failed_result.msg | default('no reason given') }}); Kubernetes events:
+          ({{ ansible_failed_result | lambdafs.cluster._failure_text }}); Kubernetes events:
           {{ __aws_eks_events.resources | selectattr('involvedObject.name', 'eq', __aws_eks_check_name)
              | map(attribute='message') | unique | join('; ') or 'none' }}. Expected a pod with its volume:
           fix the aws-ebs-csi-driver add-on or its IAM role {{ __aws_eks_role_name }}-csi, and run again.

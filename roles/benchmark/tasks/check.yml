@@ -14,6 +14,11 @@
     quiet: true
   when: benchmark_paths_file | length > 0
 
+- name: Check that the results can be written and fetched
+  lambdafs.cluster._vm_check:
+  loop: "{{ __benchmark_hosts }}"
+  delegate_to: "{{ item }}"
+
 - name: Ping the leader and the followers
   ansible.builtin.ping:
   loop: "{{ __benchmark_hosts }}"

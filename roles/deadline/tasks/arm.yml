@@ -41,7 +41,7 @@
     - name: Fail because the deadline could not be set up
       ansible.builtin.fail:
         msg: >-
-          Could not set up the deadline of lambdafs_stop_after: {{ ansible_failed_result.msg | default('see above') }}.
+          Could not set up the deadline of lambdafs_stop_after: {{ ansible_failed_result | lambdafs.cluster._failure_text }}.
           If access was denied, create the deadline's policy and permissions boundary, which playbooks/iam_policy.yml
           generates with this setting.
 
@@ -50,6 +50,7 @@
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
+    eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
     operation: move
     stop_after: "{{ _deadline_plan.stop_after }}"
     timeout: "{{ lambdafs_instance_timeout }}"

@@ -41,7 +41,7 @@
       ansible.builtin.set_fact:
         __experiment_problem: >-
           {{ __experiment_problem ~ '; ' if __experiment_problem is defined else '' }}{{ _experiment_system }}:
-          {{ ansible_failed_result.msg | default(ansible_failed_task.name ~ ' failed') }}
+          {{ ansible_failed_result | lambdafs.cluster._failure_text }}
 
 - name: Restore the namespace for the next system
   block:

@@ -8,6 +8,6 @@
       ansible.builtin.debug:
         msg: >-
           {{ __experiment_run.benchmark }} failed and will be retried:
-          {{ ansible_failed_result.msg | default(ansible_failed_task.name) }}
+          {{ ansible_failed_result | lambdafs.cluster._failure_text }}
     - name: Retry the benchmark
       ansible.builtin.include_tasks: benchmark.yml

@@ -20,4 +20,4 @@
     - name: Report why the SQL node does not respond
       lambdafs.cluster._failed_wait:
         unit: ndb-sql
-        failure: "{{ ansible_failed_result.msg }}"
+        failure: "{{ ansible_failed_result | lambdafs.cluster._failure_text }}"

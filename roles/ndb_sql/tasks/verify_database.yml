@@ -15,7 +15,7 @@
     - name: Report why the test of the database failed
       lambdafs.cluster._failed_wait:
         unit: ndb-sql
-        failure: "{{ ansible_failed_result.msg }}"
+        failure: "{{ ansible_failed_result | lambdafs.cluster._failure_text }}"
 
 - name: Query the schema
   lambdafs.cluster.ndb_schema_info:

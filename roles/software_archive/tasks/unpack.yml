@@ -23,6 +23,12 @@
     extra_opts: "{{ [] if _software_archive_top_dir is defined else ['--strip-components=1'] }}"
   when: not ansible_check_mode
 
+# tar applies the umask to directories that the archive does not list
+- name: Let all users enter the unpacked directories
+  ansible.builtin.command:
+    argv: [find, "{{ __software_archive_staging }}", -type, d, -exec, chmod, go+rx, "{}", +]
+  changed_when: true
+
 - name: Move the unpacked archive to the installation directory
   ansible.builtin.command:
     argv:

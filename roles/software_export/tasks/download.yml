@@ -34,6 +34,10 @@
       changed_when: false
       register: __software_export_compared
 
+    - name: Warn about a shell whose output would corrupt the download
+      lambdafs.cluster._vm_check:
+        fail: false
+
     # With become, Ansible would read each archive into memory
     - name: Download the archives
       ansible.builtin.fetch:

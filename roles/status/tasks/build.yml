@@ -11,4 +11,4 @@
   rescue:
     - name: Report why the build is unknown
       ansible.builtin.debug:
-        msg: "The build on {{ inventory_hostname }} is unknown: {{ ansible_failed_result.msg | default('failed') }}"
+        msg: "The build on {{ inventory_hostname }} is unknown: {{ ansible_failed_result | lambdafs.cluster._failure_text }}"

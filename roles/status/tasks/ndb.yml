@@ -36,7 +36,7 @@
   rescue:
     - name: Record why the NDB query failed
       ansible.builtin.set_fact:
-        __status_ndb_problem: "{{ ansible_failed_task.name }}: {{ ansible_failed_result.msg | default('failed') }}"
+        __status_ndb_problem: "{{ ansible_failed_task.name }}: {{ ansible_failed_result | lambdafs.cluster._failure_text }}"
 
 - name: Store the NDB status for the report
   ansible.builtin.set_fact:

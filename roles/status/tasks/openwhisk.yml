@@ -18,7 +18,7 @@
       ansible.builtin.set_fact:
         __status_openwhisk_problem: >-
           {{ ansible_failed_task.name }}:
-          {{ ansible_failed_result.stderr | default(ansible_failed_result.msg, true) | default('failed') }}
+          {{ ansible_failed_result | lambdafs.cluster._failure_text }}
 
 - name: Store the OpenWhisk status for the report
   ansible.builtin.set_fact:

@@ -31,7 +31,7 @@
   rescue:
     - name: Record why the ZooKeeper query failed
       ansible.builtin.set_fact:
-        __status_problem: "{{ ansible_failed_task.name }}: {{ ansible_failed_result.msg | default('failed') }}"
+        __status_problem: "{{ ansible_failed_task.name }}: {{ ansible_failed_result | lambdafs.cluster._failure_text }}"
 
 - name: Store the ZooKeeper status for the report
   ansible.builtin.set_fact:

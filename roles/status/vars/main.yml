@@ -79,8 +79,11 @@ __status_report: >-
                  | lambdafs.cluster._build_report(hostvars, '_driver_vm_build', _eks_openwhisk_jars | default({})),
                'login': __lambdafs_login_commands,
                'deadline': __status_deadline.report | default({'state': 'unknown', 'text': __status_deadline.msg}),
-               'problems': __status_differences, 'unfinished': _state_unfinished.operations | default([])})
+               'problems': __status_differences + __status_vm_problems,
+               'unfinished': _state_unfinished.operations | default([])})
   }}
+__status_vm_problems: >-
+  {{ groups['all'] | map('extract', hostvars, ['_status_vm_check', 'problems']) | select('defined') | flatten }}
 __status_types: >-
   {{ (__status_resources.instances | map(attribute='instance_type'))
      + (__status_resources.eks_nodegroups | map(attribute='instance_types') | flatten) }}

@@ -18,4 +18,4 @@
   rescue:
     - name: Report the abandoned host
       ansible.builtin.debug:
-        msg: "Continuing without {{ inventory_hostname }}: {{ ansible_failed_result.msg | default('failed') }}"
+        msg: "Continuing without {{ inventory_hostname }}: {{ ansible_failed_result | lambdafs.cluster._failure_text }}"

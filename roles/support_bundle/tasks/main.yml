@@ -8,7 +8,7 @@
   rescue:
     - name: Record why the status is incomplete
       ansible.builtin.set_fact:
-        __support_bundle_problems: "{{ __support_bundle_problems + [ansible_failed_result.msg | default('failed')] }}"
+        __support_bundle_problems: "{{ __support_bundle_problems + [ansible_failed_result | lambdafs.cluster._failure_text] }}"
 
 - name: Name the archive
   ansible.builtin.set_fact:

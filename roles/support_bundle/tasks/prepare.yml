@@ -30,4 +30,4 @@
   rescue:
     - name: Record why the preparation failed
       ansible.builtin.set_fact:
-        __support_bundle_problems: "{{ __support_bundle_problems + [ansible_failed_result.msg | default('failed')] }}"
+        __support_bundle_problems: "{{ __support_bundle_problems + [ansible_failed_result | lambdafs.cluster._failure_text] }}"

@@ -10,5 +10,5 @@
     - name: Report why OpenWhisk could not be removed through Kubernetes
       ansible.builtin.debug:
         msg: >-
-          {{ ansible_failed_task.name }}: {{ ansible_failed_result.msg | default('failed') }}. Load balancers and volumes
+          {{ ansible_failed_task.name }}: {{ ansible_failed_result | lambdafs.cluster._failure_text }}. Load balancers and volumes
           with the cluster's tags will be deleted through the AWS API instead

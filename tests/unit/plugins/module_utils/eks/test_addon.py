@@ -108,3 +108,20 @@ def test_listing() -> None:
     with recorded("eks", listed, described()) as client:
         (found,) = list_addons(client, {"cluster_name": NAME, "names": []})
     assert found["addonName"] == DRIVER
+
+
+@pytest.mark.parametrize("status", ["CREATE_FAILED", "DELETE_FAILED"])
+def test_a_failed_addon_is_replaced_only_if_it_is_ours(status: str) -> None:
+    failed = described(status=status)
+    deleted = ("delete_addon", NAMED | {"preserve": False}, {"addon": addon(status="DELETING")})
+    created = ("create_addon", creation(PARAMS), {"addon": addon(status="CREATING")})
+    with recorded("eks", failed, failed, deleted, NOTHING, created, described()) as client:
+        assert ensure_addon(client, PARAMS | {"replace_failed": TAGS}, check_mode=False).changed
+    with recorded("eks", failed, failed) as client:
+        assert ensure_addon(client, PARAMS | {"replace_failed": TAGS}, check_mode=True).changed
+    with recorded("eks", failed) as client, pytest.raises(AnsibleAWSError, match=status):
+        ensure_addon(client, PARAMS | {"replace_failed": {"Cluster": "other"}}, check_mode=False)
+
+
+def test_a_failed_update_is_repeated() -> None:
+    assert [call.operation for call in changes(addon(status="UPDATE_FAILED"), PARAMS)] == ["update_addon"]

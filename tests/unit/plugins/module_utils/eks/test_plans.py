@@ -6,6 +6,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._cluster_plan
     node_group_subnets,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._ingress_plan import eks_ingress_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import node_stop_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._storage_class_plan import storage_class_plan
 
 WANTED = {
@@ -98,3 +99,19 @@ def test_only_our_storage_class_is_the_default(classes, is_current, others):
 def test_a_single_zone_applies_only_to_a_new_node_group(single_zone, status, found, expected):
     existing = [{"nodegroup_name": "invokers", "status": status, "subnets": found}]
     assert node_group_subnets({"name": "invokers", "single_zone": single_zone}, ["a", "b"], existing) == expected
+
+
+@pytest.mark.parametrize(
+    ("status", "size", "cluster", "expected"),
+    [
+        ("DEGRADED", 2, "other", "scale released"),
+        ("UPDATING", 0, "ours", "scale released"),
+        ("CREATING", 2, "ours", "busy"),
+        ("DELETING", 2, "ours", "released"),
+        ("DELETE_FAILED", 2, "ours", "delete released"),
+        ("CREATE_FAILED", 2, "other", "stuck"),
+    ],
+)
+def test_a_stop_handles_each_state_of_a_node_group(status, size, cluster, expected):
+    group = {"status": status, "scaling_config": {"desired_size": size}, "tags": {"Cluster": cluster}}
+    assert [step for step, groups in node_stop_plan([group], {"Cluster": "ours"}).items() if groups] == expected.split()

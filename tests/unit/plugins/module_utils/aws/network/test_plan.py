@@ -43,7 +43,15 @@ PRIVATE = PUBLIC | {
 INTERNET = {"id": "igw-1", "tags": TAGS, "attachments": [{"vpc_id": "vpc-1"}]}
 NAT = {"id": "nat-1", "tags": TAGS, "state": "available", "subnet_id": "subnet-1"}
 RESOURCES = {
-    "subnets": [{"id": f"subnet-{number}", "cidr_block": f"10.0.{number}.0/24"} for number in (1, 2, 3)],
+    "subnets": [
+        {
+            "id": f"subnet-{number}",
+            "cidr_block": f"10.0.{number}.0/24",
+            "vpc_id": "vpc-1",
+            "availability_zone": "ba"[number % 2],
+        }
+        for number in (1, 2, 3)
+    ],
     "internet_gateways": [INTERNET],
     "elastic_ips": [{"id": "eipalloc-1"}],
     "nat_gateways": [NAT],
@@ -189,3 +197,17 @@ def test_the_vpc_of_another_deployment_is_not_selected_by_name():
 def test_problems(given, problem):
     (found,) = plan(**given)["vpc"]["problems"]
     assert found.startswith(problem)
+
+
+@pytest.mark.parametrize(
+    ("wanted", "setting"),
+    [
+        ({"zones": ["b", "a"]}, "lambdafs_availability_zones"),
+        ({"private_cidrs": ["10.0.9.0/24"]}, "lambdafs_private_subnet_cidrs"),
+        ({"vpc_id": "vpc-2", "vpcs": [EXTERNAL]}, "lambdafs_vpc_id"),
+    ],
+)
+def test_a_setting_that_cannot_take_effect_is_rejected(wanted, setting):
+    (problem,) = plan(**wanted)["problems"]
+    assert setting in problem
+    assert plan(EMPTY, **wanted)["problems"] == plan(zones=["a", "b"])["problems"] == []
