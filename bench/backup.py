@@ -87,6 +87,7 @@ def _measure(site: Site, backup_id: int) -> dict[str, Figures]:
     found["backup, directory, no checksums"] = _play(
         site, BACKUP, "-e", places["directory"], "-e", "backup_checksums=false backup_name=" + str(backup_id)
     )
+    site.play(RESTORE, "--tags", "drill", "-e", places["directory"]).succeeded()  # installs ndb_restore
     sql(site, f"TRUNCATE {TABLE}")
     with ThreadPoolExecutor() as pool:
         found["restore, bare"] = _timed(lambda: list(pool.map(load, (3, 4))))

@@ -19,6 +19,7 @@ from lab import (
     image,
     lifecycle,
     ndb_archive,
+    own_ndb,
     preconditions,
     second_python,
     settings,
@@ -61,7 +62,9 @@ def parser() -> argparse.ArgumentParser:
         "--reset", action="store_true", help="reset the counters after printing"
     )
     add("image", "build the VM image if it is missing, and print its name", _image)
-    add("ndb-archive", "build the NDB archive if it is missing, and print its path", _ndb_archive)
+    ndb = add("ndb-archive", "build the NDB archive if it is missing, and print its path", _ndb_archive)
+    ndb.add_argument("source", nargs="?", help="check and use this archive instead: a path, or a URL")
+    ndb.add_argument("--checksum", default="", help="its SHA-256; required for a URL")
     add("second-python", "unpack a second Python version if it is missing, and print its path", _second_python)
     add("hadoop-archives", "package the fake Hadoop, and print the directory", _hadoop_archives).add_argument(
         "--dir", type=Path, help="where to write the archives (the lab's state directory)"
@@ -177,10 +180,11 @@ def _image(arguments: argparse.Namespace, console: Console) -> int:
 
 
 def _ndb_archive(arguments: argparse.Namespace, console: Console) -> int:
-    if ndb_archive.cached() is None:
+    own = own_ndb.Source(arguments.source, arguments.checksum) if arguments.source else own_ndb.configured()
+    if (own or ndb_archive).cached() is None:
         preconditions.check_machine()
     with reporting(console) as report:
-        print(ndb_archive.ensure(report))
+        print(own_ndb.ensure(own, chosen(arguments).vm, report) if own else ndb_archive.ensure(report))
     return 0
 
 

@@ -19,6 +19,7 @@ from lab import (
     namenode_jar,
     names,
     network,
+    own_ndb,
     podman,
     preconditions,
     process,
@@ -51,6 +52,8 @@ def up(lab: LabSettings, report: Report) -> None:
     report("checking this machine")
     preconditions.check_machine()
     own_builds.check(lab.vm)
+    if own := own_ndb.configured():
+        own_ndb.ensure(own, lab.vm, report)
     _reject_other_settings(lab)
     preconditions.check_subnet(lab, network.bridge(lab.name))
     if process.recorded(lab.files.pid) is None:

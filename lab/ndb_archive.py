@@ -11,7 +11,7 @@ import shutil
 import tarfile
 from pathlib import Path
 
-from lab import mmdebstrap, ndb_bundle, ndb_debian, ndb_programs
+from lab import mmdebstrap, ndb_bundle, ndb_debian, ndb_programs, own_ndb
 from lab.errors import LabError
 from lab.files import exclusive, write_atomically
 from lab.report import Report
@@ -32,7 +32,9 @@ def version_of(archive: Path) -> tuple[int, ...]:
 
 
 def cached() -> Path | None:
-    """The archive of the newest version that has all programs and runs on VMs, or None."""
+    """The user's own archive, or else that of the newest version that has all programs and runs on VMs, or None."""
+    if own := own_ndb.configured():
+        return own.cached()
     archives = sorted(cache_root().glob(_PATTERN), key=version_of, reverse=True)
     return next(filter(_serves_vms, archives), None)
 

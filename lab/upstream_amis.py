@@ -8,7 +8,7 @@ from collections.abc import Callable
 from functools import partial
 from pathlib import Path, PurePosixPath
 
-from lab import ndb_archive, ndb_programs, zookeeper_distribution
+from lab import mysql_repository, ndb_archive, zookeeper_distribution
 from lab.errors import LabError
 from lab.hadoop.archives import VERSIONS
 from lab.podman import VM_USER_ID
@@ -42,10 +42,10 @@ class _Layer:
         self._archive = archive
         self._directories = {_HOME}
 
-    def unpack(self, source: Path, target: PurePosixPath) -> None:
-        """Add the content of an archive's top directory."""
+    def unpack(self, source: Path, target: PurePosixPath, only: tuple[str, ...] = ("",)) -> None:
+        """Add the content of an archive's top directory, or `only` the paths in it with these prefixes."""
         with tarfile.open(source, "r|*") as members:
-            for member in members:
+            for member in (one for one in members if one.name.partition("/")[2].startswith(only)):
                 content = members.extractfile(member) if member.isfile() else None
                 member.name, member.pax_headers = str(target / member.name.partition("/")[2]), {}
                 if member.islnk():
@@ -65,7 +65,7 @@ class _Layer:
     def _placed(self, member: tarfile.TarInfo) -> tarfile.TarInfo:
         path = PurePosixPath(member.name)
         is_in_home = path.is_relative_to(_HOME)
-        if is_in_home and path.parent not in self._directories:
+        if (is_in_home or path.parent.name == "private") and path.parent not in self._directories:
             parent = tarfile.TarInfo(str(path.parent))
             parent.type = tarfile.DIRTYPE
             self._archive.addfile(self._placed(parent))
@@ -81,13 +81,24 @@ def _zookeeper(layer: _Layer, _files: LabFiles) -> None:
     layer.copy(zookeeper_distribution.cached(), PurePosixPath("opt/zookeeper"))
 
 
-def _ndb(layer: _Layer, _files: LabFiles) -> None:
+def _ndb_archive() -> Path:
     archive = ndb_archive.cached()
     if archive is None:
         raise LabError("NDB is not built, and upstream's AMI has it preinstalled: run `python -m lab ndb-archive`")
-    layer.unpack(archive, _MYSQL)
-    for program in ndb_programs.PROGRAMS:
+    return archive
+
+
+def _ndb_manager(layer: _Layer, _files: LabFiles) -> None:
+    layer.unpack(_ndb_archive(), _MYSQL)
+    for program in ("ndb_mgm", "ndb_mgmd"):
         layer.link(_BIN / program, _MYSQL / "bin" / program)
+
+
+def _ndb_data_node(layer: _Layer, files: LabFiles) -> None:
+    """As Oracle's installation guide says, a data node gets only its own binaries."""
+    archive = _ndb_archive()
+    layer.unpack(archive, _BIN.parent, ("bin/ndbd", "bin/ndbmtd", "lib/private/libssl", "lib/private/libcrypto"))
+    layer.copy(mysql_repository.ensure(archive, files.state_dir / "mysql-apt"), PurePosixPath("srv/mysql-apt"))
 
 
 def _driver(system: str, layer: _Layer, files: LabFiles) -> None:
@@ -114,9 +125,9 @@ _SOFTWARE: dict[str, Callable[[_Layer, LabFiles], None]] = {
     "lambdafs-client": partial(_driver, "lambdafs"),
     "hopsfs": partial(_driver, "hopsfs"),
     "lambdafs-zookeeper": _zookeeper,
-    "ndb-manager": _ndb,
-    "ndb-datanode-type1": _ndb,
-    "ndb-datanode-type2": _ndb,
+    "ndb-manager": _ndb_manager,
+    "ndb-datanode-type1": _ndb_data_node,
+    "ndb-datanode-type2": _ndb_data_node,
 }
 
 

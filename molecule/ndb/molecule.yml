@@ -30,7 +30,7 @@ provisioner:
         ndb_common_archive: "{{ lookup('ansible.builtin.env', 'LAMBDAFS_LAB_NDB_ARCHIVE') }}"
         ndb_common_archive_checksum: "{{ lookup('ansible.builtin.file', ndb_common_archive ~ '.sha256') }}"
         # Data nodes of 450 MB
-        ndb_mgmd_datanode_memory_mb: 1024
+        ndb_mgmd_datanode_memory_mb: 1408
         ndb_mgmd_datanode_cpus: 2
         ndb_mgmd_data_memory: 80M
         ndb_mgmd_shared_global_memory: 24M

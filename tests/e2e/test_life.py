@@ -189,7 +189,8 @@ def before_backup(site, writers):
     """Takes the backup; returns how many rows were acknowledged before it began."""
     with writers.writing():
         acknowledged = writers.rows.count()
-        site.shell("ansible-playbook playbooks/backup.yml", environment={"TZ": "Asia/Tokyo"}).succeeded()
+        result = site.shell("ansible-playbook playbooks/backup.yml", environment={"TZ": "Asia/Tokyo"}).succeeded()
+    assert "drill" in result.of_task(Task("Warn that ndb_restore is missing"))
     return acknowledged
 
 

@@ -77,7 +77,7 @@ def test_a_full_disk_ends_the_restore_before_the_drop(site: Site, task: Task, na
 
 
 def test_an_ndb_restore_that_cannot_run_ends_the_restore_before_the_drop(site: Site) -> None:
-    node, program = site.instance(NODE), "/usr/local/bin/ndb_restore"
+    node, program = site.instance(NODE), "/usr/bin/ndb_restore"
     site.ssh(node, f"sudo chmod a-x {program}")
     result = site.play(RESTORE, *CONFIRMED)
     site.ssh(node, f"sudo chmod a+x {program}")

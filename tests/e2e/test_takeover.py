@@ -63,7 +63,7 @@ def deploy(released: Site, commit: str) -> None:
     with_default = ADD_DEFAULT.replace("hdfs_variables", f"{DATABASE}.hdfs_variables")
     sql(released, with_default)
     on_driver(released, FORMAT)
-    sql(released, with_default.removesuffix(" DEFAULT ''"))
+    sql(released, with_default.replace(" DEFAULT ''", ""))
     sql(released, f"DELETE FROM {DATABASE}.lambdafs_schema_lock WHERE id = 2")  # noqa: S608 # the failed format's note
     sql(released, "GRANT SELECT ON ndbinfo.* TO hops")
     on_driver(released, CREATE_FILES)

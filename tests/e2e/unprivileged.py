@@ -83,6 +83,8 @@ def _create_home(home: Path, site: Site, settings: dict[str, object]) -> dict[st
     copies = home / "lab"
     shutil.copytree(state / "openwhisk-deploy-kube", copies / "openwhisk-deploy-kube")
     (copies / "hadoop").mkdir()
+    if (state / "mysql-apt").exists():
+        shutil.copytree(state / "mysql-apt", copies / "mysql-apt")
     (home / ".ssh").mkdir()
     for file, directory in {
         state / "chart-commit": copies,

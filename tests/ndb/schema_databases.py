@@ -115,12 +115,23 @@ def structure(connection: Connection, database: str) -> dict[str, set[tuple[Any,
         row
         for row in query(
             connection,
-            "SELECT table_name, storage, read_backup, fully_replicated, partition_balance, logging"  # noqa: S608
-            f" FROM ndbinfo.dictionary_tables WHERE database_name = '{database}'",
+            "SELECT SUBSTRING_INDEX(fq_name, '/', -1), table_storage, read_backup, fully_replicated,"  # noqa: S608
+            " partition_balance, logged_table FROM ndbinfo.table_info JOIN ndbinfo.dict_obj_info ON id = table_id"
+            f" WHERE type = 2 AND fq_name LIKE '{database}/%'",
         )
         if row[0] not in OWN and not row[0].startswith("NDB$")
     }
     return found
+
+
+def fragments_of(connection: Connection, database: str) -> dict[str, int]:
+    """The number of fragments of each table. NDB before 8.0.29 has no ndbinfo.dictionary_tables."""
+    rows = query(
+        connection,
+        "SELECT fq_name, COUNT(DISTINCT fragment_num) FROM ndbinfo.memory_per_fragment"  # noqa: S608
+        f" WHERE fq_name LIKE '{database}/%' AND fq_name NOT LIKE '%/NDB$%' GROUP BY fq_name",
+    )
+    return {name.rpartition("/")[2]: count for name, count in rows}
 
 
 def statements_of(version: str) -> list[str]:

@@ -33,7 +33,7 @@ from ansible_collections.lambdafs.cluster.plugins.modules import (
 
 from tests.ndb.cluster import NdbCluster
 from tests.ndb.modules import run_module
-from tests.ndb.schema_databases import query
+from tests.ndb.schema_databases import fragments_of, query
 from tests.ndb.schema_rows import fill
 from tests.ndb.schema_run import start
 
@@ -334,13 +334,9 @@ def test_a_backup_is_restored_into_twice_the_data_nodes_and_back(
         assert "see the warnings for" in compare_as_earlier_release(backup, source, cluster)["summary"]
         assert before <= users(cluster)
         with cluster.connect() as connection:
-            fragments = query(
-                connection,
-                "SELECT DISTINCT partitions FROM ndbinfo.dictionary_tables"  # noqa: S608
-                f" WHERE database_name = '{DATABASE}' AND table_name = 'hdfs_users'",
-            )
+            fragments = fragments_of(connection, DATABASE)
         second = Backup(cluster, 7)
-    assert list(fragments) == [(4,)]
+    assert fragments["hdfs_users"] == 4
     assert second.result["node_ids"] == [3, 4, 5, 6]
     second.restore(source)
     assert second.differences(source) == []

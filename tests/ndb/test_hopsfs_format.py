@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-import pymysql
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import hopsfs_format as work
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.apply import Outcome, Wanted, migrate
@@ -263,7 +262,10 @@ def test_an_empty_database_of_the_first_release_gets_the_default_at_once(
     drop_default(sql)
     assert driver.format()["schema_outdated"] is True
     assert not read_report(Login(socket=str(ndb.socket)), collection_scripts(), DATABASE, 1, False).current
+    in_ndb = f"SELECT id, version FROM ndbinfo.dict_obj_info WHERE fq_name = '{DATABASE}/def/hdfs_variables'"  # noqa: S608
+    ((table_id, _version),) = query(sql, in_ndb)
     assert update_schema(ndb).statements == [ADD_DEFAULT]
+    assert query(sql, in_ndb)[0][0] != table_id, "only a new table gets the default in NDB's own dictionary"
     assert update_schema(ndb).statements == []
     assert driver.format()["changed"] is True
 
@@ -274,8 +276,6 @@ def test_a_file_system_of_the_first_release_gets_the_default_only_before_a_forma
     driver.format()
     add_inodes(sql, "kept")
     drop_default(sql)
-    with pytest.raises(pymysql.MySQLError, match="Try ALGORITHM=COPY"):  # why it is deferred
-        query(sql, f"{ADD_DEFAULT.replace('hdfs_', f'{DATABASE}.hdfs_')}, ALGORITHM=INPLACE")
     outcome = update_schema(ndb)
     assert (outcome.statements, outcome.plan.deferred) == ([], (ADD_DEFAULT,))
     assert driver.format()["changed"] is False

@@ -19,6 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.modules import ndb_config, ndb
 
 from tests.ndb.cluster import SQL_NODE, NdbCluster
 from tests.ndb.modules import run_module
+from tests.ndb.schema_databases import fragments_of
 from tests.repository import ROOT
 
 TABLES = 6
@@ -115,8 +116,8 @@ def rows(ndb: NdbCluster, query: str) -> list[Any]:
 
 
 def fragments(ndb: NdbCluster) -> dict[str, int]:
-    query = "SELECT table_name, partitions FROM ndbinfo.dictionary_tables WHERE database_name = 'growing'"
-    return {str(name): int(number) for name, number in rows(ndb, query)}
+    with ndb.connect() as connection:
+        return fragments_of(connection, "growing")
 
 
 def test_two_data_nodes_become_four_without_losing_a_row(ndb: NdbCluster) -> None:

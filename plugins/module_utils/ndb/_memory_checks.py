@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_report import DataMemory
@@ -12,6 +13,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import (
     MIB,
+    InvalidParameter,
+    _earlier_fixed_memory,
+    data_node_parameters,
     fixed_memory,
     free_memory,
     number_of,
@@ -47,6 +51,28 @@ def usage_problems(numbers: Mapping[str, int], memory: Mapping[int, DataMemory])
         f"least {needed}M, which leaves {reserve} % free: raise ndb_mgmd_data_memory, or, if that is not set, the "
         "memory that it is computed from (ndb_mgmd_datanode_memory_mb, or else the instance type)"
     ]
+
+
+def inherited_parameters(
+    given: Mapping[str, Any], vm: tuple[int, int, int], running: Mapping[str, int]
+) -> tuple[dict[str, str], int, list[str]] | None:
+    """The parameters, bytes and warnings of a cluster that keeps the memory which release 0.3.0 or earlier gave it.
+
+    None for any other cluster, and once the VM or a setting asks for a different amount.
+    """
+    try:
+        parameters, _needed = data_node_parameters(given, *vm, estimate=_earlier_fixed_memory)
+    except InvalidParameter:
+        return None
+    wanted = {name: number for name, value in parameters.items() if (number := number_of(value)) is not None}
+    if not vm[0] or wanted["DataMemory"] != running.get("DataMemory") or fixed_memory(wanted) > fixed_memory(running):
+        return None
+    needed, free = fixed_memory(wanted) + wanted["DataMemory"], free_memory(vm[0])
+    warning = (
+        f"data nodes keep DataMemory={parameters['DataMemory']} and need about {needed // MIB} MiB, expected at most "
+        f"the {free // MIB} MiB available on their VMs: lower ndb_mgmd_data_memory, or use a larger instance type"
+    )
+    return parameters, needed, [warning] if needed > free else []
 
 
 def usable_mib(nominal_mib: int) -> int:

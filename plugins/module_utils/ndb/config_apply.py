@@ -9,14 +9,19 @@ import re
 import tempfile
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_earlier, config_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_plan as plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._config_history import previous_file
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._early_versions import (
+    accepted_parameters,
+    with_restarts_of,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import (
+    inherited_parameters,
     numbers_of,
     type_problems,
     usable_mib,
@@ -119,8 +124,21 @@ def read_both(module: AnsibleModule, live: Live, earlier: str, text: str) -> Com
         return Comparison(config_file.parse(earlier), config_file.parse(text))
     after = with_defaults(module, program, text)
     if live.configuration or not earlier:
-        return Comparison(live.configuration, after)
+        return Comparison(live.configuration, _without_new_defaults(live.configuration, after, text))
     return Comparison(after if earlier == text else with_defaults(module, program, earlier), after)
+
+
+def _without_new_defaults(
+    running: Mapping[int, ConfiguredNode], wanted: Mapping[int, ConfiguredNode], text: str
+) -> dict[int, ConfiguredNode]:
+    """Drop the parameters that the running version does not know and that the file does not set."""
+    found = dict(wanted)
+    for node_id, written in config_file.parse(text).items():
+        if node_id in running and node_id in wanted:
+            names = {*running[node_id].values, *written.values}
+            values = {name: value for name, value in wanted[node_id].values.items() if name in names}
+            found[node_id] = replace(wanted[node_id], values=values)
+    return found
 
 
 def put_in_place(module: AnsibleModule, text: str, differs: bool) -> bool:
@@ -159,14 +177,15 @@ def parameters_of(
     given, vm = values["parameters"], (memory_mb, values["cpus"], values["deployments"])
     kept = retained_sizes(given, known, values["confirm_restart"])
     try:
-        parameters, needed = data_node_parameters({**given, **kept}, *vm)
+        inherited = inherited_parameters({**given, **kept}, vm, numbers_of(known))
+        parameters, needed, notes = inherited or (*data_node_parameters({**given, **kept}, *vm), [])
     except InvalidParameter as error:
         raise Refused(str(error)) from error
     fitting: dict[str, str] = {}
     if kept:
         with suppress(InvalidParameter):
             fitting = data_node_parameters(given, *vm)[0]
-    return parameters, needed, size_warnings(kept, parameters, fitting)
+    return parameters, needed, notes + size_warnings(kept, parameters, fitting)
 
 
 def configure(module: AnsibleModule) -> dict[str, Any]:
@@ -179,12 +198,15 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
     nodes = values["nodes"]
     refuse(problems(nodes, values["replicas"], values["shared_arbitrator"]))
     live = query_any(values)
-    refuse(upgrade_problems(live.versions({node["id"] for node in of_kind(nodes, SQL)}), program_version(module)))
+    target = program_version(module)
+    refuse(upgrade_problems(live.versions({node["id"] for node in of_kind(nodes, SQL)}), target))
+    versions = {target, *live.versions(set())}
     earlier = earlier_text(values, live)
     known = live.configuration or config_file.parse(earlier)
     if new_type := values.get("resize_to_mib"):
         refuse(type_problems(numbers_of(known), new_type))
     parameters, needed, size_notes = parameters_of(values, known)
+    parameters = accepted_parameters(parameters, versions)
     layout = config_file.Layout(
         replicas=values["replicas"],
         mgmd_port=values["port"],
@@ -197,7 +219,7 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
     text = config_file.render(nodes, layout, parameters, new)
     refuse(plan.shape_problems(known, config_file.parse(text), values["replicas"], live.in_contact))
     found = read_both(module, live, earlier, text)
-    changes = config_file.changes(found.before, found.after, NAMES) if found.before else []
+    changes = with_restarts_of(versions, config_file.changes(found.before, found.after, NAMES)) if found.before else []
     refuse(plan.restart_problems(changes, values["confirm_restart"]))
     _check_memory(values, live, numbers_of(known), numbers_of(config_file.parse(text)))
     restart = strongest([change.restart for change in changes])

@@ -10,7 +10,7 @@ data node parameter with one of these flags is here; all others need a restart o
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -111,11 +111,12 @@ OWN = frozenset({"NodeId", "Id", "NodeGroup", "NoOfReplicas", "HostName", "Serve
 # NDB rejects these in combination with TransactionMemory
 _INSTEAD_OF_TRANSACTION_MEMORY = ("MaxNoOfConcurrentIndexOperations",)
 
-# NDB 9.7 with two threads uses 309 MB beyond its configured buffers; each further thread has its own job buffers
-_BASE_MEMORY = 320 * MIB
-_THREAD_MEMORY = 24 * MIB
-# The reference manual's figure for an operation record
-_OPERATION_MEMORY = KIB
+# What a data node with two threads and locked pages holds beyond its buffers; tests/ndb measures it
+_BASE_MEMORY = 616 * MIB
+# Each further thread has its own pools, and job buffers for every other thread
+_THREAD_MEMORY, _THREAD_PAIR_MEMORY = 60 * MIB, 1536 * KIB
+# Without TransactionMemory: an operation's records, and those of the role's default transactions and scans
+_OPERATION_MEMORY, _TRANSACTIONS_MEMORY = 2304, 64 * MIB
 # Reserved for the rest of the VM: at least this much, and this fraction of its memory
 _SYSTEM_MEMORY = 256 * MIB
 _SYSTEM_PART = 16
@@ -268,22 +269,26 @@ def threads(values: Mapping[str, int]) -> int:
 def fixed_memory(values: Mapping[str, int]) -> int:
     """Estimated bytes that a data node needs in addition to DataMemory.
 
-    There is one redo buffer per log part. Operation records count unless TransactionMemory covers them.
+    Operation records count unless TransactionMemory covers them.
     """
+    further = threads(values) - 2
+    records = values.get("MaxNoOfConcurrentOperations", 32768) * _OPERATION_MEMORY + _TRANSACTIONS_MEMORY
+    own = _BASE_MEMORY + further * (_THREAD_MEMORY + further * _THREAD_PAIR_MEMORY)
+    return _buffers(values) + (values.get("TransactionMemory") or records) + own
+
+
+def _earlier_fixed_memory(values: Mapping[str, int]) -> int:
+    """The lower estimate from which releases up to 0.3.0 computed DataMemory."""
+    records = values.get("TransactionMemory") or values.get("MaxNoOfConcurrentOperations", 32768) * KIB
+    return _buffers(values) + records + (320 + (threads(values) - 2) * 24) * MIB
+
+
+def _buffers(values: Mapping[str, int]) -> int:
+    """The bytes of the configured buffers. There is one redo buffer per log part."""
     defaults = {"SharedGlobalMemory": 128 * MIB, "DiskPageBufferMemory": 64 * MIB, "LongMessageBuffer": 64 * MIB}
     buffers = sum(values.get(name, default) for name, default in defaults.items())
     redo = values.get("RedoBuffer", 32 * MIB) * values.get("NoOfFragmentLogParts", 4)
-    operations = (
-        values.get("TransactionMemory", 0) or values.get("MaxNoOfConcurrentOperations", 32768) * _OPERATION_MEMORY
-    )
-    return (
-        buffers
-        + redo
-        + operations
-        + values.get("TotalSendBufferMemory", 0)
-        + _BASE_MEMORY
-        + (threads(values) - 2) * _THREAD_MEMORY
-    )
+    return buffers + redo + values.get("TotalSendBufferMemory", 0)
 
 
 def redo_file_size(values: Mapping[str, int]) -> int:
@@ -300,7 +305,12 @@ def free_memory(memory_mb: int) -> int:
 
 
 def data_node_parameters(
-    given: Mapping[str, Any], memory_mb: int, cpus: int, deployments: int
+    given: Mapping[str, Any],
+    memory_mb: int,
+    cpus: int,
+    deployments: int,
+    *,
+    estimate: Callable[[Mapping[str, int]], int] = fixed_memory,
 ) -> tuple[dict[str, str], int]:
     """All parameters of a data node: the given ones, and the others sized for the VM.
 
@@ -311,6 +321,7 @@ def data_node_parameters(
         memory_mb: memory of the smallest data node VM in MiB; 0 if unknown, which disables sizing.
         cpus: its CPUs.
         deployments: number of NameNode deployments.
+        estimate: computes the memory that is needed in addition to DataMemory.
 
     Returns:
         The values formatted for config.ini, and the bytes of memory that such a data node needs.
@@ -336,7 +347,7 @@ def data_node_parameters(
         defaults.pop("MaxNoOfExecutionThreads", None)
     values = {**{name: as_text(name, value) for name, value in defaults.items()}, **chosen}
     numbers = {name: number for name, value in values.items() if (number := number_of(value)) is not None}
-    needed = fixed_memory(numbers)
+    needed = estimate(numbers)
     if memory_mb and "DataMemory" not in values:
         left = free_memory(steady(memory_mb)) - needed
         data_memory = max(left * 3 // 4 // (8 * MIB) * 8 * MIB, 0)

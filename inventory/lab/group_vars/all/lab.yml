@@ -28,11 +28,17 @@ ndb_common_archive: >-
   {{ '' if ec2_image_id | default('') in __lab_ndb_amis else lookup('ansible.builtin.env', 'LAMBDAFS_LAB_NDB_ARCHIVE') }}
 ndb_common_archive_checksum: >-
   {{ lookup('ansible.builtin.file', ndb_common_archive ~ '.sha256') if ndb_common_archive else '' }}
+# Data nodes of upstream's AMIs install ndb_restore from here. The key is generated with the first of them
+ndb_common_apt_repository: file:///srv/mysql-apt
+ndb_common_apt_key: file:///srv/mysql-apt/key.asc
+ndb_common_apt_key_fingerprint: >-
+  {{ lookup('ansible.builtin.file', __lab_apt_fingerprint) if __lab_apt_fingerprint is file else 'F' * 40 }}
+__lab_apt_fingerprint: "{{ __lab_state }}/mysql-apt/root/fingerprint"
 
 # Memory: ZooKeeper, SQL nodes of 250 MB, and data nodes of 450 MB
 zookeeper_heap_mb: 192
 ndb_sql_extra_settings: {performance_schema: "OFF", innodb_buffer_pool_size: 32M}
-ndb_mgmd_datanode_memory_mb: 1024
+ndb_mgmd_datanode_memory_mb: 1408
 ndb_mgmd_datanode_cpus: 2
 ndb_mgmd_data_memory: 80M
 ndb_mgmd_shared_global_memory: 24M

@@ -367,7 +367,7 @@ def _alter(parser: _Parser, draft: _Draft) -> str:
         draft.change_column(old, _column(parser))
     elif parser.take("RENAME", "TO"):
         return parser.name()
-    else:
+    elif not parser.take("ALGORITHM", "=", "COPY"):
         _table_options(parser, draft)
     return ""
 

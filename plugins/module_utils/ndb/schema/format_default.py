@@ -12,7 +12,8 @@ from __future__ import annotations
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.shape import Shapes
 
 VARIABLES_TABLE = "hdfs_variables"
-ADD_DEFAULT = f"ALTER TABLE {VARIABLES_TABLE} MODIFY value VARBINARY(500) NOT NULL DEFAULT ''"
+# NDB 8.0.27 accepts the change in place, but then keeps it out of its own dictionary, which ClusterJ reads
+ADD_DEFAULT = f"ALTER TABLE {VARIABLES_TABLE} MODIFY value VARBINARY(500) NOT NULL DEFAULT '', ALGORITHM=COPY"
 
 
 def lacks_default(tables: Shapes) -> bool:

@@ -16,7 +16,7 @@ from tests.unit.roles.role_templates import Roles
 def test_the_volume_holds_checkpoints_and_redo_log() -> None:
     """A data node on an r5.4xlarge."""
     disk = disk_of(data_node_parameters({}, 126_000, 16, 20)[0])
-    assert (disk.checkpoints // GIB, disk.redo_log // GIB, in_gib(disk.needed)) == (127, 64, 193)
+    assert (disk.checkpoints // GIB, disk.redo_log // GIB, in_gib(disk.needed)) == (124, 64, 190)
 
 
 @pytest.mark.parametrize(("size", "memory_mb", "cpus"), [("paper", 131_072, 16), ("trial", 8192, 2)])
