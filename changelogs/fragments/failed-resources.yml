@@ -1,6 +1,6 @@
 ---
 minor_changes:
-  - eks_addon, eks_cluster, eks_nodegroup - the option ``replace_failed`` replaces a resource whose creation or deletion has failed.
+  - eks_addon, eks_cluster, eks_nodegroup - ``replace_failed`` replaces a resource whose creation or deletion has failed.
   - deadline - it deletes a node group whose creation has failed. Update the deadline's permissions boundary to allow
     ``eks:DeleteNodegroup``; until then, runs warn and everything else works as before.
   - status, verify - they report full and almost full file systems, and a shell that prints at login.

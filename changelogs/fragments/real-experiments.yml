@@ -4,7 +4,7 @@ minor_changes:
   - eks_openwhisk - images in private ECR are pinned to their digests. This needs ``ecr:DescribeImages``, which the generated
     policy now has; without it, the run warns.
 bugfixes:
-  - experiment - the reset between runs no longer fails on the stale caches of λFS and HopsFS+Cache. It deletes in parallel in NDB,
+  - experiment - the reset between runs no longer fails on stale caches of λFS and HopsFS+Cache. It deletes in parallel in NDB,
     and is part of the estimate. The NameNodes restart before and after a series.
   - experiment - ``/benchmark`` is removed if the experiment created it, so verification runs the basic test again. Delete the
     empty one of an earlier release yourself.

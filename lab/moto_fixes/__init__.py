@@ -9,6 +9,7 @@ _AREAS = (
     "account_plan",
     "addresses",
     "auto_scaling",
+    "capacity",
     "console_output",
     "dependencies",
     "ebs_key",

@@ -68,7 +68,8 @@ def apply() -> None:
             kwargs["subnet_id"] = default_subnet(self.get_default_subnets(), kwargs.get("placement"))
         if image_id in self.amis:
             check_root_volume(self.amis[image_id], kwargs.get("block_device_mappings") or [])
-        if subnet := kwargs.get("subnet_id") or next(iter(kwargs.get("nics") or []), {}).get("SubnetId"):
+        interfaces: list[dict[str, Any]] = kwargs.get("nics") or [{}]
+        if subnet := kwargs.get("subnet_id") or interfaces[0].get("SubnetId"):
             capacity.require(kwargs.get("instance_type", ""), self.get_subnet(subnet).availability_zone)
         before = set(self.reservations)
         try:

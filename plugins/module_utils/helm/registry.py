@@ -27,7 +27,9 @@ try:
     import boto3
     from botocore.exceptions import BotoCoreError, ClientError
 except ImportError:
-    boto3 = None
+    _HAS_BOTO3 = False
+else:
+    _HAS_BOTO3 = True
 
 _ECR = re.compile(r"(?P<account>\d{12})\.dkr[.-]ecr(-fips)?\.(?P<region>[a-z0-9-]+)\.(amazonaws\.com(\.cn)?|on\.aws)")
 DOCKER_HUB = INDEX_URL and f"https://{urlsplit(INDEX_URL).netloc}"
@@ -90,7 +92,7 @@ def query_image(name: str, seconds: float) -> Finding:
         seconds: how long each request may take.
     """
     image = parsed(name)
-    if boto3 and (ecr := _ECR.fullmatch(image.host)):
+    if _HAS_BOTO3 and (ecr := _ECR.fullmatch(image.host)):
         return _query_ecr(name, ecr["account"], ecr["region"])
     if not image.host and not DOCKER_HUB:
         return Finding(name, UNKNOWN, reason="checking Docker Hub needs the Python package docker: pip install docker")

@@ -99,7 +99,8 @@ __eks_openwhisk_settings:
   image_registry: "{{ eks_openwhisk_image_registry }}"
   image_digests: "{{ __eks_openwhisk_image_digests }}"
   images_pinned: >-
-    {{ eks_openwhisk_runtimes | lambdafs.cluster._openwhisk_is_pinned(eks_openwhisk_namenode_kind, __eks_openwhisk_image_digests) }}
+    {{ eks_openwhisk_runtimes
+      | lambdafs.cluster._openwhisk_is_pinned(eks_openwhisk_namenode_kind, __eks_openwhisk_image_digests) }}
 # The configured digests, and those that the preflight checks resolved for the NameNodes' images
 __eks_openwhisk_image_digests: >-
   {{ (eks_openwhisk_runtimes

@@ -13,10 +13,10 @@ from lab.errors import LabError
 @pytest.mark.parametrize(
     ("files", "location", "checksum", "named"),
     [
-        (["top/bin/mysqld"], "ndb.tar.xz", "", "bin/ndbmtd"),
-        (["bin/mysqld", "lib/library"], "ndb.tar.xz", "", "2 entries"),
+        (["top/bin/mysqld"], "ndb.tar.gz", "", "bin/ndbmtd"),
+        (["bin/mysqld", "lib/library"], "ndb.tar.gz", "", "2 entries"),
         (["page.html"], "content/page.html", "", "cannot be unpacked"),
-        (["top/file"], "ndb.tar.xz", f"SHA256:{'A' * 64}  ndb.tar.xz\r\n", f"expected {'a' * 64}"),
+        (["top/file"], "ndb.tar.gz", f"SHA256:{'A' * 64}  ndb.tar.gz\r\n", f"expected {'a' * 64}"),
         (["top/file"], "missing.tar.gz", "", "missing.tar.gz"),
         (["top/file"], "http://127.0.0.1:9/ndb.tar.gz", "", "LAMBDAFS_LAB_NDB_CHECKSUM"),
     ],
@@ -27,7 +27,7 @@ def test_a_wrong_archive_is_named_and_not_cached(tmp_path, monkeypatch, files, l
     for path in (tmp_path / "content" / name for name in files):
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text("text" * 999, encoding="ascii")
-    shutil.make_archive("ndb", "xztar", "content")
+    shutil.make_archive("ndb", "gztar", "content")
     with pytest.raises(LabError, match=named):
         own_ndb.ensure(own_ndb.Source(location, checksum), "debian12", print)
     assert not list(tmp_path.glob("cache/**/*.tar.gz"))
