@@ -18,7 +18,7 @@ SCRIPTS := .ci/run $(wildcard tools/*.sh bench/*.sh lab/*/*/*.sh lab/*/*.sh)
 LAB_ENV = environment="$$(python -m lab env)" && eval "$$environment"
 WORKERS := auto
 SECOND_TESTS := tests/unit
-SHARDS_TOOL = python -m tools.shards $(if $(JOBS),--jobs $(JOBS)) $(if $(TIMEOUT),--timeout $(TIMEOUT))
+SHARDS_TOOL = python -m tools.shards $(if $(JOBS),--jobs $(JOBS)) $(if $(TIMEOUT),--timeout $(TIMEOUT)) $(if $(SINCE),--since $(SINCE))
 
 heading = @printf '\n== %s\n' '$(1)'
 
@@ -47,14 +47,15 @@ lab-down: venv ## stop the lab and remove what it created
 
 ##@ Check
 .PHONY: test
-test: test-setup ## the shards for every change: checks, unit tests, and the life of one deployment
-	$(call heading,tests)
-	@$(SHARDS_TOOL) run test
+test: lint-fast ## the fast linters, the type checker and the unit tests; needs no root
+	$(call heading,unit tests)
+	pytest tests/unit -m 'not system' --numprocesses $(WORKERS) --durations 10
+	@echo 'Not run: the unit tests that need root or system packages, ansible-lint, sanity and the lab. .ci/run adds them.'
 
 .PHONY: test-all
-test-all: test-setup ## all shards that have not passed on these files yet, or those in SHARDS='NAME ...'
+test-all: test-setup ## the shards of a release that have not passed on these files; SINCE=COMMIT or SHARDS='NAME ...' selects some
 	$(call heading,all shards)
-	@$(SHARDS_TOOL) resume $(SHARDS)
+	@$(SHARDS_TOOL) resume $(or $(SHARDS),release)
 
 .PHONY: shard
 shard: test-setup ## the shards in SHARDS='NAME ...', also if they have passed
@@ -63,7 +64,7 @@ shard: test-setup ## the shards in SHARDS='NAME ...', also if they have passed
 
 .PHONY: test-status
 test-status: ## which shards have passed on these files; fails unless all have
-	@python3 -m tools.shards status $(SHARDS)
+	@python3 -m tools.shards status $(or $(SHARDS),release) $(if $(SINCE),--since $(SINCE))
 
 .PHONY: checks
 checks: second-venv system-test ## lint, build and sanity beside the unit tests
@@ -84,23 +85,33 @@ live-all: test-setup ## ndb, molecule and e2e-all
 	$(call heading,live tests)
 	@$(SHARDS_TOOL) run ndb molecule e2e-all
 
-.PHONY: lint
-lint: build ## ruff, mypy, yamllint, shellcheck, ansible-lint, changelog, names in the docs, reference
+.PHONY: lint lint-fast lint-ansible
+lint: lint-fast lint-ansible ## ruff, mypy, yamllint, shellcheck, ansible-lint, changelog, names in the docs, reference
+	pytest tests/unit/test_docs.py
+
+lint-fast: venv
 	$(call heading,lint)
 	ruff check
 	ruff format --check
 	mypy
 	yamllint --strict .
 	shellcheck $(SCRIPTS)
-	ANSIBLE_INVENTORY=$(CURDIR)/tools/empty_inventory.yml ansible-lint
 	antsibull-changelog lint
-	pytest tests/unit/test_docs.py
+
+lint-ansible: build
+	$(call heading,ansible-lint and reference)
+	ANSIBLE_INVENTORY=$(CURDIR)/tools/empty_inventory.yml ansible-lint
 	python tools/sanity.py --reference
 
 .PHONY: unit
 unit: venv system-test ## unit tests, with the checks of the repository itself
 	$(call heading,unit tests)
 	pytest tests/unit --numprocesses $(WORKERS) --durations 10
+
+.PHONY: unit-system
+unit-system: venv system-test ## the unit tests that need root or system packages
+	$(call heading,unit tests that need the system)
+	pytest tests/unit -m system
 
 .PHONY: unit-second
 unit-second: second-venv system-test ## the unit tests that depend on Ansible's version, with the other half of the lock
@@ -132,7 +143,7 @@ molecule: venv system ## each role in containers of its own, or the one in SCENA
 	  CONTAINERS_CONF="$(CURDIR)/build/containers.conf" molecule test $(if $(SCENARIO),--scenario-name $(SCENARIO),--all)
 
 .PHONY: e2e
-e2e: test-setup ## the end-to-end shards of `make test`
+e2e: test-setup ## the life of one deployment, and the end-to-end shards without one
 	$(call heading,end-to-end tests)
 	@$(SHARDS_TOOL) run e2e
 

@@ -2,11 +2,19 @@
 
 from __future__ import annotations
 
+import hashlib
 import os
 import subprocess
+from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
+
+
+def files_hash(covers: Callable[[str], bool], tree: str) -> str:
+    """Return a hash of the names, modes and contents of the covered files in a Git tree."""
+    entries = subprocess.check_output(["git", "ls-tree", "-r", "-z", tree], text=True).split("\0")[:-1]
+    return hashlib.sha256("\0".join(one for one in entries if covers(one.partition("\t")[2])).encode()).hexdigest()
 
 
 def tree_hash() -> str:
@@ -22,13 +30,13 @@ def tree_hash() -> str:
 class Pass:
     """One successful run of a shard."""
 
-    tree: str
+    files: str
     seconds: int
 
 
 @dataclass(frozen=True)
 class Records:
-    """A file SHARD/TREE for each pass, which holds its duration in seconds."""
+    """A file SHARD/HASH for each pass, which holds its duration in seconds."""
 
     directory: Path
 
@@ -37,17 +45,20 @@ class Records:
         """Return the records that all checkouts of this user share."""
         return cls(Path(os.environ.get("XDG_STATE_HOME") or Path.home() / ".local" / "state", "lambdafs-shards"))
 
-    def add(self, tree: str, shard: str, seconds: float) -> None:
+    def add(self, files: str, shard: str, seconds: float) -> None:
         (self.directory / shard).mkdir(parents=True, exist_ok=True)
         unfinished = self.directory / f"{shard}.{os.getpid()}"
         unfinished.write_text(f"{seconds:.0f}\n", encoding="ascii")
-        unfinished.replace(self.directory / shard / tree)
+        unfinished.replace(self.directory / shard / files)
 
-    def discard(self, tree: str, shard: str) -> None:
-        (self.directory / shard / tree).unlink(missing_ok=True)
+    def discard(self, files: str, shard: str) -> None:
+        (self.directory / shard / files).unlink(missing_ok=True)
 
-    def last(self, shard: str, tree: str) -> Pass | None:
-        """Return the pass on this tree, or else the newest on another."""
-        files = (self.directory / shard).glob("*")
-        found = max(files, key=lambda file: (file.name == tree, file.stat().st_mtime_ns), default=None)
+    def has(self, files: str, shard: str) -> bool:
+        return (self.directory / shard / files).exists()
+
+    def last(self, files: str, shard: str) -> Pass | None:
+        """Return the pass on the files with this hash, or else the newest on others."""
+        passes = (self.directory / shard).glob("*")
+        found = max(passes, key=lambda one: (one.name == files, one.stat().st_mtime_ns), default=None)
         return None if found is None else Pass(found.name, int(found.read_text(encoding="ascii")))

@@ -11,47 +11,26 @@ import os
 import signal
 import subprocess
 import sys
-import tomllib
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from dataclasses import dataclass
-from pathlib import Path
 from threading import Event
 from time import monotonic
 
 from tools.shard_records import Records, tree_hash
+from tools.shard_table import Shard, read_shards
 
-_TABLE = Path("tests/shards.toml")
-# Tests of a module build on each other, so the first failure ends the shard
-_PYTEST = ("pytest", "--verbose", "--exitfirst", "--durations=0", "--durations-min=5")
 _CLEANUP_SECONDS = 120
 _LAST_LINES = 15
 
 
-@dataclass(frozen=True)
-class Shard:
-    """A command that can run alone, and the groups that it belongs to."""
-
-    name: str
-    command: tuple[str, ...]
-    groups: tuple[str, ...]
-
-    @property
-    def log(self) -> Path:
-        return Path("build", f"{self.name}.log")
-
-
-def read_shards(table: Path = _TABLE) -> list[Shard]:
-    """Return the shards in the order in which they start."""
-    return [
-        Shard(
-            name,
-            ("make", "--no-print-directory", *entry["make"]) if "make" in entry else (*_PYTEST, *entry["pytest"]),
-            tuple(entry.get("groups", ())),
-        )
-        for name, entry in tomllib.loads(table.read_text(encoding="utf-8")).items()
-    ]
+def _affected(shards: Sequence[Shard], commit: str) -> list[Shard]:
+    """Return the shards that cover a file which differs from that of a commit."""
+    command = ["git", "rev-parse", "--verify", "--quiet", "--end-of-options", f"{commit}^{{tree}}"]
+    before, now = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False).stdout.strip(), tree_hash()
+    if not before:
+        sys.exit(f"Found no commit {commit}, expected one to compare with: correct SINCE")
+    return [shard for shard in shards if shard.hash_of(before) != shard.hash_of(now)]
 
 
 def _select(shards: Sequence[Shard], names: Sequence[str]) -> list[Shard]:
@@ -104,19 +83,19 @@ def _run(shards: Sequence[Shard], records: Records, jobs: int, timeout_minutes: 
     def run_one(shard: Shard) -> None:
         if interrupted.is_set():
             return
-        tree, began = tree_hash(), monotonic()
+        files, began = shard.hash_of(tree_hash()), monotonic()
         print(f"{shard.name}: started, see {shard.log}", flush=True)
         problem = problems[shard.name] = _execute(shard, timeout_minutes, interrupted)
         seconds = monotonic() - began
         lines = [f"{shard.name}: {problem or 'passed'} after {seconds / 60:.1f} min"]
         if not problem:
             lines += shard.log.read_text(encoding="utf-8", errors="replace").splitlines()[-1:]
-            if tree_hash() == tree:
-                records.add(tree, shard.name, seconds)
+            if shard.hash_of(tree_hash()) == files:
+                records.add(files, shard.name, seconds)
             else:
                 lines.append(f"{shard.name}: the pass is not recorded, because files changed during the run")
         elif not interrupted.is_set():
-            records.discard(tree, shard.name)
+            records.discard(files, shard.name)
         print("\n".join(lines), flush=True)
 
     with ThreadPoolExecutor(jobs) as pool:
@@ -129,16 +108,15 @@ def _run(shards: Sequence[Shard], records: Records, jobs: int, timeout_minutes: 
 
 def _print_status(shards: Sequence[Shard], records: Records) -> bool:
     """Print the last pass of each shard. Return whether all have passed on the current files."""
-    tree = tree_hash()
-    passes = [records.last(shard.name, tree) for shard in shards]
-    width = max(len(shard.name) for shard in shards)
-    for shard, found in zip(shards, passes, strict=True):
-        state = "not passed"
-        if found:
-            duration = f"in {found.seconds / 60:.1f} min"
-            state = f"passed {duration}" if found.tree == tree else f"{state} (passed on {found.tree[:12]} {duration})"
+    tree, count = tree_hash(), 0
+    width = max((len(shard.name) for shard in shards), default=0)
+    for shard in shards:
+        state, files = "not passed", shard.hash_of(tree)
+        if found := records.last(files, shard.name):
+            passed = f"passed in {found.seconds / 60:.1f} min"
+            state = passed if found.files == files else f"{state} (other files {passed})"
+            count += found.files == files
         print(f"{shard.name:{width}}  {state}")
-    count = sum(found is not None and found.tree == tree for found in passes)
     print(f"{count} of {len(shards)} shards have passed on tree {tree[:12]}")
     return count == len(shards)
 
@@ -150,8 +128,11 @@ def main(arguments: Sequence[str]) -> int:
     parser.add_argument("names", nargs="*", help="shards or groups; default: all")
     parser.add_argument("--jobs", type=int, default=2, help="shards that run at a time")
     parser.add_argument("--timeout", type=float, default=180, help="minutes after which a shard is interrupted")
+    parser.add_argument("--since", help="only the shards that the changes since this commit affect")
     options = parser.parse_args(arguments)
     shards, records = _select(read_shards(), options.names), Records.of_user()
+    if options.since:
+        shards = _affected(shards, options.since)
     if options.action == "list":
         print(json.dumps([shard.name for shard in shards]))
         return 0
@@ -159,7 +140,7 @@ def main(arguments: Sequence[str]) -> int:
         return int(not _print_status(shards, records))
     if options.action == "resume":
         tree = tree_hash()
-        done = [shard.name for shard in shards if (found := records.last(shard.name, tree)) and found.tree == tree]
+        done = [shard.name for shard in shards if records.has(shard.hash_of(tree), shard.name)]
         if done:
             print(f"Already passed on tree {tree[:12]}: {' '.join(done)}", flush=True)
         shards = [shard for shard in shards if shard.name not in done]

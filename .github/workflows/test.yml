@@ -29,14 +29,14 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      # Pushes and pull requests run the shards of `make test`. Other runs add all others, and the newest Ansible
+      # Pushes and pull requests run the shards of .ci/run. Other runs have all shards, and the newest Ansible
       - name: List the shards
         id: list
         env:
           QUICK: ${{ contains(fromJSON('["push", "pull_request"]'), github.event_name) }}
         run: |
           matrix=$(jq --null-input --compact-output --argjson quick "$QUICK" \
-            --argjson test "$(python3 -m tools.shards list test)" --argjson all "$(python3 -m tools.shards list)" \
+            --argjson test "$(python3 -m tools.shards list ci)" --argjson all "$(python3 -m tools.shards list)" \
             'def runs(ansible): map({shard: ., ansible: ansible});
              {include: (if $quick then $test | runs("locked") else ($all | runs("locked")) + ($test | runs("newest")) end)}')
           echo "matrix=$matrix" >>"$GITHUB_OUTPUT"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import fnmatch
 import re
 import subprocess
 import sys
@@ -12,10 +13,10 @@ import pytest
 
 from tests.e2e.result import Task
 from tests.repository import PLAYBOOK_FILES, ROOT, project_files
-from tools.shards import read_shards
+from tools.shard_table import read_shards
 
 FILES = sorted((ROOT / "tests" / "e2e").glob("*.py"))
-SHARDS = read_shards(ROOT / "tests" / "shards.toml")
+SHARDS = read_shards(ROOT)
 NOT_RUN: dict[str, str] = {}
 """Documented commands that no test can run, each with the reason."""
 FIXED_TEXTS = {
@@ -124,3 +125,17 @@ def test_every_test_is_in_exactly_one_shard():
 def test_every_scenario_of_molecule_is_a_shard():
     named = [word.removeprefix("SCENARIO=") for shard in SHARDS for word in shard.command if "SCENARIO=" in word]
     assert sorted(named) == sorted(path.parent.name for path in ROOT.glob("molecule/*/molecule.yml"))
+
+
+def test_a_release_runs_every_role_and_plugin_on_a_lab():
+    labs = [shard for shard in SHARDS if {"release", "e2e-all"} <= set(shard.groups)]
+    product = [str(path) for path in project_files() if path.parts[0] in {"roles", "plugins"} and path.suffix != ".md"]
+    assert [path for path in product if not any(shard.covers(path) for shard in labs)] == []
+    assert [shard.name for shard in labs for page in ROOT.glob("docs/*.md") if shard.covers(f"docs/{page.name}")] == []
+
+
+def test_every_pattern_of_a_shard_matches_a_file():
+    paths = [str(path) for path in project_files()]
+    assert {
+        one for one in {one for shard in SHARDS for one in shard.patterns} if not fnmatch.filter(paths, one)
+    } == set()

@@ -34,7 +34,12 @@ def git(checkout, *arguments):
 def checkout(tmp_path):
     directory = tmp_path / "checkout"
     (directory / "tests").mkdir(parents=True)
-    for name, text in {"Makefile": MAKEFILE, "tests/shards.toml": TABLE, ".gitignore": "/build/\n"}.items():
+    for name, text in {
+        "Makefile": MAKEFILE,
+        "tests/shards.toml": TABLE,
+        "tests/areas.toml": 'code = ["code/*"]',
+        ".gitignore": "/build/\n",
+    }.items():
         (directory / name).write_text(text)
     for command in (("init", "--quiet"), ("add", "--all"), ("commit", "--quiet", "--message", "Start")):
         git(directory, *command)
@@ -130,3 +135,15 @@ def test_an_unknown_name_is_rejected_before_any_shard_runs(checkout):
 
 def test_the_names_are_listed_for_a_matrix(checkout):
     assert json.loads(shards(checkout, "list")[1]) == ["bad", "good", "editing", "stuck"]
+
+
+def test_only_a_covered_file_affects_a_shard_and_voids_its_pass(checkout):
+    (checkout / "tests/shards.toml").write_text('good = {make = ["good"], covers = ["code"]}\n')
+    (checkout / "code").mkdir()
+    assert shards(checkout, "run")[0] == 0
+    for name, affected in (("page.md", []), ("code/README.md", []), ("code/prüfung.py", ["good"])):
+        (checkout / name).touch()
+        assert json.loads(shards(checkout, "list", "--since", "HEAD")[1]) == affected
+        assert shards(checkout, "status")[0] == len(affected)
+    code, output = shards(checkout, "run", "--since", "mian")
+    assert (code, "mian" in output, runs(checkout)) == (1, True, 1)

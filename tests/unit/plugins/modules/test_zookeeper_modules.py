@@ -70,6 +70,7 @@ def test_server_info_of_an_empty_machine(
     assert not result["running"]
 
 
+@pytest.mark.system
 @pytest.mark.skipif(not Path("/etc/shadow").exists() or Path.home() != Path("/root"), reason="files belong to root")
 def test_config_is_written_once(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     planned = run(zookeeper_config, capsys, **config(tmp_path, members=[LINE]), _ansible_check_mode=True)
@@ -82,6 +83,7 @@ def test_config_is_written_once(tmp_path: Path, capsys: pytest.CaptureFixture[st
     assert not run(zookeeper_config, capsys, **config(tmp_path))["changed"]
 
 
+@pytest.mark.system
 @pytest.mark.skipif(Path.home() != Path("/root"), reason="files belong to root")
 def test_server_info_reports_whether_config_would_change_anything(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
@@ -114,6 +116,7 @@ def test_server_info_reports_whether_config_would_change_anything(
     assert not run(zookeeper_config, capsys, **wanted)["changed"]
 
 
+@pytest.mark.system
 @pytest.mark.skipif(Path.home() != Path("/root"), reason="files belong to root")
 def test_a_password_among_the_settings_is_written_and_shown_nowhere(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch

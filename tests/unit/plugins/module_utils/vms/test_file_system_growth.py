@@ -35,6 +35,7 @@ def run(command):
     return done.returncode, done.stdout, done.stderr
 
 
+@pytest.mark.system
 @pytest.mark.skipif(not shutil.which("mkfs.xfs"), reason="needs xfsprogs")
 def test_a_mounted_file_system_grows_once_its_disk_has(tmp_path):
     image, mount = tmp_path / "disk", tmp_path / "mount"

@@ -13,7 +13,7 @@ from ansible_collections.lambdafs.cluster.plugins.modules import vm_files
 
 from tests.unit.plugins.modules.running import run
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="files belong to root")
+pytestmark = [pytest.mark.system, pytest.mark.skipif(os.geteuid() != 0, reason="files belong to root")]
 
 
 def as_link(path: Path) -> None:
