@@ -28,6 +28,7 @@
     strategy: ansible.builtin.linear
     gather_facts: false
     any_errors_fatal: true
+    max_fail_percentage: 0
     roles:
       - role: lambdafs.cluster.members
     tasks:

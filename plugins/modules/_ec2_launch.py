@@ -50,7 +50,7 @@ EXAMPLES = r"""
 RETURN = r""" # """
 
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._launch import launch_instances
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._launch import launch_missing
 
 ARGUMENT_SPEC = {
     "instances": {"type": "list", "elements": "dict", "required": True},
@@ -63,7 +63,7 @@ ARGUMENT_SPEC = {
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    result = launch_instances(module)
+    result = launch_missing(module)
     (module.fail_json if result.get("failed") else module.exit_json)(**result)
 
 

@@ -36,15 +36,27 @@ def unreachable(site: Site, vm: str) -> Iterator[None]:
 
 
 @contextmanager
-def small_disk(site: Site, vm: str, directory: str, size: str) -> Iterator[None]:
-    """The directory of the VM is an empty file system of this size."""
+def _mounted(site: Site, vm: str, script: str, *directories: str) -> Iterator[None]:
     pid = podman.podman("inspect", "--format", "{{.State.Pid}}", container(site, vm)).strip()
     inside = ["nsenter", "--target", pid, "--mount", "--pid"]
-    subprocess.run([*inside, "mount", "-t", "tmpfs", "-o", f"size={size}", "tmpfs", directory], check=True)
+    subprocess.run([*inside, "sh", "-ec", script], check=True)
     try:
         yield
     finally:
-        subprocess.run([*inside, "umount", "--lazy", directory], check=True)
+        subprocess.run([*inside, "umount", "--lazy", *directories], check=True)
+
+
+def small_disk(site: Site, vm: str, directory: str, size: str) -> AbstractContextManager[None]:
+    """The directory of the VM is an empty file system of this size."""
+    return _mounted(site, vm, f"mount -t tmpfs -o size={size} tmpfs {directory}", directory)
+
+
+def full_root_volume(site: Site, vm: str) -> AbstractContextManager[None]:
+    """No directory in which Ansible or Python keep temporary files has room. The VM reports /tmp as full."""
+    full, *others = "/tmp", "/var/tmp", "/root", "/home/ubuntu"
+    moves = "".join(f"cp -a --parents {one} {full}; mount --bind {full}{one} {one};" for one in others)
+    script = f"mount -t tmpfs -o size=8m tmpfs {full}; {moves} ! cat /dev/zero > {full}/filler"
+    return _mounted(site, vm, script, *others, full)
 
 
 @contextmanager

@@ -96,6 +96,15 @@ def test_no_backup_is_kept_without_the_part_of_a_started_data_node(site: Site) -
     assert stored(site, "*") == before
 
 
+def test_a_shell_that_corrupts_the_transfer_is_quoted(site: Site) -> None:
+    before, vm = stored(site, "*"), site.instance(DATA_NODES[0])
+    site.ssh(vm, "sed -i '1i echo Welcome aboard' .bashrc")
+    result = site.play(BACKUP)
+    site.ssh(vm, "sed -i 1d .bashrc")
+    result.failed(DATA_NODES[0], "Welcome aboard")
+    assert stored(site, "*") == before
+
+
 def test_without_the_secrets_no_backup_is_written_or_removed(site: Site) -> None:
     before, password = stored(site, "*"), password_file(site)
     hidden = password.rename(site.state_root / "password")

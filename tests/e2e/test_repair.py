@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import re
+from contextlib import ExitStack, nullcontext
 
 import pytest
 
 from tests.e2e.backups import DATA_NODES, SMALL, advised_command
 from tests.e2e.database import MANAGER, sql
+from tests.e2e.faults import full_root_volume, play_with_fault
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.result import Result, Task
 from tests.e2e.scaling import identities, running
@@ -71,6 +73,22 @@ def data_volume(site, vm):
     ]
     (volume,) = site.client("ec2").describe_volumes(Filters=filters)["Volumes"]
     return volume
+
+
+def test_a_full_volume_is_named_and_can_grow(site):
+    names = (MANAGER, "/tmp", "100%")
+    with ExitStack() as stack:
+
+        def has_grown(_pid):
+            stack.close()
+            return nullcontext()
+
+        stack.enter_context(full_root_volume(site, MANAGER))
+        site.play("playbooks/verify.yml").rejected(*names)
+        warnings = site.play("playbooks/status.yml").warnings
+        assert [name for name in names if name not in warnings] == []
+        grown = Task("Tag the volumes whose file systems were grown")
+        play_with_fault(site, grown, has_grown, "site.yml", "-e", "lambdafs_ndb_mgmd_root_volume_gib=200").succeeded()
 
 
 def test_the_data_volumes_grow(site):

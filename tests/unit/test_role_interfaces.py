@@ -18,7 +18,7 @@ import yaml
 from tests.repository import ROOT
 
 # The lookbehind skips private plugins, such as lambdafs.cluster._ndb_sql_plan
-VARIABLE = re.compile(r"(?<!\w)(?<!lambdafs\.cluster\.)_\w+")
+VARIABLE = re.compile(r"(?<!\w)(?<!lambdafs\.cluster\.)_\w+\b(?!\.yml)")
 SETTERS = ("vars", "ansible.builtin.set_fact")
 PLAYBOOKS = "a playbook"
 

@@ -22,7 +22,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsf
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login, SqlServer, quoted, retry
 
 T = TypeVar("T")
-Kept = Mapping[str, Collection[str]]
 
 _CONNECTIONS = 8
 _TRANSACTION_ROWS = 500
@@ -79,7 +78,7 @@ class Inodes:
         parent = self.find(path)
         return self._select(self.server, parent, "parent_id = %s LIMIT %s", parent.id, limit) if parent else []
 
-    def scan(self, path: str, kept: Kept) -> list[list[Inode]]:
+    def scan(self, path: str, kept: Mapping[str, Collection[str]]) -> list[list[Inode]]:
         """Level by level: a directory, and what below it has entries, has data, or is `kept` (names by parent).
 
         Plain files and empty directories, of which there can be millions, stay in NDB.
@@ -95,7 +94,7 @@ class Inodes:
             level = [inode for found in self._in_parallel(below, level) for inode in found]
         return levels
 
-    def empty(self, levels: Sequence[Sequence[Inode]], kept: Kept) -> None:
+    def empty(self, levels: Sequence[Sequence[Inode]], kept: Mapping[str, Collection[str]]) -> None:
         """Delete all that is not `kept` from a scanned tree. Parents go last, so an interruption leaves no orphans."""
 
         def delete_entries(server: SqlServer, parent: Inode) -> None:

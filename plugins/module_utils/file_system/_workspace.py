@@ -10,10 +10,10 @@ from __future__ import annotations
 
 import posixpath
 import uuid
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from itertools import product
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._inodes import Inode, Inodes, Kept
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._inodes import Inode, Inodes
 
 MARKER, PREPARED, SCRATCH = "created-by-lambdafs.cluster", "prepared", "scratch"
 # An entry of the marker, followed by the number of parent directories that the experiment created
@@ -113,7 +113,7 @@ class Workspace:
         if left := self._inodes.entries(self._path, 1):
             raise WorkspaceError(f"{left[0].path} is not empty, expected only the experiment's files: move its entries")
 
-    def _scan(self, path: str, kept: Kept) -> list[list[Inode]]:
+    def _scan(self, path: str, kept: Mapping[str, Collection[str]]) -> list[list[Inode]]:
         levels = self._inodes.scan(path, kept)
         if foreign := [inode.path for level in levels for inode in level if inode.has_data]:
             raise self._foreign(f"{foreign[0]} has content, a quota, an ACL or extended attributes, so it")

@@ -174,9 +174,7 @@ def test_a_leader_that_waits_for_lost_followers_is_terminated(tmp_path: Path, po
     finally:
         process.kill()
         process.wait()
-    assert outcome(tmp_path)["problems"] == [
-        "1 of 2 followers ended during the benchmark, expected all to stay: see their logs"
-    ]
+    assert outcome(tmp_path)["problems"] == ["1 of 2 followers ended during the benchmark, expected all to stay"]
 
 
 def test_followers_that_the_leader_reports_are_counted() -> None:

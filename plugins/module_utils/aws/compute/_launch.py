@@ -15,7 +15,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._shortage imp
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call, code_of, without_empty
 
 
-def launch_instances(module: Any) -> dict[str, Any]:
+def launch_missing(module: Any) -> dict[str, Any]:
     """Launch the instances up to the first that fails, and return the module's result."""
     ec2 = module.client("ec2")
     lines, failure = [], {}

@@ -18,6 +18,8 @@ def config(root: Path, **more: Any) -> dict[str, Any]:
     """Arguments of ndb_config for a first run."""
     nodes = [("m", 1, "mgmd"), ("d", 3, "datanode"), ("e", 4, "datanode"), ("m", 145, "sql")]
     return {
+        "owner": root.owner(),
+        "group": root.group(),
         "path": str(root / "config.ini"),
         "nodes": [{"name": n, "id": i, "kind": kind, "host": f"10.0.0.{ord(n)}"} for n, i, kind in nodes],
         "data_dir": "/m",
