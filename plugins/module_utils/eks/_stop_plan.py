@@ -4,23 +4,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import Resource, has_tags
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import Resource
 
 UNRECOVERABLE = ("CREATE_FAILED", "DELETE_FAILED", "FAILED")
 """States of a cluster, node group or add-on in which EKS accepts only its deletion."""
 
 
-def node_stop_plan(groups: Sequence[Resource], owner: Mapping[str, str]) -> dict[str, list[Resource]]:
+def node_stop_plan(groups: Sequence[Resource]) -> dict[str, list[Resource]]:
     """Sort the groups into those to `delete`, to `scale`, that are `busy` for now, and that are `stuck`.
 
-    A stuck group has failed, and lacks the tags of the `owner`. The instances of `released` groups are not replaced.
+    A stuck group has failed, and lacks the deployment's tags. The instances of `released` groups are not replaced.
     """
     plan: dict[str, list[Resource]] = {key: [] for key in ("delete", "scale", "busy", "stuck", "released")}
     for group in groups:
         if group["status"] in UNRECOVERABLE:
-            keys = ["delete", "released"] if has_tags(group, owner) else ["stuck"]
+            keys = ["delete", "released"] if group["is_tagged"] else ["stuck"]
         elif group["status"] in ("CREATING", "UPDATING") and group["scaling_config"]["desired_size"]:
             keys = ["busy"]
         else:

@@ -24,8 +24,8 @@
     - name: List the VMs that EC2 could not start
       amazon.aws.ec2_instance_info:
         region: "{{ lambdafs_region }}"
-        instance_ids: "{{ __aws_compute_request.ids }}"
         filters:
+          instance-id: "{{ __aws_compute_request.ids }}"
           instance-state-name: stopped
       register: __aws_compute_unstarted
 

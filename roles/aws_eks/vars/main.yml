@@ -163,7 +163,7 @@ __aws_eks_class:
   allowVolumeExpansion: true
 __aws_eks_class_plan: "{{ __aws_eks_classes.resources | lambdafs.cluster._storage_class_plan(__aws_eks_class) }}"
 __aws_eks_owner: {Cluster: "{{ lambdafs_cluster_name }}", Project: "{{ lambdafs_project }}"}
-__aws_eks_stop_plan: "{{ __aws_eks_running.resources.eks_nodegroups | lambdafs.cluster._node_stop_plan(__aws_eks_owner) }}"
+__aws_eks_stop_plan: "{{ __aws_eks_running.resources.eks_nodegroups | lambdafs.cluster._node_stop_plan }}"
 __aws_eks_in_progress: [CREATING, UPDATING]
 __aws_eks_retries: "{{ (lambdafs_eks_timeout | int) // 5 }}"
 __aws_eks_check_name: lambdafs-volume-check

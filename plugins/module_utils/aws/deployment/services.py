@@ -59,9 +59,12 @@ def with_support(client: Any, found: Iterable[Item]) -> list[Item]:
 
 
 def inside(client: Any, owner: Owner, operation: str, key: str, describe: Describe) -> list[Item]:
-    """Return the resources of one kind in the owner's EKS clusters, regardless of who created them."""
+    """Return the resources of one kind in the owner's EKS clusters, regardless of who created them.
+
+    Each gets the owner's tags, and `isTagged` says whether it has them in AWS.
+    """
     return [
-        with_tags(item, owner)
+        with_tags({**item, "isTagged": owner.items() <= (item.get("tags") or {}).items()}, owner)
         for cluster in clusters(client, owner)
         for item in describe_all(
             lambda name, cluster=cluster["name"]: describe(client, cluster, name),  # type: ignore[misc]

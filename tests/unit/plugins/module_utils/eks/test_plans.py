@@ -113,5 +113,5 @@ def test_a_single_zone_applies_only_to_a_new_node_group(single_zone, status, fou
     ],
 )
 def test_a_stop_handles_each_state_of_a_node_group(status, size, cluster, expected):
-    group = {"status": status, "scaling_config": {"desired_size": size}, "tags": {"Cluster": cluster}}
-    assert [step for step, groups in node_stop_plan([group], {"Cluster": "ours"}).items() if groups] == expected.split()
+    group = {"status": status, "scaling_config": {"desired_size": size}, "is_tagged": cluster == "ours"}
+    assert [step for step, groups in node_stop_plan([group]).items() if groups] == expected.split()
