@@ -171,10 +171,6 @@
         - name: Scale the remaining node groups to zero
           ansible.builtin.import_role: *stop_nodes
       rescue: *record
-      always:
-        - name: Record that no EKS node should run
-          ansible.builtin.set_fact:
-            __stop_node_tags: [eks]
 
     - name: List the resources that are still billed
       lambdafs.cluster.aws_deployment_info:
@@ -198,6 +194,15 @@
       register: __stop_members
       when: __stop_found.resources.security_groups | length > 0
       tags: [always]
+    - name: List the EKS nodes that still run
+      amazon.aws.ec2_instance_info:
+        region: "{{ lambdafs_region }}"
+        filters:
+          tag:eks:cluster-name: "{{ __stop_found.resources.eks_clusters | map(attribute='name') }}"
+          instance-state-name: [pending, running]
+      register: __stop_nodes
+      when: __stop_found.resources.eks_clusters | length > 0 and not ansible_check_mode
+      tags: [eks, openwhisk]
     - name: Check that everything was stopped
       ansible.builtin.assert:
         that: __stop_failures is not defined and __stop_running | length == 0
@@ -214,6 +219,7 @@
         __stop_running: >-
           {{ __stop_found.resources.instances
              | lambdafs.cluster._still_running(__stop_members.instances | default([]),
-                                               [] if ansible_check_mode else __stop_tags + __stop_node_tags | default([]),
-                                               {'Cluster': lambdafs_cluster_name, 'Project': lambdafs_project}) }}
+                                               [] if ansible_check_mode else __stop_tags,
+                                               {'Cluster': lambdafs_cluster_name, 'Project': lambdafs_project},
+                                               __stop_nodes.instances | default([])) }}
       tags: [always]

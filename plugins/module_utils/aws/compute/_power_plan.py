@@ -48,22 +48,26 @@ def instances_of(instances: Sequence[Instance], components: Collection[str]) -> 
 
 
 def still_running(
-    instances: Sequence[Instance], members: Sequence[Instance], tags: Collection[str], owner: Mapping[str, str]
+    instances: Sequence[Instance],
+    members: Sequence[Instance],
+    tags: Collection[str],
+    owner: Mapping[str, str],
+    nodes: Sequence[Instance] = (),
 ) -> list[str]:
     """A phrase for each instance that should have been stopped.
 
     Args:
         instances: the deployment's instances, as aws_deployment_info returns them.
         members: the instances in its security groups, as amazon.aws.ec2_instance_info returns them.
-        tags: those of the playbook's tags `zookeeper`, `ndb`, `driver` and `eks` that were selected.
+        tags: those of the playbook's tags `zookeeper`, `ndb` and `driver` that were selected.
         owner: the tags Cluster and Project.
+        nodes: the running nodes of its EKS cluster, in the form of `members`.
     """
-    found = []
+    found = [_named(one["instance_id"], one) for one in nodes]
     for one in instances:
-        is_node = "eks:nodegroup-name" in one["tags"]
-        if one["state"] not in _RUNNING or not ("eks" in tags if is_node else set(tags) - {"eks"}):
+        if one["state"] not in _RUNNING or not tags or "eks:nodegroup-name" in one["tags"]:
             continue
-        if is_node or _PLAYBOOK_TAGS.get(_component(one)) in tags or (_component(one) == UNKNOWN and _is_in_group(one)):
+        if _PLAYBOOK_TAGS.get(_component(one)) in tags or (_component(one) == UNKNOWN and _is_in_group(one)):
             found.append(_named(one["id"], one))
         elif _component(one) == UNKNOWN:
             component = one["tags"].get("Component", "")
