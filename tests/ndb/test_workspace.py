@@ -139,6 +139,29 @@ def test_a_command_that_creates_nothing_is_an_error(workspace, error, named):
         workspace.create(lambda _words: error)
 
 
+def test_it_waits_for_a_starting_namenode_and_creates_nothing_without_the_marker(workspace, namenodes, inodes):
+    errors = ["Leader Node still not started", "Connection refused"]
+
+    def dfs(words):
+        if errors and words[3:]:
+            namenodes.dfs(words[:2] + words[3:])
+        return errors.pop() if errors else namenodes.dfs(words)
+
+    with pytest.raises(WorkspaceError, match="refused"):
+        workspace.create(dfs)
+    workspace.create(dfs)
+    assert all(map(inodes.find, workspace.tree))
+
+
+def test_a_directory_whose_entries_a_workload_has_miscounted_leaves_no_orphans(workspace, namenodes, sql):
+    workspace.create(namenodes.dfs)
+    before = stored(sql)
+    namenodes.client.create(f"{workspace.unused_path()}/miscounted/file")
+    query(sql, "UPDATE hdfs_inodes SET children_num = 0 WHERE name = 'miscounted'")
+    workspace.reset()
+    assert stored(sql) == before
+
+
 def test_a_missing_scratch_directory_is_an_error_without_a_tree_too(inodes, namespace):
     namespace.mkdirs(f"{PATH}/{MARKER}")
     with pytest.raises(WorkspaceError, match="scratch is missing"):

@@ -78,14 +78,16 @@ class Inodes:
         parent = self.find(path)
         return self._select(self.server, parent, "parent_id = %s LIMIT %s", parent.id, limit) if parent else []
 
-    def scan(self, path: str, kept: Mapping[str, Collection[str]]) -> list[list[Inode]]:
-        """Level by level: a directory, and what below it has entries, has data, or is `kept` (names by parent).
+    def scan(self, path: str, kept: Mapping[str, Collection[str]], counted: tuple[str, ...]) -> list[list[Inode]]:
+        """Level by level: a directory, and what below it may have entries, has data, or is `kept` (names by parent).
 
-        Plain files and empty directories, of which there can be millions, stay in NDB.
+        Plain files, of which there can be millions, stay in NDB. So do empty directories under the `counted` path
+        prefixes, where nothing is renamed or deleted. Elsewhere, the NameNodes can miscount a directory's entries.
         """
 
         def below(server: SqlServer, parent: Inode) -> list[Inode]:
-            clause = f"{_ENTRIES} AND (children_num > 0 OR {_HAS_DATA} OR name IN %s)"
+            column = "children_num" if parent.path.startswith(counted) else "is_dir"
+            clause = f"{_ENTRIES} AND ({column} <> 0 OR {_HAS_DATA} OR name IN %s)"
             return self._select(server, parent, clause, parent.id, parent.id, ["", *kept.get(parent.path, ())])
 
         levels, level = [], [top] if (top := self.find(path)) else []
@@ -133,7 +135,7 @@ class Inodes:
                     self._select(server, parent, "id = %s FOR UPDATE", directory.id)
                     if not self._select(server, directory, "parent_id = %s LIMIT 1", directory.id):
                         deleted = server.execute(f"DELETE FROM {self._table} WHERE id = %s", [directory.id])
-                        count = f"UPDATE {self._table} SET children_num = children_num - %s WHERE id = %s"
+                        count = f"UPDATE {self._table} SET children_num = GREATEST(children_num - %s, 0) WHERE id = %s"
                         server.execute(count, [deleted, parent.id])
                 server.execute("COMMIT")
 

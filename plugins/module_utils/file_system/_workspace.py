@@ -14,11 +14,14 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from itertools import product
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._inodes import Inode, Inodes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 MARKER, PREPARED, SCRATCH = "created-by-lambdafs.cluster", "prepared", "scratch"
 # An entry of the marker, followed by the number of parent directories that the experiment created
 _PARENTS = "parents-"
 _PATHS_PER_COMMAND = 1000
+# A HopsFS NameNode listens before it accepts requests
+_STARTING, _START_SECONDS = "still not started", 180
 
 
 class WorkspaceError(Exception):
@@ -74,10 +77,15 @@ class Workspace:
         self.remove()
         parents = max(self._path.count("/") - len(self._inodes.resolve(self._path)), 0)
         marker = f"{self._marker}/{_PARENTS}{parents}"
-        paths = [marker, *(path for path in (self._scratch, *self.tree) if path not in self._kept)]
-        starts = range(0, len(paths), _PATHS_PER_COMMAND)
-        errors = [shell(["-mkdir", "-p", *paths[start : start + _PATHS_PER_COMMAND]]) for start in starts]
-        if missing := self._missing(self._scan(self._scratch, self._kept)) if self._inodes.find(marker) else marker:
+        # Alone, because -mkdir continues after an error, and a directory without the marker is never deleted
+        errors = [poll(lambda: shell(["-mkdir", "-p", marker]), lambda error: _STARTING not in error, _START_SECONDS)]
+        missing = marker
+        if self._inodes.find(marker):
+            paths = [path for path in (self._scratch, *self.tree) if path not in self._kept]
+            starts = range(0, len(paths), _PATHS_PER_COMMAND)
+            errors = [shell(["-mkdir", "-p", *paths[start : start + _PATHS_PER_COMMAND]]) for start in starts]
+            missing = self._missing(self._scan(self._scratch, self._kept))
+        if missing:
             cause = next(filter(None, errors), "")
             raise WorkspaceError(
                 f"hdfs dfs did not create {missing} ({cause}), expected a working file system: run playbooks/verify.yml"
@@ -114,7 +122,7 @@ class Workspace:
             raise WorkspaceError(f"{left[0].path} is not empty, expected only the experiment's files: move its entries")
 
     def _scan(self, path: str, kept: Mapping[str, Collection[str]]) -> list[list[Inode]]:
-        levels = self._inodes.scan(path, kept)
+        levels = self._inodes.scan(path, kept, counted=(f"{self._scratch}/dir", self._prepared))
         if foreign := [inode.path for level in levels for inode in level if inode.has_data]:
             raise self._foreign(f"{foreign[0]} has content, a quota, an ACL or extended attributes, so it")
         return levels
