@@ -154,8 +154,9 @@ def describe(
     installation = find_installation(layout, programs)
     paths = {program: installation.path_of(program) for program in programs}
     missing = [program for program, path in paths.items() if not path.exists()]
+    # For a symlink, ldd would look for the bundled libraries beside the link
     needs = {
-        program: vm_libraries.read_ldd(run(["ldd", str(path)]))
+        program: vm_libraries.read_ldd(run(["ldd", str(path.resolve())]))
         for program, path in paths.items()
         if path.exists() and is_binary(path)
     }

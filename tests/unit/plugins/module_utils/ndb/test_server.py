@@ -87,3 +87,12 @@ def test_scripts_are_not_binaries(tmp_path: Path) -> None:
     (tmp_path / "elf").write_bytes(b"\x7fELF\x02")
     assert not server.is_binary(tmp_path / "script")
     assert server.is_binary(tmp_path / "elf")
+
+
+def test_the_libraries_of_a_symlinked_binary_are_looked_up_from_its_target(tmp_path):
+    target, commands = program(tmp_path / "mysql/bin/ndb_mgmd"), []
+    target.write_bytes(b"\x7fELF")
+    (tmp_path / "bin").mkdir()
+    (tmp_path / "bin/ndb_mgmd").symlink_to(target)
+    server.describe(layout(tmp_path, archive=False), ["ndb_mgmd"], "ndb", {}, lambda argv: commands.append(argv) or "")
+    assert ["ldd", str(target)] in commands
