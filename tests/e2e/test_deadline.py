@@ -71,7 +71,7 @@ def test_a_first_run_whose_node_group_fails_is_stopped_and_then_started(site, de
     site.shell("ansible-playbook site.yml -e lambdafs_stop_after=8h", *settings).failed(
         "CREATE_FAILED", "us-east-1c", "lambdafs_eks_invoker_instance_type"
     )
-    assert running(site, Component="OpenWhiskInvokerNode")
+    assert len(all_running(site)) - len(running(site)) == 2, "the core node, and one node of the failed group"
     ended = deadline.outcome(deadline.timer().arn, 900)
     assert (ended.status, all_running(site)) == ("SUCCEEDED", []), ended.cause
     assert eks.list_nodegroups(clusterName="lambda-fs-eks-cluster")["nodegroups"] == ["core-nodes"]
