@@ -61,7 +61,8 @@ def mfa_problem(environment: Mapping[str, str]) -> str:
     if _set(environment, _KEYS):
         return ""
     chain = [_profile_name(environment)]
-    for name in chain:
+    while len(set(chain)) == len(chain):
+        name = chain[-1]
         try:
             profile = _profile(environment, name)
         except ValueError as error:
@@ -73,8 +74,8 @@ def mfa_problem(environment: Mapping[str, str]) -> str:
                 f'--format env)" && export AWS_REGION={quote(default_region(environment))} && '
                 f"unset {' '.join(_PROFILES)}"
             )
-        if profile.get("role_arn") and profile.get("source_profile", name) not in chain:
-            chain.append(profile["source_profile"])
+        # A profile without a source repeats itself, which ends the chain
+        chain.append(profile.get("source_profile", name) if profile.get("role_arn") else name)
     return ""
 
 
