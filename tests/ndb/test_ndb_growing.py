@@ -150,7 +150,8 @@ def test_two_data_nodes_become_four_without_losing_a_row(ndb: NdbCluster) -> Non
 
     growing = start_growing(ndb)
     ndb_moved = threading.Event()
-    while growing.poll() is None and 4 not in fragments(ndb).values():
+    # A table has its new fragments as soon as its move begins
+    while growing.poll() is None and list(fragments(ndb).values()).count(4) < 2:
         ndb_moved.wait(0.2)
     growing.send_signal(signal.SIGKILL)
     growing.wait()
