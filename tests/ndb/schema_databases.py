@@ -115,7 +115,7 @@ def structure(connection: Connection, database: str) -> dict[str, set[tuple[Any,
         row
         for row in query(
             connection,
-            "SELECT SUBSTRING_INDEX(fq_name, '/', -1), table_storage, read_backup, fully_replicated,"  # noqa: S608
+            "SELECT SUBSTRING_INDEX(fq_name, '/', -1), storage_type, read_backup, fully_replicated,"  # noqa: S608
             " partition_balance, logged_table FROM ndbinfo.table_info JOIN ndbinfo.dict_obj_info ON id = table_id"
             f" WHERE type = 2 AND fq_name LIKE '{database}/%'",
         )

@@ -96,7 +96,7 @@ def test_a_changed_parameter_is_applied_and_the_nodes_to_restart_are_reported(
         ({"parameters": {"NoOfFragmentLogParts": 8}}, "ndb_mgmd_confirm_restart=initial"),
         ({"datanode_port": 2202}, "ndb_mgmd_confirm_restart=system"),
         (
-            {"parameters": {"MaxNoOfConcurrentOperations": 100, "TransactionMemory": 0}},
+            {"parameters": {"MaxNoOfConcurrentOperations": 100, "TransactionMemory": None}},
             "rejected the configuration .*: at line .* must be greater than",
         ),
         ({"parameters": {"NoSuchParameter": 1}}, "rejected the configuration .*NoSuchParameter"),
