@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import fcntl
+import hashlib
 import os
 import tempfile
 from collections.abc import Iterator
@@ -52,3 +53,9 @@ def _is_still(descriptor: int, directory: Path) -> bool:
         return os.path.samestat(os.fstat(descriptor), directory.stat())
     except FileNotFoundError:
         return False
+
+
+def sha256_of(path: Path) -> str:
+    """Return the SHA-256 of a file, in hexadecimal."""
+    with path.open("rb") as stream:
+        return hashlib.file_digest(stream, "sha256").hexdigest()

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from lab import mmdebstrap, ndb_bundle, ndb_debian, ndb_programs, own_ndb
 from lab.errors import LabError
-from lab.files import exclusive, write_atomically
+from lab.files import exclusive, sha256_of, write_atomically
 from lab.report import Report
 from lab.settings import cache_root
 
@@ -106,8 +106,7 @@ def _build(work: Path, report: Report) -> Path:
     report(f"packing {name}")
     partial = ndb_bundle.pack(root, programs, work / "bundle" / name.removesuffix(".tar.gz"))
     target = cache_root() / name
-    with partial.open("rb") as stream:
-        digest = hashlib.file_digest(stream, "sha256").hexdigest()
+    digest = sha256_of(partial)
     write_atomically(checksum_file(target), digest, mode=0o644)
     partial.replace(target)
     return target

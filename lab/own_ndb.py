@@ -14,7 +14,7 @@ from pathlib import Path
 
 from lab import containers_conf, image
 from lab.errors import LabError
-from lab.files import exclusive, write_atomically
+from lab.files import exclusive, sha256_of, write_atomically
 from lab.report import Report
 from lab.settings import cache_root
 
@@ -90,15 +90,10 @@ def ensure(source: Source, vm: str, report: Report) -> Path:
             subprocess.run(
                 ["tar", "-I", "gzip -1n", "-cf", packed, "-C", home.parent, f"--add-file={home.name}"], check=True
             )
-            write_atomically(Path(f"{target}.sha256"), _sha256(packed), mode=0o644)
+            write_atomically(Path(f"{target}.sha256"), sha256_of(packed), mode=0o644)
             packed.replace(target)
         (directory / vm).touch()
         return target
-
-
-def _sha256(path: Path) -> str:
-    with path.open("rb") as stream:
-        return hashlib.file_digest(stream, "sha256").hexdigest()
 
 
 def _fetch(source: Source, scratch: Path) -> Path:
@@ -109,7 +104,7 @@ def _fetch(source: Source, scratch: Path) -> Path:
                 shutil.copyfileobj(response, file)
         except OSError as error:
             raise LabError(f"the download failed ({error}), expected an NDB archive: correct its URL") from error
-    if source.digest and (found := _sha256(path)) != source.digest:
+    if source.digest and (found := sha256_of(path)) != source.digest:
         raise LabError(f"the NDB archive has the SHA-256 {found}, expected {source.digest}: check its source")
     return path
 

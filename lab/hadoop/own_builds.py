@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from lab.errors import LabError
-from lab.files import write_atomically
+from lab.files import sha256_of, write_atomically
 from lab.hadoop import packing
 from lab.ndb_programs import MOST_GLIBC, needed_glibc
 from lab.settings import cache_root
@@ -106,8 +106,7 @@ class Build:
             subprocess.run(command, check=True)
         else:
             shutil.copyfile(self.path, partial)
-        with partial.open("rb") as stream:
-            digest = hashlib.file_digest(stream, "sha256").hexdigest()
+        digest = sha256_of(partial)
         partial.replace(target)
         write_atomically(packing.checksum_file(target), digest, mode=0o644)
         write_atomically(note, self.signature, mode=0o644)

@@ -48,7 +48,7 @@
     label: "{{ item.nodegroup_name }}"
 
 # NameNodes that are still running would lose their database
-- name: End the nodes
+- name: Drain and terminate the nodes
   when: __aws_eks_stop_plan.released | length > 0 and not ansible_check_mode
   block:
     - name: Give EKS time to drain the nodes

@@ -24,7 +24,7 @@
   when: not ansible_check_mode
 
 # tar applies the umask to directories that the archive does not list
-- name: Let all users enter the unpacked directories
+- name: Set the permissions of the unpacked directories
   ansible.builtin.command:
     argv: [find, "{{ __software_archive_staging }}", -type, d, -exec, chmod, go+rx, "{}", +]
   changed_when: true

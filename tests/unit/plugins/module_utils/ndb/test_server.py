@@ -89,7 +89,7 @@ def test_scripts_are_not_binaries(tmp_path: Path) -> None:
     assert server.is_binary(tmp_path / "elf")
 
 
-def test_the_libraries_of_a_symlinked_binary_are_looked_up_from_its_target(tmp_path):
+def test_ldd_runs_on_the_target_of_a_symlink(tmp_path):
     target, commands = program(tmp_path / "mysql/bin/ndb_mgmd"), []
     target.write_bytes(b"\x7fELF")
     (tmp_path / "bin").mkdir()
