@@ -23,8 +23,5 @@
 - name: A data node and the management server may die during the restart
   ansible.builtin.import_playbook: verify/restart_killed.yml
 
-- name: Runs may be killed
-  ansible.builtin.import_playbook: verify/killed_runs.yml
-
 - name: Lost data is not replaced
   ansible.builtin.import_playbook: verify/data_lost.yml

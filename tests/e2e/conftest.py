@@ -7,26 +7,54 @@ from contextlib import ExitStack
 import pytest
 
 from tests.e2e.api_only import account, endpoint, environment
+from tests.e2e.backups import SMALL
 from tests.e2e.packaging import checkout, git_url, tarball
-from tests.e2e.site import running_site
+from tests.e2e.site import COMPLETE, running_site
 
 __all__ = ["account", "checkout", "endpoint", "environment", "git_url", "tarball"]
 
 
 @pytest.fixture(scope="session")
 def deployed(tmp_path_factory):
-    """Returns a deployment with the given settings. Consecutive modules with the same settings share one."""
+    """Returns a deployment with the given settings. Consecutive modules with the same settings share one.
+
+    A setting can name addresses of the lab as `NET.4.10`. Keyword arguments are the lab's variables.
+    """
     current = {}
     with ExitStack() as stack:
 
-        def deploy(*settings):
+        def deploy(*settings, **lab_variables):
             if settings not in current:
                 current.clear()
                 stack.close()
                 root = tmp_path_factory.mktemp("shared")
-                site = stack.enter_context(running_site("shared", root, *settings, f"backup_location={root}/backups"))
+                site = stack.enter_context(
+                    running_site("shared", root, f"backup_location={root}/backups", **lab_variables)
+                )
+                site.settings = (*(one.replace("NET.", site.address("")) for one in settings), *site.settings)
                 site.play("site.yml").succeeded()
                 current[settings] = site
             return current[settings]
 
         yield deploy
+
+
+@pytest.fixture(scope="module")
+def databases(deployed):
+    """ZooKeeper and NDB alone, on stock images."""
+    return deployed(*SMALL, "lambdafs_ndb_datanode_private_ips=NET.4.10,NET.4.11", PUBLISHED_AMIS="no")
+
+
+@pytest.fixture(scope="module")
+def without_hopsfs(deployed):
+    """λFS alone with one client, on a version of Kubernetes that can be upgraded."""
+    tiers = ("lambdafs_zookeeper_count=1", "lambdafs_driver_hopsfs_count=0", "lambdafs_client_count=1")
+    return deployed(*COMPLETE, *tiers, "lambdafs_eks_version=1.34")
+
+
+@pytest.fixture(scope="session")
+def measured(tmp_path_factory):
+    """Both systems in one zone. They have 26 vCPUs, so the quota leaves room for four clients or NameNodes."""
+    with running_site("measured", tmp_path_factory.mktemp("measured"), *COMPLETE, VCPU_QUOTA="34") as site:
+        site.shell("ansible-playbook site.yml -e lambdafs_single_zone=true").succeeded()
+        yield site

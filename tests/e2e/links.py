@@ -6,10 +6,8 @@ import subprocess
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 
-from kazoo.client import KazooClient
-
 from lab import podman
-from tests.e2e.database import DATABASE, MANAGER, sql
+from tests.e2e.database import sql
 from tests.e2e.drivers import DRIVER, HADOOP_CONF
 from tests.e2e.openwhisk import Platform
 from tests.e2e.site import Site
@@ -24,17 +22,6 @@ Break = Callable[[Site], AbstractContextManager[object]]
 
 
 @contextmanager
-def stopped_mysqld(site: Site) -> Iterator[None]:
-    """No SQL node is running."""
-    manager = site.instance(MANAGER)
-    site.ssh(manager, "sudo systemctl stop ndb-sql")
-    try:
-        yield
-    finally:
-        site.ssh(manager, "sudo systemctl start ndb-sql")
-
-
-@contextmanager
 def hidden_ndbinfo(site: Site) -> Iterator[None]:
     """The file systems' account cannot query NDB's memory usage."""
     sql(site, "REVOKE SELECT ON ndbinfo.* FROM hops")
@@ -42,32 +29,6 @@ def hidden_ndbinfo(site: Site) -> Iterator[None]:
         yield
     finally:
         sql(site, "GRANT SELECT ON ndbinfo.* TO hops")
-
-
-@contextmanager
-def missing_znode(site: Site) -> Iterator[None]:
-    """One deployment has no znode for acknowledgements."""
-    client = KazooClient(f"{site.instance(ZOOKEEPER)[1]}:2181")
-    client.start()
-    try:
-        client.delete("/namenode3/ACK")
-        yield
-    finally:
-        client.ensure_path("/namenode3/ACK")
-        client.stop()
-        client.close()
-
-
-@contextmanager
-def missing_table(site: Site) -> Iterator[None]:
-    """One deployment lacks a table."""
-    table = f"`{DATABASE}`.`write_acks_deployment3`"
-    ((_name, definition),) = sql(site, f"SHOW CREATE TABLE {table}")
-    sql(site, f"DROP TABLE {table}")
-    try:
-        yield
-    finally:
-        sql(site, definition.replace("CREATE TABLE `", f"CREATE TABLE `{DATABASE}`.`", 1))
 
 
 @contextmanager

@@ -25,6 +25,7 @@ from tests.e2e.faults import killed, play_with_fault, unreachable
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.result import Result, Task
 from tests.e2e.site import CLUSTER, Site
+from tests.e2e.writers import Writer
 
 pytestmark = pytest.mark.e2e
 
@@ -198,10 +199,34 @@ def test_with_s3_the_data_nodes_transfer_the_rows(site: Site) -> None:
     assert not any("X-Amz-Signature" in output for output in outputs)
 
 
-def test_a_backup_restores_after_the_cluster_grew(site: Site, files: list[list[object]]) -> None:
+@pytest.fixture(scope="module")
+def grown(site: Site) -> Site:
     quickly = "ndb_mgmd_time_between_global_checkpoints=200"  # moving a table to new nodes waits for several
-    grown = replace(site, settings=(*site.settings, "lambdafs_ndb_datanode_count=4", quickly))
-    grown.play("site.yml").succeeded()
+    return replace(site, settings=(*site.settings, "lambdafs_ndb_datanode_count=4", quickly))
+
+
+def test_an_interrupted_scale_out_under_load_loses_no_acknowledged_row(grown: Site, tmp_path: Path) -> None:
+    with Writer(grown, tmp_path) as writer:
+        assert grown.play_until_task("site.yml", 1, 2, task=Task("Start the new data node"))
+        grown.shell(
+            "ansible-playbook site.yml -e lambdafs_ndb_datanode_count=8", "-e", "lambdafs_ndb_datanode_count=4"
+        ).succeeded()
+    assert (writer.count() > 100, writer.lost()) == (True, 0)
+    assert [len(nodes) for nodes in grown.report()["ndb"]["node_groups"].values()] == [2, 2]
+    unmoved = (
+        "SELECT fq_name FROM ndbinfo.memory_per_fragment WHERE type = 'User table' "
+        "AND fq_name LIKE 'vanilla_hopsfs/def/%' GROUP BY fq_name HAVING COUNT(DISTINCT node_id) < 4"
+    )
+    assert sql(grown, unmoved) == []
+    grown.play("site.yml", "--tags", "ndb").unchanged()
+
+
+def test_fewer_data_nodes_and_other_replicas_are_rejected(site: Site, grown: Site) -> None:
+    site.play("site.yml", "-e", f"confirm_shrink={CLUSTER}").rejected("4 ndb_datanode", " 2")
+    grown.play("site.yml", "-e", "lambdafs_ndb_replicas=4").rejected("replicas")
+
+
+def test_a_backup_restores_after_the_cluster_grew(site: Site, grown: Site, files: list[list[object]]) -> None:
     sql(site, f"DELETE FROM {INODES} WHERE id < 200")  # noqa: S608
     in_s3(grown, "of/mine", RESTORE, "--tags", "drill").succeeded()
     in_s3(grown, "of/mine", RESTORE, *QUICK).succeeded()

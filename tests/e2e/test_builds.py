@@ -14,7 +14,6 @@ from lab.hadoop import behavior, namenode_image, packing
 from tests.e2e.builds import deploy, write_bundle
 from tests.e2e.drivers import DRIVER, HADOOP_CONF, on_driver
 from tests.e2e.scaling import CLIENTS, running
-from tests.e2e.site import COMPLETE
 
 pytestmark = pytest.mark.e2e
 
@@ -28,10 +27,10 @@ BENCHMARK = (
 
 
 @pytest.fixture(scope="module")
-def site(deployed):
-    site = deployed(*COMPLETE, "lambdafs_driver_hopsfs_count=0", "lambdafs_client_count=1")
-    on_driver(site, "hdfs dfs -mkdir -p /kept")  # skips the basic test, which takes minutes with a slow build
-    return site
+def site(without_hopsfs):
+    # Skips the basic test, which takes minutes with a slow build
+    on_driver(without_hopsfs, "hdfs dfs -mkdir -p /kept")
+    return without_hopsfs
 
 
 @pytest.fixture(scope="module")

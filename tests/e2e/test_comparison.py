@@ -13,21 +13,17 @@ from tests.e2e.drivers import on_driver
 from tests.e2e.experiments import EXPERIMENT, FEW_FILES, ONE_SHORT_RUN, results, save_experiment, table
 from tests.e2e.result import Task
 from tests.e2e.scaling import group_sizes
-from tests.e2e.site import CHECKOUT, COMPLETE, running_site
+from tests.e2e.site import CHECKOUT
 
 pytestmark = pytest.mark.e2e
 
 DELAY_MS = 1000
 WORKSPACE = "/benchmark/experiment.lambdafs"
-# The deployment has 26 vCPUs, and a client 2
-QUOTA = "32"
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory):
-    with running_site("comparison", tmp_path_factory.mktemp("comparison"), *COMPLETE, VCPU_QUOTA=QUOTA) as started:
-        started.shell("ansible-playbook site.yml -e lambdafs_single_zone=true").succeeded()
-        yield started
+def site(measured):
+    return measured
 
 
 @pytest.fixture(autouse=True)
@@ -43,11 +39,11 @@ def manifest(site, row):
 
 def test_a_peak_above_the_quota_is_rejected(site):
     site.play(EXPERIMENT, "-e", "experiment_file=clients-trial", "--check").rejected("--desired-value 36")
-    site.play("playbooks/scale.yml", "-e", "lambdafs_client_count=4").rejected("--desired-value 34")
+    site.play("playbooks/scale.yml", "-e", "lambdafs_client_count=6").rejected("--desired-value 38")
 
 
 def test_inodes_that_do_not_fit_into_ndb_are_rejected(site):
-    wanted = save_experiment(site, "large", "systems: lambdafs\nclients: 0\noperations: stat\n")
+    wanted = save_experiment(site, "many-inodes", "systems: lambdafs\nclients: 0\noperations: stat\n")
     site.play(EXPERIMENT, *wanted, "-e", "experiment_check_memory=true").rejected("1044820", "ndb_mgmd_data_memory")
 
 

@@ -72,7 +72,8 @@ def test_a_first_run_whose_node_group_fails_is_stopped_and_then_started(site, de
         "CREATE_FAILED", "us-east-1c", "lambdafs_eks_invoker_instance_type"
     )
     assert len(all_running(site)) - len(running(site)) == 2, "the core node, and one node of the failed group"
-    ended = deadline.outcome(deadline.timer().arn, 900)
+    deadline.client.stop_execution(executionArn=deadline.timer().arn)  # a later test waits for a timer
+    ended = deadline.outcome(deadline.start(), 900)
     assert (ended.status, all_running(site)) == ("SUCCEEDED", []), ended.cause
     assert eks.list_nodegroups(clusterName="lambda-fs-eks-cluster")["nodegroups"] == ["core-nodes"]
     ssm.delete_parameter(Name=SHORTAGES)

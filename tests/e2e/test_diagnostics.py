@@ -26,7 +26,6 @@ from tests.e2e.writers import ENSEMBLE
 
 pytestmark = pytest.mark.e2e
 
-SETTINGS = (*COMPLETE, "lambdafs_hopsfs_namenode_count=1")
 SHORT = extra_vars("benchmark_threads=2 benchmark_operations=4 benchmark_trials=1 benchmark_heap_gib=1")
 ACTION_PODS = "--selector=user-action-pod=true"
 PASSPHRASE = "correct horse, battery"  # noqa: S105
@@ -34,7 +33,9 @@ PASSPHRASE = "correct horse, battery"  # noqa: S105
 
 @pytest.fixture(scope="module")
 def site(deployed):
-    return deployed(*SETTINGS)
+    site = deployed(*COMPLETE)
+    site.play("playbooks/scale.yml", "-e", "lambdafs_client_count=0 lambdafs_hopsfs_namenode_count=1").succeeded()
+    return site
 
 
 @pytest.fixture(scope="module")
@@ -135,14 +136,22 @@ def test_ssh_works_through_a_bastion_from_the_users_own_configuration(site, tmp_
         shutil.copy(own, site.state)
 
 
-@pytest.mark.parametrize("system", ["lambdafs", "hopsfs"])
-def test_a_benchmark_stores_the_namenode_logs_of_its_run(site, platform, system):
+@pytest.mark.parametrize(
+    "command",
+    [
+        "ansible-playbook playbooks/benchmark.yml -e benchmark_name=write"
+        " -e benchmark_threads=16 -e benchmark_trials=6",
+        "ansible-playbook playbooks/benchmark.yml -e benchmark_name=write -e benchmark_system=hopsfs",
+    ],
+    ids=["lambdafs", "hopsfs"],
+)
+def test_a_benchmark_stores_the_namenode_logs_of_its_run(site, platform, command):
     log_in_a_namenode(site, platform, "before-the-benchmark")
-    site.play("playbooks/benchmark.yml", *SHORT, "-e", f"benchmark_name=write benchmark_system={system}").succeeded()
-    results = max((site.state / "benchmarks").iterdir())
+    site.shell(command, *SHORT).succeeded()
+    results = max((site.state / "benchmarks").glob("2*"))
     logs = {path.stem: path.read_text(encoding="utf-8") for path in (results / "namenodes").iterdir()}
     pods = {pod["metadata"]["name"] for pod in platform.kubectl("get", "pods", ACTION_PODS)["items"]}
-    assert logs and set(logs) <= (pods if system == "lambdafs" else {hopsfs_namenode(site)})
+    assert logs and set(logs) <= ({hopsfs_namenode(site)} if "hopsfs" in command else pods)
     assert "before-the-benchmark" not in "".join(logs.values())
 
 
@@ -228,7 +237,7 @@ def test_the_wait_for_an_sql_node_that_hangs_ends(site):
 def test_an_ndb_node_that_does_not_start_explains_itself(site, host, unit):
     override = f"ExecStart=\n$(grep ^ExecStart= /etc/systemd/system/{unit}.service) --no-such-option"
     timeouts = extra_vars(
-        f"{unit.replace('-', '_')}_start_timeout=30 ndb_mgmd_verify_timeout=5 ndb_sql_verify_timeout=5"
+        f"{unit.replace('-', '_')}_start_timeout=15 ndb_mgmd_verify_timeout=5 ndb_sql_verify_timeout=5"
     )
     with failing(site, host, unit, override):
         for _run in range(2 if unit == "ndb-sql" else 1):  # the second run finds the service restarting

@@ -1,4 +1,7 @@
-"""Experiments that change the deployment, fail or are interrupted leave it as it was."""
+"""Experiments that change the deployment, fail or are interrupted leave it as it was.
+
+With test_comparison.py, these tests measure each kind of axis, each system and each operation at least once.
+"""
 
 from __future__ import annotations
 
@@ -11,10 +14,10 @@ from tests.e2e.backups import follow_advice
 from tests.e2e.drivers import HOPSFS_DRIVER, driver_properties
 from tests.e2e.experiments import EXPERIMENT, FEW_FILES, ONE_SHORT_RUN, has_figure, results, save_experiment, table
 from tests.e2e.faults import play_with_fault, unreachable
-from tests.e2e.openwhisk import Platform
+from tests.e2e.openwhisk import Platform, action_names
 from tests.e2e.result import Task
 from tests.e2e.scaling import group_sizes
-from tests.e2e.site import COMPLETE
+from tests.e2e.site import COMPLETE_DEPLOYMENTS
 
 pytestmark = pytest.mark.e2e
 
@@ -30,8 +33,8 @@ SHORT_WRITE = f"operations: [write]\n{ONE_SHORT_RUN}{FEW_FILES}"
 
 
 @pytest.fixture(scope="module")
-def site(deployed):
-    return deployed(*COMPLETE)
+def site(measured):
+    return measured
 
 
 @pytest.fixture(scope="module")
@@ -85,19 +88,18 @@ def test_an_interrupted_experiment_restores_the_release_of_openwhisk(site, platf
 
 
 def test_an_interrupted_experiment_is_resumed_and_plotted(site):
-    """Two systems, two operations, two numbers of clients; the kill is in λFS's second measured run."""
-    wanted = save_experiment(site, "small", f"clients: [1, 2]\noperations: [write, stat]\n{ONE_SHORT_RUN}{FEW_FILES}")
+    """Two systems and two numbers of clients; the kill is in λFS's second measured run."""
+    wanted = save_experiment(site, "small", f"clients: [1, 2]\noperations: [stat]\n{ONE_SHORT_RUN}{FEW_FILES}")
     assert site.play_until_task(EXPERIMENT, 4, 0.5, *wanted, task=Task("Start the followers"))
     done = manifests(site, "small")
     assert len(done) == 3
     resumed = site.play(EXPERIMENT, *wanted).succeeded()
-    assert "7 of 8" in resumed.of_task(Task("Report the remaining runs, duration and cost"))
+    assert "3 of 4" in resumed.of_task(Task("Report the remaining runs, duration and cost"))
     assert manifests(site, "small").items() > done.items()
     assert group_sizes(site) == [0, 0, 0]
     rows = table(site, "small")
-    systems, operations = ("lambdafs", "hopsfs"), ("write", "stat")
-    found = [(row["system"], row["clients"], row["operation"]) for row in rows]
-    assert found == [(one, clients, name) for one in systems for clients in "12" for name in operations]
+    found = [(row["system"], row["clients"]) for row in rows]
+    assert found == [(system, clients) for system in ("lambdafs", "hopsfs") for clients in "12"]
     assert all(float(row["throughput_ops_per_s"]) > 0 and float(row["latency_p99_ms"]) > 0 for row in rows)
     assert {(row["failed_ops"], row["warmup_trials"], row["caveat"]) for row in rows} == {("0", "1", "emulated lab")}
     assert all(float(row["lifetime_usd_per_million_ops"]) >= float(row["use_usd_per_million_ops"]) for row in rows)
@@ -107,7 +109,8 @@ def test_an_interrupted_experiment_is_resumed_and_plotted(site):
 
 
 def test_a_failed_experiment_of_hopsfs_alone_reports_its_vms_and_the_printed_command_finishes_it(site):
-    wanted = save_experiment(site, "baseline", f"systems: [hopsfs]\nclients: 1\n{SHORT_WRITE}")
+    runs = "operations: [write]\naxis: {threads: 3}\n" + ONE_SHORT_RUN.replace("threads: 2, ", "")
+    wanted = save_experiment(site, "baseline", f"systems: [hopsfs]\nclients: 1\n{runs}{FEW_FILES}")
     lost_driver = Task("Apply the new group sizes")
     failed = play_with_fault(site, lost_driver, lambda _pid: unreachable(site, HOPSFS_DRIVER), EXPERIMENT, *wanted)
     report = failed.failed(HOPSFS_DRIVER).cost_report
@@ -115,6 +118,25 @@ def test_a_failed_experiment_of_hopsfs_alone_reports_its_vms_and_the_printed_com
     assert re.search(r"HopsFS clients +\$\d", report), report
     (command,) = [line for line in report.splitlines() if EXPERIMENT in line]
     follow_advice(site, command).succeeded()
-    assert [(row["system"], row["clients"]) for row in table(site, "baseline")] == [("hopsfs", "1")]
+    (row,) = table(site, "baseline")
+    assert (row["system"], row["clients"], row["axis_value"]) == ("hopsfs", "1", "3")
     assert has_figure(site, "baseline")
     assert group_sizes(site) == [0, 0, 0]
+
+
+@pytest.mark.parametrize(
+    ("system", "content", "values"),
+    [
+        ("lambdafs", "namenode_deployments: [2]\noperations: {mkdir: {spread: same}}", ["2"]),
+        ("hopsfs_cache", "axis: {hopsfs_namenodes: [1, 2]}\noperations: [reads_v2]", ["1", "2"]),
+    ],
+    ids=["lambdafs", "hopsfs_cache"],
+)
+def test_an_experiment_varies_the_number_of_namenodes(site, platform, system, content, values):
+    wanted = save_experiment(
+        site, "namenodes-" + system, f"systems: {system}\nclients: 0\n{content}\n{ONE_SHORT_RUN}{FEW_FILES}"
+    )
+    site.play(EXPERIMENT, *wanted).succeeded()
+    rows = table(site, "namenodes-" + system)
+    assert [row["axis_value"] for row in rows if float(row["throughput_ops_per_s"]) > 0] == values
+    assert (set(platform.actions()), group_sizes(site)) == (action_names(COMPLETE_DEPLOYMENTS), [0, 0, 0])

@@ -16,17 +16,12 @@ from tests.e2e.links import (
     blocked_port,
     hidden_ndbinfo,
     missing_action,
-    missing_table,
-    missing_znode,
-    stopped_mysqld,
     wrong_password,
 )
-from tests.e2e.openwhisk import Platform, helm_4
+from tests.e2e.openwhisk import Platform
 from tests.e2e.site import CLUSTER, COMPLETE, COMPLETE_DEPLOYMENTS, SECOND, TOKEN_HELPER
 
 pytestmark = pytest.mark.e2e
-
-SHORT_TIMEOUTS = ("-e", "ndb_mgmd_verify_timeout=2", "-e", "ndb_sql_verify_timeout=2")
 
 
 @pytest.fixture(scope="module")
@@ -44,7 +39,6 @@ def platform(site):
     [
         "ansible-playbook site.yml --tags eks",
         "ansible-playbook site.yml --tags namenodes",
-        "ansible-playbook site.yml --tags driver",
         "ansible-playbook site.yml --tags driver,verify",
         "ansible-playbook playbooks/upgrade.yml",
     ],
@@ -79,31 +73,33 @@ def test_objects_of_the_release_that_were_deleted_or_edited_are_repaired(site, p
         assert platform.kubectl("get", kind, name)["status"]["readyReplicas"] == 1
 
 
-@pytest.mark.parametrize(
-    "damage",
-    [
+def test_drift_on_a_driver_is_repaired(site):
+    driver = site.instance(DRIVER)
+    state = f"cat ~/.ssh/config; stat -c '%a %n' ~/.ssh/id_* {BENCHMARK}/latencies"
+    before = site.ssh(driver, state)
+    damages = (
         "sed -i s/IdentitiesOnly.yes/IdentitiesOnly=no/ ~/.ssh/config",
         "chmod 644 ~/.ssh/id_lambdafs",
         "rm ~/.ssh/id_rsa ~/.ssh/id_rsa.pub",
         f"rmdir {BENCHMARK}/latencies",
+    )
+    site.ssh(driver, " && ".join(damages))
+    result = site.shell("ansible-playbook site.yml --tags driver", "--skip-tags", "verify").succeeded()
+    assert (result.changed_hosts, site.ssh(driver, state)) == ({DRIVER: len(damages)}, before)
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "ansible-playbook playbooks/rolling_restart.yml --tags ndb",
+        "ansible-playbook playbooks/rolling_restart.yml --tags openwhisk",
     ],
-    ids=lambda damage: damage.split()[0],
+    ids=lambda command: command.split()[-1],
 )
-def test_drift_on_a_driver_is_repaired(site, damage):
-    site.ssh(site.instance(DRIVER), damage)
-    assert site.play("site.yml", "--tags", "driver", "--skip-tags", "verify").succeeded().changed_hosts == {DRIVER: 1}
-
-
-@pytest.mark.parametrize(("tier", "host"), [("ndb", "ndb-datanode-type1-0"), ("openwhisk", "localhost")])
-def test_restarting_one_tier_does_not_depend_on_the_others(site, tier, host):
-    planned = site.play("playbooks/rolling_restart.yml", "--check", "--tags", tier).succeeded()
+def test_restarting_one_tier_does_not_depend_on_the_others(site, command):
+    planned = site.shell(command, "--check").succeeded()
+    host = "ndb-datanode-type1-0" if command.endswith("ndb") else "localhost"
     assert (planned.changed[host] > 0, planned.changed[ZOOKEEPER]) == (True, 0)
-
-
-def test_helm_4_takes_over_the_release_of_helm_3_unchanged(site, platform):
-    before = platform.revisions()
-    site.play("playbooks/openwhisk.yml", environment=helm_4(site)).unchanged()
-    assert platform.revisions() == before
 
 
 def test_a_principal_without_access_is_reported_before_any_change(site):
@@ -121,9 +117,6 @@ def test_a_principal_without_access_is_reported_before_any_change(site):
 @pytest.mark.parametrize(
     ("broken", "tier", "names"),
     [
-        (stopped_mysqld, "ndb", [MANAGER, "node 145"]),
-        (missing_znode, "zookeeper", ["/namenode3/ACK"]),
-        (missing_table, "ndb", ["write_acks_deployment3"]),
         (missing_action, "openwhisk", ["namenode3"]),
         (blocked_port, "driver", ["NameNode → driver", f":{PORT}"]),
         (wrong_password, "driver", ["driver → mysqld", "'hops'"]),
@@ -133,7 +126,7 @@ def test_a_principal_without_access_is_reported_before_any_change(site):
 def test_verify_reports_a_broken_link(site, broken, tier, names):
     """Only its own tier is verified: those before it are healthy."""
     with broken(site):
-        result = site.play("playbooks/verify.yml", "--tags", tier, *SHORT_TIMEOUTS)
+        result = site.play("playbooks/verify.yml", "--tags", tier)
     assert "[SUCCESS] basic test" not in result.failed(*names).text
 
 

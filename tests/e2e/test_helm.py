@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import json
 import shutil
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -15,17 +14,10 @@ import pytest
 from tests.e2e.openwhisk import Platform, helm_4
 from tests.e2e.result import Result
 from tests.e2e.shell import extra_vars
-from tests.e2e.site import CHECKOUT, Site, running_site
+from tests.e2e.site import CHECKOUT, Site
 
 pytestmark = pytest.mark.e2e
 
-SETTINGS = (
-    "lambdafs_size=trial",
-    "lambdafs_zookeeper_count=1",
-    "lambdafs_ndb_mgmd_count=0",
-    "lambdafs_ndb_datanode_count=0",
-    "lambdafs_driver_hopsfs_count=0",
-)
 CHART = CHECKOUT / "lab/charts/openwhisk"
 WITH_THE_JOB = "eks_openwhisk_event_providers=true"
 ACTION = "/api/v1/namespaces/_/actions/kept"
@@ -40,11 +32,8 @@ PLAYBOOK = """\
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    """A lab with an EKS cluster that has no release yet."""
-    with running_site("helm", tmp_path_factory.mktemp("helm"), *SETTINGS) as made:
-        made.play("site.yml", "--tags", "provision,eks").succeeded()
-        yield made
+def site(without_hopsfs: Site) -> Site:
+    return without_hopsfs
 
 
 @pytest.fixture(scope="module")
@@ -84,6 +73,11 @@ def identities(platform: Platform) -> set[str]:
     return {item["metadata"]["uid"] for item in found if item["status"]["phase"] in {"Running", "Bound"}}
 
 
+def test_helm_4_removes_the_release(site: Site, platform: Platform) -> None:
+    run_role(site, 4, tasks="remove.yml").succeeded()
+    assert releases(platform) == ""
+
+
 def test_a_failing_job_fails_the_install_if_the_event_providers_need_it(site: Site, platform: Platform) -> None:
     run_role(site, 4, WITH_THE_JOB, "eks_openwhisk_timeout=40").failed("Job owdev-install-packages")
     assert releases(platform) == ""
@@ -97,14 +91,10 @@ def test_helm_4_installs_without_the_job_and_helm_3_changes_nothing(site: Site, 
         assert run_role(site, helm).succeeded().changed == {"localhost": 0}
 
 
-def test_helm_4_removes_the_release(site: Site, platform: Platform) -> None:
-    run_role(site, 4, tasks="remove.yml").succeeded()
-    assert releases(platform) == ""
-
-
 def test_helm_4_takes_over_a_release_of_helm_3_unchanged(
     site: Site, platform: Platform, working_job: tuple[str, str]
 ) -> None:
+    run_role(site, 4, tasks="remove.yml").succeeded()
     run_role(site, 3, *working_job).succeeded()
     assert jobs(platform) == ["owdev-install-packages"]
     assert run_role(site, 4, *working_job).succeeded().changed == {"localhost": 0}

@@ -76,11 +76,27 @@ def key_in_agent(operator: Operator) -> dict[str, str]:
     return settings
 
 
-def test_site_succeeds_with_an_unpinned_ansible_and_the_steps_of_the_readme(
-    site: Site, operator: Operator, tarball: Path, git_url: str, tmp_path: Path
+@pytest.fixture(params=["d2420cae", "53cfbba", "empty"])
+def earlier(request: pytest.FixtureRequest, site: Site, tmp_path: Path) -> object:
+    """The contents of a deployment of that release, with files; None for an empty account."""
+    if request.param == "empty":
+        return None
+    # The permission check of 0.2.0 fails against the IAM policy simulator
+    settings = json.dumps(SETTINGS | {"preflight_check_rights": request.param != "53cfbba"})
+    releases.checked_out(site, request.param, tmp_path / "released").play("site.yml", "-e", settings).succeeded()
+    on_driver(site, CREATE_FILES)
+    return contents(site), volumes(site)
+
+
+def test_site_deploys_or_takes_over(
+    site: Site, earlier: object, operator: Operator, tarball: Path, git_url: str, tmp_path: Path
 ) -> None:
     first = deploy(operator, install(operator, str(tarball), "from_tarball"), tmp_path / "first.log")
-    assert "[SUCCESS]" in first.output
+    if earlier:
+        assert (contents(site), volumes(site)) == earlier
+        assert_serves_files(site)
+    else:
+        assert "[SUCCESS]" in first.output
     openwhisk = Platform(site)
     actions = openwhisk.actions()
 
@@ -99,23 +115,3 @@ def test_site_succeeds_with_an_unpinned_ansible_and_the_steps_of_the_readme(
     assert "\nok: " in third.of_task(Task("Check the metrics endpoint"))
     assert openwhisk.revisions() == [(1, "deployed")]
     assert openwhisk.actions() == actions
-
-
-@pytest.fixture
-def released(site: Site, tmp_path: Path) -> None:
-    """A deployment of 0.2.0 with files. That release's permission check fails against the IAM policy simulator."""
-    settings = json.dumps(SETTINGS | {"preflight_check_rights": False})
-    releases.checked_out(site, "53cfbba", tmp_path / "released").play("site.yml", "-e", settings).succeeded()
-    on_driver(site, CREATE_FILES)
-
-
-@pytest.mark.usefixtures("released")
-def test_a_deployment_of_the_previous_release_is_taken_over(
-    site: Site, operator: Operator, tarball: Path, git_url: str, tmp_path: Path
-) -> None:
-    before, claimed = contents(site), volumes(site)
-    deploy(operator, install(operator, str(tarball), "from_tarball"), tmp_path / "first.log")
-    deploy(operator, install(operator, git_url, "from_git"), tmp_path / "second.log").unchanged()
-    assert contents(site) == before
-    assert volumes(site) == claimed
-    assert_serves_files(site)

@@ -17,7 +17,7 @@ from tests.e2e.drivers import DRIVER
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.openwhisk import Platform, action_names
 from tests.e2e.result import Task
-from tests.e2e.site import COMPLETE, COMPLETE_DEPLOYMENTS
+from tests.e2e.site import COMPLETE_DEPLOYMENTS
 
 pytestmark = pytest.mark.e2e
 
@@ -27,8 +27,8 @@ ETCD_CLIENTS = {"owdev-controller", "owdev-scheduler", "owdev-invoker"}
 
 
 @pytest.fixture(scope="module")
-def site(deployed):
-    return deployed(*COMPLETE, "lambdafs_zookeeper_count=1", "lambdafs_driver_hopsfs_count=0")
+def site(without_hopsfs):
+    return without_hopsfs
 
 
 @pytest.fixture(scope="module")
@@ -142,24 +142,17 @@ def test_a_rolling_restart_repairs_a_broken_openwhisk(site, platform):
     assert works(platform)
 
 
-def test_an_invoker_that_started_before_couchdb_is_restarted_and_the_data_is_kept(site, platform):
+def test_an_invoker_that_started_before_couchdb_and_an_nginx_that_lost_its_service_are_restarted(site, platform):
     versions = platform.versions()
     kubectl(platform, "scale", "deployment", "owdev-couchdb", "--replicas=0")
     wait_for(lambda: not pods(platform, "name=owdev-couchdb"), "the end of CouchDB")
     kubectl(platform, "delete", "pod", "owdev-invoker-0")
     wait_for(lambda: "unhealthy" in platform.get("/invokers").values(), "an unhealthy invoker")
-    before = pod_ids(platform)
-    site.play(*OPENWHISK).succeeded()
-    assert restarted_since(platform, before) == {"owdev-invoker"}
-    assert platform.versions() == versions
-
-
-def test_nginx_is_restarted_after_the_controllers_service_is_recreated(site, platform):
     kubectl(platform, "delete", "service", "owdev-controller")
-    wait_for(lambda: not works(platform), "a failing invocation")
     before = pod_ids(platform)
     site.play(*OPENWHISK).succeeded()
-    assert restarted_since(platform, before) == {"owdev-nginx"}
+    assert restarted_since(platform, before) == {"owdev-invoker", "owdev-nginx"}
+    assert platform.versions() == versions
 
 
 def test_site_recovers_from_a_deleted_couchdb_claim(site, platform):

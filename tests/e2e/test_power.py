@@ -100,7 +100,7 @@ def test_stop_and_start_keep_every_row_and_znode(site: Site, tmp_path: Path) -> 
         assert re.search(r"\$0\..*teardown\.yml", finished.of_task(Task("Report the remaining costs")), re.DOTALL)
         assert running(site) == []
         assert (client_group(site), nodes(site)) == ((0, 0, 0), [0, 0])
-        site.play(STOP).unchanged()
+        site.shell("ansible-playbook playbooks/stop.yml -e lambdafs_size=trial").unchanged()
         site.play("playbooks/verify.yml").failed(START)
         assert "FAILED" not in site.play("playbooks/status.yml").succeeded().text
         assert site.report()["openwhisk"]["stopped"]
@@ -111,20 +111,6 @@ def test_stop_and_start_keep_every_row_and_znode(site: Site, tmp_path: Path) -> 
     # All but the client, which its scaling group has replaced
     after = identities(running(site))
     assert (len(after), len(after & before)) == (len(before), len(before) - 1)
-
-
-def test_a_tier_is_stopped_and_started_alone(site: Site) -> None:
-    site.play(STOP, "--tags", "ndb").succeeded()
-    assert stopped(site) == {"NDB_MGM_VM", "NDB_DataNodeVM"}
-    site.play(STOP, "--tags", "zookeeper").succeeded()
-    site.shell("ansible-playbook playbooks/start.yml --tags zookeeper").succeeded()
-    assert stopped(site) == {"NDB_MGM_VM", "NDB_DataNodeVM"}
-    site.shell("ansible-playbook playbooks/start.yml --tags ndb").succeeded()
-    assert stopped(site) == set()
-    site.play(STOP, "--tags", "openwhisk").succeeded()
-    assert nodes(site) == [0, 0]
-    site.play(START, "--tags", "openwhisk").succeeded()
-    assert nodes(site) == [1, 1]
 
 
 def test_vms_with_edited_tags_are_stopped_or_named(site: Site) -> None:
@@ -138,14 +124,21 @@ def test_vms_with_edited_tags_are_stopped_or_named(site: Site) -> None:
     assert states == {data_node: "stopped", server: "running"}
     ec2.create_tags(Resources=[data_node], Tags=[{"Key": "Component", "Value": "NDB_DataNodeVM"}])
     ec2.create_tags(Resources=[server], Tags=[{"Key": "Cluster", "Value": site.cluster}])
-    site.play(START, "--tags", "ndb").succeeded()
 
 
-def test_a_manually_stopped_vm_is_started(site: Site) -> None:
-    site.client("ec2").stop_instances(InstanceIds=[site.instance("ndb-datanode-type2-1")[0]])
-    wait_for(lambda: stopped(site) == {"NDB_DataNodeVM"}, "a data node's VM that is stopped")
-    site.play(START, "--tags", "ndb").succeeded()
-    assert {node["state"] for node in site.report()["ndb"]["nodes"]} == {"started", "connected"}
+def test_a_tier_is_stopped_and_started_alone(site: Site) -> None:
+    """NDB is already stopped."""
+    ndb = {"NDB_MGM_VM", "NDB_DataNodeVM"}
+    site.play(STOP, "--tags", "openwhisk").succeeded()
+    assert (nodes(site), stopped(site)) == ([0, 0], ndb)
+    site.play(STOP, "--tags", "zookeeper").succeeded()
+    assert stopped(site) == {*ndb, "ZooKeeperVM"}
+    site.shell("ansible-playbook playbooks/start.yml --tags zookeeper").succeeded()
+    assert stopped(site) == ndb
+    site.shell("ansible-playbook playbooks/start.yml --tags ndb").succeeded()
+    assert (nodes(site), stopped(site)) == ([0, 0], set())
+    site.play(START, "--tags", "openwhisk").succeeded()
+    assert nodes(site) == [1, 1]
 
 
 def test_no_certificate_is_generated_if_openwhisk_cannot_be_updated(site: Site) -> None:
@@ -175,7 +168,13 @@ def test_certificate_and_key_are_renewed_while_the_driver_uses_them(site: Site) 
                 answers.append(error.stderr)
 
     with polling(use, 0.5):
-        site.play("playbooks/renew.yml", "-e", "renew_now=certificate,ssh_key").succeeded()
+        renewed = site.play("playbooks/renew.yml", "-e", "renew_now=certificate,ssh_key").succeeded()
+    assert renewed.ran_in_order(
+        Task("Wait for the OpenWhisk API to serve the new certificate"), Task("Delete the old certificates from IAM")
+    )
+    (stored,) = site.client("iam").list_server_certificates()["ServerCertificateMetadataList"]
+    (balancer,) = site.client("elb").describe_load_balancers()["LoadBalancerDescriptions"]
+    assert stored["Arn"] in {one["Listener"].get("SSLCertificateId") for one in balancer["ListenerDescriptions"]}
     assert answers
     assert not any(answers), "".join(answers)
     after = [file.read_text(encoding="ascii") for file in files]

@@ -15,8 +15,10 @@ from threading import Thread
 import pytest
 
 from tests.e2e.backups import follow_advice
+from tests.e2e.database import password_file
 from tests.e2e.resource_counts import resource_counts
 from tests.e2e.result import Task
+from tests.e2e.shell import extra_vars
 from tests.e2e.site import Site, interrupt, program, running_site
 
 pytestmark = pytest.mark.e2e
@@ -42,19 +44,26 @@ def refused(site: Site, *arguments: str, **environment: str) -> str:
     return f"{result.warnings} {result.errors}"  # Ansible prints the error of an inventory plugin as a warning
 
 
-@pytest.mark.parametrize(
-    ("setting", "message"),
-    [
-        ("lambdafs_region=us-east-9", "us-east-9"),
-        ("lambdafs_zookeeper_count=4", "lambdafs_zookeeper_count"),
-        ('{"lambdafs_zookeeper_private_ips": ["10.9.8.233"]}', "10.9.8.233"),
-        ("lambdafs_ssh_private_key_file=/nowhere/id_ed25519", "/nowhere/id_ed25519"),
-        ("lambdafs_zookeper_count=3", "lambdafs_zookeeper_count"),
-    ],
-    ids=["unknown region", "four servers", "address outside", "key missing", "unknown variable"],
-)
-def test_a_wrong_setting(site: Site, setting: str, message: str) -> None:
-    assert message in refused(site, "-e", setting)
+def test_check_mode_passes_and_creates_nothing(site: Site) -> None:
+    site.play("site.yml", "--check", "--diff").succeeded()
+    assert not resource_counts(site.client("ec2"))
+    assert not password_file(site).exists()
+
+
+def test_an_unknown_region(site: Site) -> None:
+    assert "us-east-9" in refused(site, "-e", "lambdafs_region=us-east-9")
+
+
+def test_wrong_settings_are_named_together(site: Site) -> None:
+    wrong = {
+        "lambdafs_zookeeper_count=4": "lambdafs_zookeeper_count",
+        "lambdafs_ndb_datanode_count=3": "lambdafs_ndb_datanode_count",
+        "lambdafs_ndb_mgmd_private_ips=10.9.8.233": "10.9.8.233",
+        "lambdafs_ssh_private_key_file=/nowhere/id_ed25519": "/nowhere/id_ed25519",
+        "lambdafs_clent_count=3": "lambdafs_client_count",
+    }
+    text = refused(site, *extra_vars(*wrong))
+    assert [name for name in wrong.values() if name not in text] == []
 
 
 def test_settings_beside_the_playbooks_apply_and_can_use_playbook_dir(site: Site) -> None:
@@ -172,10 +181,9 @@ def test_a_failed_run_reports_what_is_billed_and_its_teardown_command_works(bill
     assert not resource_counts(billed.client("ec2"))
 
 
-@pytest.mark.parametrize("name", ["start", "scale", "experiment", "upgrade", "renew"])
-def test_every_playbook_that_can_add_resources_reports_what_is_billed(billed: Site, name: str) -> None:
-    """They fail because the deployment has no VMs, or because of the setting."""
-    playbook = f"playbooks/{name}.yml"
+def test_a_playbook_that_imports_site_reports_its_own_command(billed: Site) -> None:
+    """tests/unit/test_cost_report.py checks which playbooks prepare the report."""
+    playbook = "playbooks/start.yml"
     report = (
         billed.play(playbook, "-e", "lambdafs_cluster_name=other lambdafs_nat_gateway=perhaps").failed().cost_report
     )

@@ -92,7 +92,7 @@ def test_a_full_volume_is_named_and_can_grow(site):
 
 
 def test_the_data_volumes_grow(site):
-    site.shell("ansible-playbook site.yml -e lambdafs_ndb_datanode_data_volume_gib=512").succeeded()
+    site.shell("ansible-playbook site.yml -e lambdafs_ndb_datanode_data_volume_gib=512", "--tags=compute").succeeded()
     assert [data_volume(site, vm)["Size"] for vm in DATA_NODES] == [512, 512]
     assert "data_volume_gib=512" in remembered(site, "ndb_datanode")
 

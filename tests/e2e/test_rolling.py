@@ -12,23 +12,17 @@ from pymysql.constants import ER
 
 from tests.e2e import releases
 from tests.e2e.database import MANAGER, password_file
+from tests.e2e.resource_counts import resource_counts
 from tests.e2e.result import Task
 from tests.e2e.shell import extra_vars
-from tests.e2e.site import CLUSTER, Site, running_site
-from tests.e2e.writers import ENSEMBLE, Writers
+from tests.e2e.site import CLUSTER, Site
+from tests.e2e.writers import Writers
 
 pytestmark = pytest.mark.e2e
 
 RESTART = "playbooks/rolling_restart.yml"
 RENEW = "playbooks/renew.yml"
 UPGRADE = "playbooks/upgrade.yml"
-SETTINGS = (
-    "lambdafs_ndb_datanode_count=2",
-    "lambdafs_driver_lambdafs_count=0",
-    "lambdafs_driver_hopsfs_count=0",
-    "lambdafs_eks=false",
-    "lambdafs_namenode_deployments=1",
-)
 UNITS = {
     "lambdafs-zookeeper-0": "zookeeper",
     "lambdafs-zookeeper-1": "zookeeper",
@@ -41,15 +35,8 @@ UNITS = {
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    """A deployment that all tests of this module share."""
-    directory = tmp_path_factory.mktemp("rolling")
-    with running_site(
-        "rolling", directory, *SETTINGS, f"backup_location={directory}/backups", PUBLISHED_AMIS="no"
-    ) as running:
-        running.settings += (f"lambdafs_ndb_datanode_private_ips={running.address('4.10')},{running.address('4.11')}",)
-        running.play("site.yml").succeeded()
-        yield running
+def site(databases: Site) -> Site:
+    return databases
 
 
 def processes(site: Site) -> dict[str, list[str]]:
@@ -84,13 +71,6 @@ def test_a_restart_that_is_interrupted_continues_with_the_others(site: Site) -> 
     assert not_restarted(before, after) == set()
     assert {"lambdafs-zookeeper-0", "lambdafs-zookeeper-1", "lambdafs-zookeeper-2"} < not_restarted(halfway, after)
     assert not_restarted(halfway, after) & {"ndb-datanode-type1-0", "ndb-datanode-type2-1"}
-
-
-@pytest.mark.usefixtures("writers")
-def test_a_restart_of_ndb_does_not_restart_zookeeper(site: Site) -> None:
-    before = processes(site)
-    site.shell("ansible-playbook playbooks/rolling_restart.yml --tags ndb").succeeded()
-    assert not_restarted(before, processes(site)) == set(ENSEMBLE)
 
 
 def accepts_password(site: Site, password: str) -> bool:
@@ -168,3 +148,10 @@ def test_an_upgrade_that_is_interrupted_twice_is_finished_by_the_next_run(site: 
     site.play(UPGRADE, *given).unchanged()
     assert processes(site) == after
     assert list(backups.glob("2*")) == [backup]
+
+
+def test_teardown_leaves_nothing(site: Site) -> None:
+    site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
+    assert not resource_counts(site.client("ec2"))
+    assert not password_file(site).exists()
+    site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").unchanged()

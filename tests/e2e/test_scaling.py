@@ -79,7 +79,6 @@ def test_clients_go_and_namenodes_of_hopsfs_serve_what_lambdafs_wrote(site):
     assert set(scaled.changed) == {"localhost", DRIVER, HOPSFS_DRIVER, namenode}
     assert identities(running(site)) == others | {namenode}
     assert "/kept" in on_driver(site, "hdfs dfs -ls /", HOPSFS_DRIVER)
-    site.play("playbooks/verify.yml", "--tags", "driver").succeeded()
 
 
 def test_a_stop_that_is_killed_after_the_namenodes_fails_verify_until_they_are_started(site):
@@ -131,13 +130,10 @@ def test_a_benchmark_in_check_mode_runs_nothing(site):
     "command",
     [
         "ansible-playbook playbooks/benchmark.yml -e benchmark_name=create_subtree",
-        "ansible-playbook playbooks/benchmark.yml -e benchmark_name=write"
-        " -e benchmark_threads=16 -e benchmark_trials=6",
         "ansible-playbook playbooks/benchmark.yml -e benchmark_name=reads_v2 -e benchmark_paths_file=paths.txt",
         "ansible-playbook playbooks/benchmark.yml -e benchmark_name=random_workload",
-        "ansible-playbook playbooks/benchmark.yml -e benchmark_name=write -e benchmark_system=hopsfs",
     ],
-    ids=["create_subtree", "write", "reads_v2", "random_workload", "hopsfs"],
+    ids=["create_subtree", "reads_v2", "random_workload"],
 )
 def test_a_benchmark_runs_with_its_followers(site, command):
     if "paths.txt" in command:
@@ -147,19 +143,18 @@ def test_a_benchmark_runs_with_its_followers(site, command):
     site.shell(command, *SHORT).succeeded()
     (results,) = set(benchmarks(site)) - before
     assert json.loads((results / "manifest.json").read_text(encoding="utf-8"))["outcome"]["problems"] == []
-    clients = 0 if "hopsfs" in command else len(client_addresses(site))
-    assert len(list(results.glob("follower-*.log"))) == clients
+    assert len(list(results.glob("follower-*.log"))) == len(client_addresses(site)) > 0
 
 
 def test_hopsfs_gets_a_database_of_its_own_and_a_new_driver_never_formats_it_again(site):
-    own = extra_vars(f"lambdafs_hopsfs_database={OWN_DATABASE}")
-    site.play("site.yml", "--tags", "ndb,driver", *own).succeeded()
+    site.settings += (f"lambdafs_hopsfs_database={OWN_DATABASE}",)
+    site.play("site.yml", "--tags", "ndb,driver").succeeded()
     inodes = f"SELECT COUNT(*) FROM {OWN_DATABASE}.hdfs_inodes"  # noqa: S608
     assert sql(site, inodes) == [[1]]
     on_driver(site, "hdfs dfs -mkdir /own", HOPSFS_DRIVER)
     lost, _address = site.instance(HOPSFS_DRIVER)
     site.client("ec2").terminate_instances(InstanceIds=[lost])
-    site.play("site.yml", *own).succeeded()
+    site.play("site.yml").succeeded()
     assert site.instance(HOPSFS_DRIVER)[0] != lost
     assert formats(site, HOPSFS_DRIVER) == 0
     assert sql(site, inodes) == [[2]]

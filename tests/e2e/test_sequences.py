@@ -7,16 +7,39 @@ import random
 
 import pytest
 
+from tests.e2e.backups import SMALL
+from tests.e2e.resource_counts import resource_counts
 from tests.e2e.sequence import SETTINGS, Sequence
+from tests.e2e.site import CLUSTER, running_site
 
 pytestmark = pytest.mark.e2e
 
 STEPS = int(os.environ.get("LAMBDAFS_STEPS", "15"))
+KILLS = int(os.environ.get("LAMBDAFS_KILLS", "5"))
 
 
-def test_a_random_sequence_of_playbooks_loses_no_write_and_always_has_a_way_forward(deployed):
+@pytest.fixture
+def chance():
     seed = int(os.environ.get("LAMBDAFS_KILL_SEED", random.SystemRandom().randrange(10**6)))
     print(f"LAMBDAFS_KILL_SEED={seed}")
+    return random.Random(seed)  # noqa: S311 - picks steps, guards nothing
+
+
+def test_first_runs_that_are_killed_at_random_points_converge_to_the_same_state(chance, tmp_path):
+    with running_site("killed", tmp_path, *SMALL) as site:
+        tasks = site.play("site.yml").succeeded().output.count("\nTASK [")
+        expected = resource_counts(site.client("ec2"))
+        site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
+
+        for number in sorted(chance.sample(range(1, tasks), KILLS)):
+            site.play_until_task("site.yml", number, chance.uniform(0, 2))
+        site.play("site.yml").succeeded()
+
+        assert resource_counts(site.client("ec2")) == expected
+        site.play("site.yml").unchanged()
+
+
+def test_a_random_sequence_of_playbooks_loses_no_write_and_always_has_a_way_forward(deployed, chance):
     site = deployed(*SETTINGS)
     site.play("playbooks/scale.yml", "-e", "lambdafs_hopsfs_namenode_count=1").succeeded()
-    Sequence(site, random.Random(seed)).run_at_random(STEPS)  # noqa: S311 - picks steps, guards nothing
+    Sequence(site, chance).run_at_random(STEPS)

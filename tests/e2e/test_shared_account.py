@@ -1,29 +1,18 @@
-"""EKS, OpenWhisk and its load balancer, from the first run to the teardown, under the shipped policy."""
+"""EKS, OpenWhisk and its load balancer, up to the teardown, under the shipped policy."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 from typing import Any
 
 import pytest
 
 from tests.e2e.openwhisk import Platform
 from tests.e2e.resource_counts import resource_counts
-from tests.e2e.result import Task
-from tests.e2e.site import CLUSTER, Site, running_site
+from tests.e2e.site import CLUSTER, Site
 
 pytestmark = pytest.mark.e2e
 
-SETTINGS = (
-    "lambdafs_zookeeper_count=1",
-    "lambdafs_ndb_mgmd_count=0",
-    "lambdafs_ndb_datanode_count=0",
-    "lambdafs_driver_hopsfs_count=0",
-    "lambdafs_eks_core_count=1",
-    "lambdafs_namenode_deployments=1",
-    "lambdafs_eks_version=1.34",
-)
 OPENWHISK = ("site.yml", "--tags", "openwhisk")
 PUBLIC = ("-e", "eks_openwhisk_internal=false eks_openwhisk_source_cidrs=203.0.113.0/24")
 EKS_CLUSTER = "lambda-fs-eks-cluster"
@@ -32,9 +21,8 @@ INTERNAL = "service.beta.kubernetes.io/aws-load-balancer-internal"
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    with running_site("shared", tmp_path_factory.mktemp("shared"), *SETTINGS) as deployment:
-        yield deployment
+def site(without_hopsfs: Site) -> Site:
+    return without_hopsfs
 
 
 def balancer(site: Site) -> dict[str, Any]:
@@ -46,21 +34,17 @@ def listeners(site: Site) -> dict[int, dict[str, Any]]:
     return {one["Listener"]["LoadBalancerPort"]: one["Listener"] for one in balancer(site)["ListenerDescriptions"]}
 
 
-def certificates(site: Site) -> list[str]:
-    return [one["Arn"] for one in site.client("iam").list_server_certificates()["ServerCertificateMetadataList"]]
-
-
-def test_the_first_run_warns_of_the_open_api_and_the_second_changes_nothing(site: Site) -> None:
-    first = site.shell("ansible-playbook site.yml -e lambdafs_size=trial", "-e", "lambdafs_client_count=1").succeeded()
-    assert OPEN.search(first.warnings)
-    site.play("site.yml").unchanged()
+def test_site_warns_of_the_open_api_and_recreates_a_lost_service(site: Site) -> None:
+    Platform(site).run("kubectl", "--namespace", "openwhisk", "delete", "service", "owdev-nginx")
+    assert OPEN.search(site.shell("ansible-playbook site.yml -e lambdafs_size=trial").succeeded().warnings)
     assert balancer(site)["Scheme"] == "internal"
 
 
 def test_status_also_warns_and_does_not_count_eks_nodes_as_vms(site: Site) -> None:
     report = site.report()
     assert any(OPEN.search(warning) for warning in report["eks"]["clusters"][0]["warnings"])
-    assert [tier["name"] for tier in report["tiers"]] == ["ZooKeeper", "λFS driver", "λFS clients"]
+    tiers = [tier["name"] for tier in report["tiers"] if "NDB" not in tier["name"]]
+    assert tiers == ["ZooKeeper", "λFS driver", "λFS clients"]
     assert "other VMs" not in [tier["name"] for tier in report["costs"]["tiers"]]
 
 
@@ -82,15 +66,6 @@ def test_a_load_balancer_that_stayed_public_fails_verify_and_is_replaced(site: S
     assert balancer(site)["Scheme"] == "internal"
 
 
-def test_the_old_certificate_is_deleted_once_the_new_one_is_served(site: Site) -> None:
-    before = certificates(site)
-    renewed = site.play("playbooks/renew.yml", "-e", "renew_now=certificate").succeeded()
-    assert renewed.ran_in_order(
-        Task("Wait for the OpenWhisk API to serve the new certificate"), Task("Delete the old certificates from IAM")
-    )
-    assert certificates(site) == [listeners(site)[443]["SSLCertificateId"]] != before
-
-
 def versions(site: Site) -> set[str]:
     eks = site.client("eks")
     names = eks.list_nodegroups(clusterName=EKS_CLUSTER)["nodegroups"]
@@ -108,15 +83,6 @@ def test_kubernetes_is_upgraded_only_with_the_confirmation(site: Site) -> None:
     ).succeeded()
     assert versions(site) == {"1.35"}
     site.settings += (newer,)
-
-
-def test_stop_and_start_work_and_a_lost_service_is_recreated(site: Site) -> None:
-    Platform(site).run("kubectl", "--namespace", "openwhisk", "delete", "service", "owdev-nginx")
-    site.shell("ansible-playbook playbooks/stop.yml -e lambdafs_size=trial").succeeded()
-    running = [{"Name": "instance-state-name", "Values": ["running"]}]
-    assert site.client("ec2").describe_instances(Filters=running)["Reservations"] == []
-    site.play("playbooks/start.yml").succeeded()
-    assert balancer(site)["Scheme"] == "internal"
 
 
 def test_teardown_leaves_nothing(site: Site) -> None:

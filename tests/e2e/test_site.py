@@ -1,4 +1,4 @@
-"""site.yml from an empty account to a verified ensemble, then rerun, scaled out, scaled in and torn down.
+"""Parts of site.yml, host keys, and a ZooKeeper ensemble that is scaled out and in.
 
 The tests of this module share one lab, build on each other, and run in file order.
 """
@@ -7,13 +7,10 @@ from __future__ import annotations
 
 import ipaddress
 import json
-import os
-import random
 import re
 import stat
 import subprocess
-from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
@@ -23,29 +20,18 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.host_
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.resource_counts import resource_counts
 from tests.e2e.shell import extra_vars
-from tests.e2e.site import CHECKOUT, CLUSTER, ONLY_ZOOKEEPER, Site, program, running_site
+from tests.e2e.site import CHECKOUT, CLUSTER, Site, program
 from tests.e2e.writers import ZooKeeperWriter
 
 pytestmark = pytest.mark.e2e
 
-KILLS = int(os.environ.get("LAMBDAFS_KILLS", "5"))
+VMS = 6
 ADDRESS = re.compile(r"(?<![\d.])\d{1,3}(?:\.\d{1,3}){3}(?![\d./])")
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    """A separate lab, which all tests of this module share."""
-    with running_site("site", tmp_path_factory.mktemp("site"), *ONLY_ZOOKEEPER) as deployment:
-        yield deployment
-
-
-@pytest.fixture(scope="module")
-def uninterrupted(site: Site) -> tuple[Counter[tuple[Any, ...]], dict[str, Any], int]:
-    """The result of an uninterrupted run: the account's resources, the report, and the number of tasks."""
-    result = site.play("site.yml").succeeded()
-    left = resource_counts(site.client("ec2")), ensemble(site), result.output.count("\nTASK [")
-    site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
-    return left
+def site(databases: Site) -> Site:
+    return databases
 
 
 def ensemble(site: Site) -> dict[str, Any]:
@@ -64,34 +50,10 @@ def servers(site: Site) -> list[str]:
     return [f"{server['address']}:2181" for server in site.report()["zookeeper"]["servers"]]
 
 
-def test_check_mode_passes_on_an_empty_account_and_creates_nothing(site: Site) -> None:
-    before = resource_counts(site.client("ec2"))
-    site.play("site.yml", "--check", "--diff").succeeded()
-    assert resource_counts(site.client("ec2")) == before
-
-
-def test_runs_killed_at_random_points_converge_to_the_same_state(
-    site: Site, uninterrupted: tuple[Counter[tuple[Any, ...]], dict[str, Any], int]
-) -> None:
-    expected_resources, expected_ensemble, tasks = uninterrupted
-    seed = int(os.environ.get("LAMBDAFS_KILL_SEED", random.SystemRandom().randrange(10**6)))
-    print(f"LAMBDAFS_KILL_SEED={seed}")
-    rng = random.Random(seed)  # noqa: S311 - picks moments, guards nothing
-    for number in sorted(rng.sample(range(1, tasks), KILLS)):
-        site.play_until_task("site.yml", number, rng.uniform(0, 2))
-    site.play("site.yml").succeeded()
-    assert resource_counts(site.client("ec2")) == expected_resources
-    assert ensemble(site) == expected_ensemble
-
-
 def test_the_ensemble_is_healthy(site: Site) -> None:
     found = ensemble(site)
     assert found["modes"] == ["follower", "follower", "leader"]
-    assert found["znodes"] == {"found": 100, "roots": 20, "missing": []}
-
-
-def test_a_second_run_changes_nothing(site: Site) -> None:
-    assert len(site.play("site.yml").unchanged().changed) == 5
+    assert found["znodes"] == {"found": 10, "roots": 2, "missing": []}
 
 
 @pytest.mark.parametrize(
@@ -120,14 +82,14 @@ def test_the_inventory_has_no_address_outside_the_lab(site: Site) -> None:
         check=True,
     ).stdout
     addresses = {ipaddress.ip_address(found) for found in ADDRESS.findall(shown)}
-    assert len(addresses) >= len(json.loads(shown)["aws_ec2"]["hosts"]) == 4
+    assert len(addresses) >= len(json.loads(shown)["aws_ec2"]["hosts"]) == VMS
     assert [address for address in addresses if address not in ipaddress.ip_network(site.subnet)] == []
 
 
 def test_host_keys_are_pinned_by_instance(site: Site) -> None:
     pinned = site.state.joinpath("known_hosts")
     names = {line.split()[0] for line in pinned.read_text(encoding="ascii").splitlines()}
-    assert len(names) == 4
+    assert len(names) == VMS
     assert all(name.startswith("i-") for name in names)
     assert stat.S_IMODE(pinned.stat().st_mode) == 0o600
 
@@ -138,7 +100,7 @@ def test_a_forged_host_key_is_rejected(site: Site) -> None:
     found = ec2.describe_instances(Filters=[{"Name": "instance-state-name", "Values": ["running"]}])["Reservations"]
     running = [vm for reservation in found for vm in reservation["Instances"]]
     true_keys = {vm["InstanceId"]: tag["Value"] for vm in running for tag in vm["Tags"] if tag["Key"] == TAG}
-    assert len(set(true_keys.values())) == 4
+    assert len(set(true_keys.values())) == VMS
 
     def pin(keys: Iterable[str]) -> None:
         for instance, key in zip(true_keys, keys, strict=True):
@@ -176,8 +138,7 @@ def test_growing_to_five_and_back_loses_no_acknowledged_write(site: Site, tmp_pa
         site.play("site.yml", "--tags", "provision", "-e", "lambdafs_zookeeper_count=3").succeeded()
         assert ensemble(site)["modes"] == ["follower"] * 4 + ["leader"]
         site.play("site.yml").succeeded()
-    wait_for(lambda: len(ensemble(site)["modes"]) == 3, "the end of the VMs that went")
-    assert ensemble(site)["modes"] == ["follower", "follower", "leader"]
+    wait_for(lambda: ensemble(site)["modes"] == ["follower", "follower", "leader"], "the end of the surplus VMs")
     assert writer.count() > 100
     assert writer.lost() == 0
 
@@ -193,14 +154,14 @@ def test_verify_reports_a_missing_znode(site: Site) -> None:
 
     client = KazooClient(hosts=",".join(servers(site)))
     client.start()
-    client.delete("/namenode7/ACK")
+    client.delete("/namenode1/ACK")
     client.stop()
     client.close()
-    site.play("site.yml", "--tags", "verify").failed("/namenode7/ACK")
+    site.play("site.yml", "--tags", "verify").failed("/namenode1/ACK")
     site.shell("ansible-playbook site.yml --tags zookeeper").succeeded()
 
 
-def test_the_playbook_runs_by_name_from_a_tarball(site: Site, tmp_path: Path) -> None:
+def test_an_installed_playbook_without_an_inventory_names_its_own(site: Site, tmp_path: Path) -> None:
     galaxy = program("ansible-galaxy")
     no_settings = tmp_path / "ansible.cfg"
     no_settings.touch()
@@ -214,10 +175,7 @@ def test_the_playbook_runs_by_name_from_a_tarball(site: Site, tmp_path: Path) ->
     run(galaxy, "collection", "build", str(CHECKOUT), "--output-path", str(tmp_path))
     (tarball,) = tmp_path.glob("*.tar.gz")
     run(galaxy, "collection", "install", "--offline", "--no-deps", str(tarball), "-p", str(tmp_path))
-    settings = extra_vars(*ONLY_ZOOKEEPER)
-    shown = run(program("ansible-playbook"), "lambdafs.cluster.site", *settings)
-    assert "failed=0" in shown
-    assert str(CHECKOUT / "roles") not in shown
+    settings = extra_vars(*site.settings)
 
     del environment["ANSIBLE_INVENTORY"]
     key = f"lambdafs_ssh_private_key_file={site.key}"
@@ -226,11 +184,3 @@ def test_the_playbook_runs_by_name_from_a_tarball(site: Site, tmp_path: Path) ->
     assert done.returncode != 0
     found = tmp_path / "ansible_collections/lambdafs/cluster/inventory/lambdafs.aws_ec2.yml"
     assert f"pass -i {found}" in " ".join(done.stdout.split())
-
-
-def test_teardown_leaves_nothing(site: Site) -> None:
-    ec2 = site.client("ec2")
-    site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
-    assert not any(("Cluster", CLUSTER) in kind[-1] for kind in resource_counts(ec2))
-    assert not resource_counts(ec2)
-    site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").unchanged()

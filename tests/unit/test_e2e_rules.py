@@ -122,9 +122,15 @@ def test_every_test_is_in_exactly_one_shard():
     assert set(selectors) == {found[0] for found in matches.values()}
 
 
-def test_every_scenario_of_molecule_is_a_shard():
-    named = [word.removeprefix("SCENARIO=") for shard in SHARDS for word in shard.command if "SCENARIO=" in word]
-    assert sorted(named) == sorted(path.parent.name for path in ROOT.glob("molecule/*/molecule.yml"))
+def test_the_shard_names_of_the_last_release_still_select_tests():
+    released = """
+        awx-jobs backup builds comparison deadline deadline-api diagnostics experiments file-systems installed lab life
+        molecule-driver-vm molecule-eks-openwhisk molecule-ndb molecule-zookeeper ndb ndb-site neighbours no-vms
+        openwhisk openwhisk-recovery power rejections restore roles-second rolling scaling sequences software static
+        takeover-53cfbba takeover-8a8a99d takeover-991f2bb trials-clients trials-long trials-namenodes trials-operations
+        trials-short tutorial units zookeeper-site
+    """
+    assert set(released.split()) - {name for shard in SHARDS for name in (shard.name, *shard.groups)} == set()
 
 
 def test_a_release_runs_every_role_and_plugin_on_a_lab():
