@@ -4,11 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.apply import Wanted, migrate
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from pymysql.constants import ER
+from pymysql.err import OperationalError
 
 from lab.hadoop import configuration, format_command, inodes, native
 from lab.hadoop.database import Database
@@ -80,8 +84,19 @@ def add_files(sql: Connection, directory: int, ids: range) -> None:
     parent = replace(inodes.root(1, 1, 0), id=directory)
     places = ", ".join(["%s"] * (len(inodes.COLUMNS) + 1))
     insert = f"INSERT INTO hdfs_inodes ({', '.join(inodes.COLUMNS)}, quota_enabled) VALUES ({places})"  # noqa: S608
+
+    def is_inserted(values: list[tuple[object, ...]]) -> bool:
+        try:
+            cursor.executemany(insert, values)
+        except OperationalError as error:
+            if error.args[0] != ER.GET_TEMPORARY_ERRMSG:  # such as a redo log that is full until the next checkpoint
+                raise
+            return False
+        return True
+
     with sql.cursor() as cursor:
         for start in range(0, len(ids), 1000):
             files = (inodes.child(parent, f"{one:024}", 2, one, 0, None) for one in ids[start : start + 1000])
-            cursor.executemany(insert, [(*replace(file, is_dir=False).values(), 0) for file in files])
+            values = [(*replace(file, is_dir=False).values(), 0) for file in files]
+            assert poll(partial(is_inserted, values), bool, 120)
         cursor.execute("UPDATE hdfs_inodes SET children_num = children_num + %s WHERE id = %s", [len(ids), directory])
