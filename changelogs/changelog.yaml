@@ -854,8 +854,8 @@ releases:
         - helm_release - the new option ``initialized`` applies ``first_values`` to
           an existing release, or protects its data.
         - iam_policy.yml - the operator policy allows ``ec2:GetEbsDefaultKmsKeyId``,
-          ``kms:DescribeKey``, ``kms:GetKeyPolicy`` and ``kms:ListGrants`` for that
-          check. With an earlier policy, preflight prints a warning and continues.
+          ``kms:DescribeKey``, ``kms:GetKeyPolicy`` and ``kms:ListGrants`` for the
+          check of the default EBS encryption key. With an earlier policy, preflight prints a warning and continues.
           To stay within IAM's size limit, the policy allows ``ec2:*Instances`` and
           ``ec2:*Address`` on resources with the project's tag.
         - module_utils - the files of ``aws`` are in subpackages, and several files

@@ -39,47 +39,32 @@
         name: lambdafs.cluster.ndb_sql
         tasks_from: verify.yml
 
-- name: Verify the EKS cluster
+- name: Verify EKS and OpenWhisk
   hosts: localhost
   connection: local
   become: false
   become_user: root
-  strategy: ansible.builtin.linear
+  strategy: linear
   gather_facts: false
-  tags: [verify, eks]
+  tags: [verify]
   tasks:
-    - name: Skip EKS if it is disabled
-      ansible.builtin.meta: end_host
+    - name: End the play if EKS is disabled
+      ansible.builtin.meta: end_play
       when: not lambdafs_eks | bool
       tags: [always]
+
     - name: Check the health of the EKS cluster
       ansible.builtin.import_role:
         name: lambdafs.cluster.aws_eks
         tasks_from: verify.yml
+      tags: [eks]
 
-- name: Verify OpenWhisk
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
-  tags: [verify, openwhisk]
-  tasks:
-    - name: Skip OpenWhisk if EKS is disabled
-      ansible.builtin.meta: end_host
-      when: not lambdafs_eks | bool
-      tags: [always]
-    - name: Find the OpenWhisk release and its API
-      ansible.builtin.import_role:
-        name: lambdafs.cluster.eks_openwhisk
-        tasks_from: find.yml
-        rolespec_validate: false
     - name: Check the health of OpenWhisk
       ansible.builtin.import_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: verify.yml
         rolespec_validate: false
+      tags: [openwhisk]
 
 - name: Verify the file systems
   hosts: driver_lambdafs:driver_hopsfs:!left_out

@@ -9,10 +9,11 @@
   gather_facts: false
   tags: [namenodes]
   tasks:
-    - name: Stop the NameNodes if deployments are pruned
+    - name: End the play unless deployments are pruned
+      ansible.builtin.meta: end_play
+      when: not lambdafs_namenode_prune | default(false) | bool
+
+    - name: Stop the NameNodes
       ansible.builtin.include_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: stop_namenodes.yml
-        apply:
-          tags: [namenodes]
-      when: lambdafs_namenode_prune | default(false) | bool

@@ -1,9 +1,4 @@
 ---
-# Part of site.yml, after provision.yml: grows file systems, and changes the instance type of one running VM at a time.
-# Most runs resize nothing, so the roles are included: Ansible then loads them only when they are needed
-- name: Determine the members of each tier
-  ansible.builtin.import_playbook: _membership.yml
-
 - name: Select the VMs to resize
   hosts: localhost
   connection: local
@@ -13,6 +8,12 @@
   gather_facts: false
   tags: [provision, compute]
   tasks:
+    # --tags provision skips vms.yml
+    - name: Determine the members of each tier
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.members
+        tasks_from: select.yml
+
     - name: Select the VMs from the plan of this run
       ansible.builtin.import_role:
         name: lambdafs.cluster.aws_compute
@@ -167,13 +168,16 @@
   gather_facts: false
   tags: [provision, compute]
   tasks:
+    - name: End the play if no VM was selected
+      ansible.builtin.meta: end_play
+      when: ansible_check_mode or _aws_compute_changes.values() is not any
+
     - name: Require that no VM was skipped
       lambdafs.cluster.guard:
         name: "{{ item.key }}"
         state: required
         hosts: "{{ item.value | list }}"
         action: continue before every VM is resized
-      loop: "{{ _aws_compute_changes | dict2items | selectattr('value') }}"
+      loop: "{{ _aws_compute_changes | dict2items }}"
       loop_control:
         label: "{{ item.key }}"
-      when: not ansible_check_mode

@@ -12,9 +12,12 @@
   roles:
     - role: lambdafs.cluster.members
   tasks:
+    - name: Skip drivers on which this run has installed or found the selected software
+      ansible.builtin.meta: end_host
+      when: _driver_vm_state_is_current is defined
+
     - name: Compare the driver's build with the selected software
       ansible.builtin.include_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: check_build.yml
         rolespec_validate: false
-      when: _driver_vm_state_is_current is not defined

@@ -1,5 +1,5 @@
 ---
-# Before the first change of every playbook that uses the deployment
+# For playbooks that use the deployment and do not import _unfinished.yml
 - name: Apply the deadline
   hosts: localhost
   connection: local
@@ -9,12 +9,8 @@
   gather_facts: false
   tags: [always]
   tasks:
-    - name: Apply the deadline unless this run already has, or only reports
+    - name: Apply the deadline unless this run already has
       ansible.builtin.include_role:
         name: lambdafs.cluster.deadline
         rolespec_validate: false
-        apply:
-          tags: [always]
-      when:
-        - _deadline_plan is not defined and __lambdafs_scope is defined
-        - __lambdafs_scope.playbook not in ['status', 'support_bundle']
+      when: _deadline_plan is not defined

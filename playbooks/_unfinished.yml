@@ -1,7 +1,7 @@
 ---
 # Before a playbook's first change: finds unfinished operations, and ends the run unless it can finish or tolerate them.
 # A playbook that creates or starts VMs imports it twice, with _state_checkpoint: first, and second once SSH works
-- name: Check for unfinished operations
+- name: Check for unfinished operations, and apply the deadline
   hosts: localhost
   connection: local
   become: false
@@ -12,16 +12,20 @@
   roles:
     - role: lambdafs.cluster.values
   tasks:
+    - name: End the play if there is nothing to check
+      ansible.builtin.meta: end_play
+      when: >-
+        __lambdafs_scope is not defined
+        or _state_checkpoint | default('') == 'second' and not _state_unfinished.needs_second_check | default(false)
+
     - name: Compare the unfinished operations with this run
       ansible.builtin.include_role:
         name: lambdafs.cluster.state
         tasks_from: unfinished.yml
         rolespec_validate: false
-        apply:
-          tags: [always]
-      when: >-
-        _state_unfinished.needs_second_check | default(false) if _state_checkpoint | default('') == 'second'
-        else __lambdafs_scope is defined
 
-- name: Apply the deadline
-  ansible.builtin.import_playbook: _stop_after.yml
+    - name: Apply the deadline unless this run already has, or only reports
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.deadline
+        rolespec_validate: false
+      when: _deadline_plan is not defined and __lambdafs_scope.playbook != 'status'

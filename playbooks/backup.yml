@@ -33,7 +33,7 @@
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: vms.yml
   vars:
-    _preflight_required_tiers: []
+    _members_required_tiers: []
   when: *backs_up
 
 - name: Check for unfinished operations

@@ -81,16 +81,11 @@
         tasks_from: preflight.yml
         rolespec_validate: false
       tags: [preflight, install, service, health]
-    - name: Check the settings of SQL nodes
+    - &sql_node
+      name: Check the settings and the port of the SQL node
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_sql
-        tasks_from: check_settings.yml
-      tags: [preflight, install, service, health]
-    - &sql_port
-      name: Check the port of the SQL node
-      ansible.builtin.import_role:
-        name: lambdafs.cluster.ndb_sql
-        tasks_from: check_port.yml
+        tasks_from: check.yml
       when: inventory_hostname in __lambdafs_ndb_sql_hosts
       tags: [preflight, install, service, health]
     - *ndb_complete
@@ -105,7 +100,7 @@
         name: lambdafs.cluster.ndb_common
         tasks_from: preflight.yml
       tags: [preflight, install, service, health]
-    - *sql_port
+    - *sql_node
     - *ndb_complete
 
 - name: Check the drivers before anything is installed

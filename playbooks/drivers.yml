@@ -25,20 +25,20 @@
       ansible.builtin.meta: end_host
       when: not (lambdafs_eks | bool) or __lambdafs_ndb_mgmd_hosts | length == 0
       tags: [always]
+    - name: End the play if this run has already written the configuration
+      ansible.builtin.meta: end_play
+      when: _file_system_kept is defined and _file_system_kept is not skipped and lambdafs_openwhisk_api_host is defined
+
     - name: Find the OpenWhisk API
       ansible.builtin.include_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: find.yml
-        apply:
-          tags: [configure, driver, namenodes]
       when: lambdafs_openwhisk_api_host is not defined
-    - name: Write the NameNode configuration unless this run already has
+
+    - name: Write the NameNode configuration
       ansible.builtin.include_role:
         name: lambdafs.cluster.file_system
         tasks_from: namenode_config.yml
-        apply:
-          tags: [configure, driver, namenodes]
-      when: _file_system_kept is not defined or _file_system_kept is skipped
 
 - name: Install and configure the clients
   hosts: client_lambdafs:client_hopsfs:!left_out
@@ -109,6 +109,10 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.file_system
         tasks_from: format.yml
+    - name: Skip drivers whose file system was not formatted again
+      ansible.builtin.meta: end_host
+      when: file_system_confirm_format | length == 0 or ansible_check_mode
+
     - name: Restart λFS's NameNodes, whose caches hold the erased file system
       ansible.builtin.include_role:
         name: lambdafs.cluster.eks_openwhisk
@@ -117,9 +121,7 @@
           connection: local
           delegate_to: localhost
           become: false
-      when:
-        - file_system_confirm_format | length > 0 and _file_system_formatted is defined
-        - driver_vm_system == 'lambdafs' and lambdafs_eks | bool and not ansible_check_mode
+      when: _file_system_formatted is defined and driver_vm_system == 'lambdafs' and lambdafs_eks | bool
 
 - name: Set up the HopsFS NameNodes
   hosts: namenode_hopsfs:!left_out

@@ -15,14 +15,4 @@
   strategy: ansible.builtin.linear
   gather_facts: false
   roles:
-    - role: lambdafs.cluster.values
-  tasks:
-    - name: Write the policies
-      ansible.builtin.include_role:
-        name: lambdafs.cluster.preflight
-        tasks_from: policy.yml
-    - name: Write the policies of the deadline
-      ansible.builtin.include_role:
-        name: lambdafs.cluster.deadline
-        tasks_from: policy.yml
-      when: lambdafs_stop_after | lambdafs.cluster._deadline_seconds is truthy
+    - role: lambdafs.cluster.iam_policy

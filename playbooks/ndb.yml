@@ -1,5 +1,5 @@
 ---
-# Not an entry point: the playbooks that the README lists import this file
+# Not an entry point, and kept only for compatibility: no playbook of the collection imports it.
 # Sets up NDB after its installation
 - name: Start NDB
   ansible.builtin.import_playbook: ndb_start.yml

@@ -74,6 +74,6 @@
   post_tasks:
     - name: Refresh the inventory with the new VMs
       ansible.builtin.import_role:
-        name: lambdafs.cluster.preflight
+        name: lambdafs.cluster.members
         tasks_from: refresh.yml
       tags: [compute, scaling]

@@ -19,7 +19,7 @@
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: vms.yml
   vars:
-    _preflight_required_tiers: [ndb_mgmd, ndb_datanode, ndb_sql]
+    _members_required_tiers: [ndb_mgmd, ndb_datanode, ndb_sql]
 
 - name: Check for unfinished operations
   ansible.builtin.import_playbook: _unfinished.yml

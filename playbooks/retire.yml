@@ -2,63 +2,37 @@
 # Not an entry point: the playbooks that the README lists import this file
 # A VM is terminated only after its tier has stopped using it, whichever tags the run has
 - name: Determine the members of each tier
-  ansible.builtin.import_playbook: _membership.yml
+  hosts: localhost
+  connection: local
+  become: false
+  become_user: root
+  strategy: linear
+  gather_facts: false
+  tags: [provision, compute]
+  tasks:
+    - name: Compare the inventory's hosts with the counts
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.members
+        tasks_from: select.yml
 
-- name: Check that surplus ZooKeeper servers have left the ensemble
-  hosts: zookeeper
+- name: Check whether their tiers still use the surplus VMs
+  hosts: zookeeper:ndb_mgmd:ndb_sql:&left_out
   become: true
   become_user: root
-  strategy: ansible.builtin.linear
+  strategy: linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
   tags: [provision, compute]
-  vars:
-    zookeeper_hosts: "{{ groups['zookeeper'] }}" # including the surplus servers
-  roles:
-    - role: lambdafs.cluster.values
   tasks:
-    - name: Skip if no ZooKeeper server is being removed
-      ansible.builtin.meta: end_host
-      when: __lambdafs_zookeeper_leaving | length == 0
-    - name: Gather the state of the ZooKeeper server
+    - name: Check whether the server is still a member of the ensemble
       ansible.builtin.include_role:
         name: lambdafs.cluster.zookeeper
-        tasks_from: inspect.yml
-        public: true
-    - name: Query the members of the ensemble
-      lambdafs.cluster.zookeeper_info:
-        servers: "{{ _zookeeper_queries }}"
-      delegate_to: "{{ __lambdafs_zookeeper_staying | first }}"
-      run_once: true
-      register: __retire_ensemble
-    - name: Keep a VM that is still a member
-      ansible.builtin.set_fact:
-        __retire_name: "{{ inventory_hostname }}"
-      when:
-        - inventory_hostname in __lambdafs_zookeeper_leaving
-        - not __retire_ensemble.quorum or _zookeeper_own.id in __retire_ensemble.member_ids
-    - &checked
-      name: Record that the VM was checked
-      lambdafs.cluster.guard:
-        name: use of surplus VMs
-        state: passed
+        tasks_from: inspect_surplus.yml
+      vars:
+        zookeeper_hosts: "{{ groups['zookeeper'] }}" # including the surplus servers
+      when: "'zookeeper' in group_names"
 
-- name: Check that no SQL node runs on a surplus VM
-  hosts: ndb_mgmd:ndb_sql
-  become: true
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
-  any_errors_fatal: true
-  max_fail_percentage: 0
-  tags: [provision, compute]
-  roles:
-    - role: lambdafs.cluster.values
-  tasks:
-    - name: Skip VMs that are not surplus
-      ansible.builtin.meta: end_host
-      when: inventory_hostname in __lambdafs_ndb_mgmd_hosts + __lambdafs_ndb_sql_hosts
     - name: Check whether the SQL node is running
       ansible.builtin.command:
         argv: [systemctl, is-active, ndb-sql.service]
@@ -66,11 +40,17 @@
       changed_when: false
       failed_when: __retire_unit.rc not in [0, 3, 4] # active, inactive, unknown
       register: __retire_unit
-    - name: Keep a VM whose SQL node is running
+      when: "'zookeeper' not in group_names"
+
+    - name: Keep a VM that is still in use
       ansible.builtin.set_fact:
         __retire_name: "{{ inventory_hostname }}"
-      when: __retire_unit.rc == 0
-    - *checked
+      when: _zookeeper_is_member if 'zookeeper' in group_names else __retire_unit.rc == 0
+
+    - name: Record that the VM was checked
+      lambdafs.cluster.guard:
+        name: use of surplus VMs
+        state: passed
 
 - name: Terminate surplus VMs, if any
   hosts: localhost
@@ -97,6 +77,10 @@
           {{ _aws_compute_plan.retire | selectattr('tier', 'in', ['zookeeper', 'ndb_mgmd', 'ndb_sql'])
              | selectattr('id', 'in', __lambdafs_listed.instances | selectattr('state', 'eq', 'running') | map(attribute='id'))
              | map(attribute='name') if 'instances' in __lambdafs_listed else [] }}
+    - name: End the play if no VM is surplus
+      ansible.builtin.meta: end_play
+      when: _aws_compute_plan.retire | length == 0
+
     - name: Report surplus VMs that are still in use
       ansible.builtin.debug:
         msg: >-

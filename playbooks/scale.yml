@@ -45,8 +45,8 @@
       ansible.builtin.meta: refresh_inventory
     - name: Update the SSH configuration
       ansible.builtin.import_role:
-        name: lambdafs.cluster.preflight
-        tasks_from: ssh_config.yml
+        name: lambdafs.cluster.ssh_access
+        tasks_from: config.yml
 
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: vms.yml

@@ -12,10 +12,11 @@
   roles:
     - role: lambdafs.cluster.values
   tasks:
+    - name: End the play if the state is not shared
+      ansible.builtin.meta: end_play
+      when: lambdafs_state_store == 'folder'
+
     - name: Save the state to the shared store
       ansible.builtin.include_role:
         name: lambdafs.cluster.state
         tasks_from: save.yml
-        apply:
-          tags: [always]
-      when: lambdafs_state_store != 'folder'

@@ -41,26 +41,7 @@
   tags: [openwhisk, namenodes, service]
 
 - name: Record the software of the deployment
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
-  tags: [always]
-  tasks:
-    - name: Record the software that this run has installed or found on the drivers
-      ansible.builtin.include_role:
-        name: lambdafs.cluster.driver_vm
-        tasks_from: record.yml
-        rolespec_validate: false
-      vars:
-        __drivers: "{{ groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([]) }}"
-      when:
-        - __lambdafs_software_tags is defined
-        - >-
-          __drivers | map('extract', hostvars, '_driver_vm_state_is_current') | select('defined') | length > 0
-          or __drivers | map('extract', hostvars, '_driver_vm_build') | select('defined') | length > 0
+  ansible.builtin.import_playbook: _record_software.yml
 
 - name: Terminate surplus VMs
   ansible.builtin.import_playbook: retire.yml
@@ -74,65 +55,5 @@
 - name: Set up the file systems
   ansible.builtin.import_playbook: drivers.yml
 
-- name: Record the number of NameNode deployments and replicas
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
-  tags: [ndb, namenodes]
-  tasks:
-    - name: Record the sizing of the metadata
-      ansible.builtin.import_role:
-        name: lambdafs.cluster.state
-        tasks_from: sizing.yml
-      vars:
-        _state_sizing_stage: metadata
-    - name: Record the interrupted operations that this run has finished
-      ansible.builtin.import_role:
-        name: lambdafs.cluster.state
-        tasks_from: operation.yml
-        rolespec_validate: false
-      vars:
-        _state_finished: "{{ _state_unfinished.finished_by_site }}"
-      when: _state_unfinished.finished_by_site | default({}) | length > 0
-
-- name: Discard the old database password
-  ansible.builtin.import_playbook: old_password.yml
-
-- name: Save the deployment state
-  ansible.builtin.import_playbook: share.yml
-
-- name: Verify the deployment
-  ansible.builtin.import_playbook: _checks.yml
-
-- name: Check that the volumes were modified
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
-  tags: [provision, compute]
-  tasks:
-    - name: Fail if a volume has to wait
-      ansible.builtin.import_role:
-        name: lambdafs.cluster.aws_compute
-        tasks_from: check_modified.yml
-
-- name: Print how to log in
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
-  tags: [verify]
-  roles:
-    - role: lambdafs.cluster.values
-  tasks:
-    - name: Print the commands for SSH and kubectl
-      ansible.builtin.debug:
-        msg: "{{ (['To log in:'] + __lambdafs_login_commands) | join('\n  ') }}"
-      when: __lambdafs_login_commands | length > 0
+- name: Record and verify the deployment
+  ansible.builtin.import_playbook: _finish.yml

@@ -24,23 +24,22 @@
   gather_facts: false
   tags: [status, always]
   vars:
-    _preflight_needs_all_keys: false
+    _ssh_access_needs_all_keys: false
   roles:
     - role: lambdafs.cluster.values
   tasks:
     - name: Collect the host keys that are already available
       ansible.builtin.include_role:
-        name: lambdafs.cluster.preflight
-        tasks_from: host_keys.yml
+        name: lambdafs.cluster.ssh_access
         apply:
           tags: [always]
           run_once: true
       run_once: true
     - name: Report missing host keys
       ansible.builtin.debug:
-        msg: "{{ _preflight_host_keys.msg }}"
+        msg: "{{ _ssh_access_host_keys.msg }}"
       run_once: true
-      when: _preflight_host_keys.msg is defined
+      when: _ssh_access_host_keys.msg is defined
 
 - name: Check for unfinished operations
   ansible.builtin.import_playbook: _unfinished.yml
@@ -58,26 +57,11 @@
   roles:
     - role: lambdafs.cluster.members
   tasks:
-    - name: Warn about file systems that are full or almost full
-      lambdafs.cluster._vm_check:
-        fail: false
-      register: _status_vm_check
-      when: >-
-        inventory_hostname != 'localhost'
-        and group_names | map('regex_replace', '_.*', '') | intersect(ansible_skip_tags) | length == 0
-    - name: Query the tier of this host
-      ansible.builtin.include_role:
+    - name: Query the tier of each host
+      ansible.builtin.import_role:
         name: lambdafs.cluster.status
-        tasks_from: "{{ __lambdafs_tier }}.yml"
-      vars:
-        __lambdafs_tiers:
-          zookeeper: "{{ 'zookeeper' in group_names }}"
-          ndb: "{{ 'ndb_mgmd' in group_names or 'ndb_sql' in group_names }}"
-          build: "{{ group_names | select('match', '(driver|client|namenode)_(lambdafs|hopsfs)$') | length > 0 }}"
-          openwhisk: "{{ inventory_hostname == 'localhost' and lambdafs_eks | bool }}"
-      loop: "{{ __lambdafs_tiers | dict2items | selectattr('value') | map(attribute='key') | difference(ansible_skip_tags) }}"
-      loop_control:
-        loop_var: __lambdafs_tier
+        tasks_from: query.yml
+        rolespec_validate: false
 
 - name: Print the status of the deployment
   hosts: localhost

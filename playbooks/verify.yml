@@ -13,7 +13,7 @@
   ansible.builtin.import_playbook: state.yml
   vars:
     state_lock: false
-  when: _preflight_vms is not defined
+  when: _members_vms is not defined
 
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: vms.yml

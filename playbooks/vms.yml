@@ -16,12 +16,12 @@
     - name: End the play if the VMs are known or not needed
       ansible.builtin.meta: end_play
       when: >-
-        _preflight_vms is defined
+        _members_vms is defined
         or ansible_run_tags | difference(['provision', 'network', 'compute', 'scaling', 'eks', 'state']) | length == 0
     - name: Compare the inventory with AWS
       ansible.builtin.include_role:
-        name: lambdafs.cluster.preflight
-        tasks_from: vms.yml
+        name: lambdafs.cluster.members
+        tasks_from: load.yml
         apply:
           tags: [always]
       run_once: true

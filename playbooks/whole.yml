@@ -1,6 +1,6 @@
 ---
-# Not an entry point: the playbooks that the README lists import this file
-# Rejects any --tags but __whole_tag. Kept for playbooks that import it; those of the collection use scope.yml
+# Not an entry point, and kept only for compatibility: the collection's playbooks use _scope.yml.
+# Rejects any --tags but __whole_tag
 - name: Check the tags
   hosts: localhost
   connection: local

@@ -4,3 +4,4 @@ minor_changes:
     shards that it ran before.
   - tests - ``make test-all SINCE=COMMIT`` runs the shards that a change affects. ``SHARDS=weekly`` selects the longest ones,
     which it no longer includes.
+  - tests - shards are merged, and their earlier names select the merged ones.

@@ -17,8 +17,19 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._datanode_plan import datanode_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import stopped_resize_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._mgmd_plan import mgmd_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks import (
+    install_problems,
+    method_problems,
+    sql_problems,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_plan import sql_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._verification import node_problems, schema_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._checks import (
+    ensemble_problems,
+    host_problems,
+    join_problems,
+    settings_problems,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._plan import zookeeper_plan
 
 
@@ -38,10 +49,17 @@ class FilterModule:
         return {
             "_mysql_module": _mysql_module,
             "_ndb_datanode_plan": datanode_plan,
+            "_ndb_install_problems": install_problems,
+            "_ndb_method_problems": method_problems,
             "_ndb_mgmd_plan": mgmd_plan,
             "_ndb_node_problems": node_problems,
             "_ndb_schema_problems": schema_problems,
             "_ndb_sql_plan": sql_plan,
+            "_ndb_sql_problems": sql_problems,
             "_ndb_stopped_resize_problems": stopped_resize_problems,
+            "_zookeeper_ensemble_problems": ensemble_problems,
+            "_zookeeper_host_problems": host_problems,
+            "_zookeeper_join_problems": join_problems,
             "_zookeeper_plan": zookeeper_plan,
+            "_zookeeper_settings_problems": settings_problems,
         }

@@ -19,6 +19,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._conf
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._driver_plan import driver_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._driver_ssh import driver_ssh_files
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._role_checks import (
+    driver_problems,
+    format_problems,
+    namenode_problems,
+)
 
 
 class FilterModule:
@@ -27,7 +32,10 @@ class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {
             "_driver_plan": driver_plan,
+            "_driver_problems": driver_problems,
             "_driver_ssh_files": driver_ssh_files,
+            "_format_problems": format_problems,
             "_hadoop_drift": configuration_drift,
             "_hadoop_files": configuration_files,
+            "_hopsfs_namenode_problems": namenode_problems,
         }

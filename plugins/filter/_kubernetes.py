@@ -15,9 +15,14 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._cluster_plan import (
     eks_cluster_plan,
+    node_group_plan,
     node_group_subnets,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._ingress_plan import eks_ingress_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._role_checks import (
+    binding_problems,
+    ownership_problems,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._storage_class_plan import storage_class_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.health import _small_node_groups
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._balancer import scheme_problem, source_ranges
@@ -25,6 +30,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._certif
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._client_files import client_files
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._image_digests import image_digests, is_pinned
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import invoker_nodes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_checks import (
+    health_problems,
+    jar_problems,
+    settings_problems,
+)
 
 
 class FilterModule:
@@ -34,12 +44,18 @@ class FilterModule:
         return {
             "_certificate_is_current": certificate_is_current,
             "_eks_cluster_plan": eks_cluster_plan,
+            "_eks_role_binding_problems": binding_problems,
+            "_eks_role_ownership_problems": ownership_problems,
+            "_node_group_plan": node_group_plan,
             "_node_group_subnets": node_group_subnets,
             "_eks_ingress_plan": eks_ingress_plan,
             "_invoker_nodes": invoker_nodes,
             "_openwhisk_client_files": client_files,
             "_openwhisk_image_digests": image_digests,
             "_openwhisk_is_pinned": is_pinned,
+            "_openwhisk_health_problems": health_problems,
+            "_openwhisk_jar_problems": jar_problems,
+            "_openwhisk_settings_problems": settings_problems,
             "_scheme_problem": scheme_problem,
             "_small_node_groups": _small_node_groups,
             "_source_ranges": source_ranges,

@@ -78,7 +78,7 @@ def misplaced_settings(loader: Any, inventories: Iterable[str], playbooks: Itera
         inventories: the inventory sources, as passed with `-i`.
         playbooks: the playbooks on the command line.
     """
-    prefixes = (SETTINGS_PREFIX, *(f"{role.name}_" for role in (COLLECTION / "roles").iterdir()))
+    prefixes = (SETTINGS_PREFIX, *(f"{path.parent.name}_" for path in COLLECTION.glob("roles/*/defaults")))
     read = _directories(inventories)
     if not all(directory.is_relative_to(COLLECTION) for directory in read):
         return  # a user's inventory has its settings next to it; other files may belong to another deployment

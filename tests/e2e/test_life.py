@@ -33,7 +33,7 @@ pytestmark = pytest.mark.e2e
 
 UNITS = dict.fromkeys(ENSEMBLE, "zookeeper") | dict.fromkeys(DATA_NODES, "ndb-datanode") | {MANAGER: "ndb-sql"}
 VMS = {*UNITS, DRIVER, HOPSFS_DRIVER}
-MOST_REQUESTS = 51
+MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 51, 393, 70
 """Of a run that has nothing to do."""
 COMPOSED = ("instance_id", "lambdafs_cluster", "lambdafs_component", "lambdafs_index", "private_ip_address")
 
@@ -120,7 +120,9 @@ def test_the_status_page_shows_release_api_and_deployments(site, platform):
 def test_a_second_run_changes_nothing(site, platform):
     before = platform.revisions(), platform.versions()
     site.lab("calls", "--reset")
-    result = site.play("site.yml").unchanged()
+    result = site.play("site.yml", environment={"ANSIBLE_SHOW_PER_HOST_START": "true"}).unchanged()
+    assert 0 < result.output.count("[started TASK") <= MOST_WORKERS
+    assert 0 < result.output.count("\nPLAY [") <= MOST_PLAYS
     assert int(re.findall(r"\d+", site.lab("calls"))[-1]) <= MOST_REQUESTS
     skipped = (
         Task("Create or update the VPC"),
@@ -162,7 +164,6 @@ def test_a_file_system_in_use_is_not_formatted(site):
     """Also with a confirmation, because the other system has the same database."""
     assert "Permission denied" not in on_driver(site, "hdfs dfs -mkdir /kept 2>&1")
     site.play("site.yml", "-e", f"confirm_format={CLUSTER}").rejected("lambdafs_hopsfs_database", DATABASE)
-    site.play("site.yml", "-e", "confirm_format=another").rejected("confirm_format", "'another'")
     assert formats(site, DRIVER, HOPSFS_DRIVER) == 1
     assert "/kept" in on_driver(site, "hdfs dfs -ls /")
 

@@ -13,8 +13,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream
 from tests.repository import ROOT
 from tests.unit.roles.role_templates import Roles
 
-# Without settings of their own: values is settings less its descriptions, members gives other roles theirs
-WITHOUT_SETTINGS = {"members", "values"}
+# Without settings of their own: values is settings less its descriptions, and the others are internal
+WITHOUT_SETTINGS = {"iam_policy", "members", "ssh_access", "stop", "values"}
 ROLES = sorted(path for path in (ROOT / "roles").iterdir() if path.is_dir() and path.name not in WITHOUT_SETTINGS)
 PREFIXES = {"settings": "lambdafs_"}
 

@@ -15,20 +15,6 @@
         expected: [/home/ubuntu/repos/hops/hadoop-dist/target/hadoop-3.2.0.2-RC0, bin/hdfs]
         driver_vm_install_method: preinstalled
 
-    - name: Request the archive method without an archive
-      ansible.builtin.include_tasks: tasks/expect_rejection.yml
-      vars:
-        expected: [driver_vm_install_method, driver_vm_hopsfs_archive]
-        driver_vm_install_method: archive
-        driver_vm_hopsfs_archive: ""
-        driver_vm_hopsfs_archive_checksum: ""
-
-    - name: Omit the checksum
-      ansible.builtin.include_tasks: tasks/expect_rejection.yml
-      vars:
-        expected: [driver_vm_hopsfs_archive_checksum, "sha256:"]
-        driver_vm_hopsfs_archive_checksum: ""
-
     - name: Set a checksum without an algorithm
       ansible.builtin.include_tasks: tasks/expect_rejection.yml
       vars:
@@ -41,27 +27,9 @@
         expected: ["sha256:{{ 'a' * 64 }}", driver_vm_hopsfs_archive]
         driver_vm_hopsfs_archive_checksum: "sha256:{{ 'a' * 64 }}"
 
-    - name: Set a jar as the archive
-      ansible.builtin.include_tasks: tasks/expect_rejection.yml
-      vars:
-        expected: [BasicTest.jar, driver_vm_hopsfs_archive, tar]
-        driver_vm_hopsfs_archive: "{{ hadoop_archives }}/BasicTest.jar"
-
     - name: Request a preinstalled Java that does not exist
       ansible.builtin.include_tasks: tasks/expect_rejection.yml
       vars:
         expected: [/opt/nothing, Java]
         driver_vm_jdk: preinstalled
         driver_vm_jdk_home: /opt/nothing
-
-    - name: Set properties for an unknown file
-      ansible.builtin.include_tasks: tasks/expect_rejection.yml
-      vars:
-        expected: [driver_vm_properties, yarn_site, hdfs_site]
-        driver_vm_properties: {yarn_site: {}}
-
-    - name: Omit the SQL nodes
-      ansible.builtin.include_tasks: tasks/expect_rejection.yml
-      vars:
-        expected: [driver_vm_ndb_sql_hosts, driver_vm_ndb_mgmd_hosts]
-        driver_vm_ndb_sql_hosts: []

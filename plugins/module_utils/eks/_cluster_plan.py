@@ -40,6 +40,20 @@ def eks_cluster_plan(
     }
 
 
+def node_group_plan(groups: Sequence[Mapping[str, Any]], existing: Sequence[Resource]) -> dict[str, list[Any]]:
+    """Return the wanted groups that are `new` or will be replaced, and the `stopped_core` groups."""
+    kept = {one["nodegroup_name"] for one in existing if _is_kept(one)}
+    empty = {one["nodegroup_name"] for one in existing if not one["scaling_config"]["desired_size"]}
+    return {
+        "new": [group for group in groups if group["name"] not in kept],
+        "stopped_core": [group for group in groups if group["label"] == "core" and group["name"] in empty],
+    }
+
+
+def _is_kept(group: Resource) -> bool:
+    return group["status"] not in ("DELETING", *UNRECOVERABLE)
+
+
 def node_group_subnets(group: Mapping[str, Any], subnets: Sequence[str], existing: Sequence[Resource]) -> list[str]:
     """Return the subnets of a node group. EKS cannot move one, so `single_zone` only affects a new group.
 
@@ -49,7 +63,7 @@ def node_group_subnets(group: Mapping[str, Any], subnets: Sequence[str], existin
         existing: the cluster's node groups.
     """
     for one in existing:
-        if one["nodegroup_name"] == group["name"] and one["status"] not in ("DELETING", *UNRECOVERABLE):
+        if one["nodegroup_name"] == group["name"] and _is_kept(one):
             return list(subnets[:1] if list(one["subnets"]) == list(subnets[:1]) else subnets)
     return list(subnets[:1] if group["single_zone"] else subnets)
 

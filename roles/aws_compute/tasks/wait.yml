@@ -7,4 +7,11 @@
   when: not _aws_compute_settled
 
 - name: Collect the SSH host keys of the VMs
-  ansible.builtin.import_tasks: host_keys.yml
+  lambdafs.cluster.ec2_host_keys:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    path: "{{ lambdafs_state_dir }}/known_hosts"
+    instances: "{{ __lambdafs_listed.instances if _aws_compute_settled else omit }}"
+    timeout: "{{ lambdafs_host_keys_timeout }}"
+  when: lambdafs_host_keys == 'console'

@@ -36,7 +36,7 @@
       - {resource_type: volume, tags: "{{ __aws_eks_group_tags }}"}
     tags: "{{ __aws_eks_group_tags | combine({'Name': __aws_eks_group_template}) }}"
     purge_tags: false
-  loop: "{{ __aws_eks_new_groups }}"
+  loop: "{{ __aws_eks_group_plan.new }}" # AWS cannot add a launch template to an existing node group
   loop_control:
     label: "{{ item.name }}"
 
@@ -65,7 +65,7 @@
     purge_tags: false
     wait: false
     wait_timeout: "{{ lambdafs_eks_timeout }}"
-  loop: "{{ __aws_eks_groups | selectattr('label', 'eq', 'core') | selectattr('name', 'in', __aws_eks_empty_groups) }}"
+  loop: "{{ __aws_eks_group_plan.stopped_core }}"
   loop_control:
     label: "{{ item.name }}"
   register: __aws_eks_core_started

@@ -15,12 +15,6 @@
   register: __aws_eks_clusters
   when: __aws_eks_own | length == 0
 
-- name: Check the ownership and the Kubernetes version of an existing EKS cluster
-  ansible.builtin.assert:
-    that: __aws_eks_plan.problem | length == 0
-    fail_msg: "{{ __aws_eks_plan.problem }}"
-    quiet: true
-
 - name: Read the IAM roles of the EKS cluster
   lambdafs.cluster.iam_roles_info:
     region: "{{ lambdafs_region }}"
@@ -28,13 +22,12 @@
     boundary: "/{{ lambdafs_project }}/{{ __lambdafs_role_boundary }}"
   register: __aws_eks_found_roles
 
-- name: Check that existing IAM roles belong to this deployment
+- name: Check the ownership and version of an existing EKS cluster, and the ownership of its IAM roles
   ansible.builtin.assert:
-    that: __aws_eks_foreign_roles | length == 0
-    fail_msg: >-
-      Found the IAM roles {{ __aws_eks_foreign_roles | join(', ') }}, expected none of those names outside the path
-      {{ __lambdafs_iam_path }}: choose another lambdafs_cluster_name.
+    that: __aws_eks_problems | length == 0
+    fail_msg: "{{ __aws_eks_problems | join('\n') }}"
     quiet: true
   vars:
-    __aws_eks_foreign_roles: >-
-      {{ __aws_eks_found_roles.roles | rejectattr('path', 'eq', __lambdafs_iam_path) | map(attribute='arn') }}
+    __aws_eks_problems: >-
+      {{ [__aws_eks_plan.problem] | select
+         + __aws_eks_found_roles.roles | lambdafs.cluster._eks_role_ownership_problems(__lambdafs_iam_path) }}

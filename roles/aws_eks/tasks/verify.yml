@@ -31,15 +31,6 @@
         kind: Node
       register: __aws_eks_nodes
 
-    - name: Check that the nodes of each node group are ready
-      ansible.builtin.assert:
-        that: __aws_eks_problems | length == 0
-        fail_msg: "{{ __aws_eks_problems | join('\n') }}"
-        quiet: true
-      vars:
-        __aws_eks_problems: >-
-          {{ __aws_eks_nodes.resources | lambdafs.cluster.eks_node_problems(__aws_eks_nodegroups) }}
-
     - name: Read the service account of the EBS CSI driver
       kubernetes.core.k8s_info:
         kubeconfig: "{{ lambdafs_kubeconfig }}"
@@ -48,17 +39,16 @@
         name: "{{ __aws_eks_driver_account }}"
       register: __aws_eks_account
 
-    - name: Check that the EBS CSI driver has its IAM role
+    - name: Check that the nodes are ready and the EBS CSI driver has its IAM role
       ansible.builtin.assert:
-        that: __aws_eks_bound is search(':role' ~ __lambdafs_iam_path ~ __aws_eks_role_name ~ '-csi$')
-        fail_msg: >-
-          Found role {{ __aws_eks_bound or 'none' }} on service account kube-system/{{ __aws_eks_driver_account }}, expected
-          {{ __aws_eks_role_name }}-csi: run site.yml --tags eks.
+        that: __aws_eks_problems | length == 0
+        fail_msg: "{{ __aws_eks_problems | join('\n') }}"
         quiet: true
       vars:
-        __aws_eks_bound: >-
-          {{ (__aws_eks_account.resources | first | default({})).metadata.annotations['eks.amazonaws.com/role-arn']
-             | default('') }}
+        __aws_eks_problems: >-
+          {{ __aws_eks_nodes.resources | lambdafs.cluster.eks_node_problems(__aws_eks_nodegroups)
+             + __aws_eks_account.resources | lambdafs.cluster._eks_role_binding_problems(
+                 __aws_eks_driver_account, __lambdafs_iam_path, __aws_eks_roles.driver.name) }}
 
     - name: Test volume provisioning if it has not been tested yet
       ansible.builtin.include_tasks: volume_check.yml

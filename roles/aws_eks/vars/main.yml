@@ -115,13 +115,7 @@ __aws_eks_groups:
     ami_type: "{{ lambdafs_eks_invoker_ami_type }}"
     disk_gib: "{{ lambdafs_eks_invoker_disk_gib }}"
 
-# AWS cannot add a launch template to an existing node group
-__aws_eks_new_groups: >-
-  {{ __aws_eks_groups | rejectattr('name', 'in', __aws_eks_kept_groups | map(attribute='nodegroup_name')) }}
-__aws_eks_kept_groups: >-
-  {{ __aws_eks_found_groups.nodegroups | rejectattr('status', 'in', ['CREATE_FAILED', 'DELETE_FAILED', 'DELETING']) }}
-__aws_eks_empty_groups: >-
-  {{ __aws_eks_found_groups.nodegroups | rejectattr('scaling_config.desired_size') | map(attribute='nodegroup_name') }}
+__aws_eks_group_plan: "{{ __aws_eks_groups | lambdafs.cluster._node_group_plan(__aws_eks_found_groups.nodegroups) }}"
 __aws_eks_size_report: "{{ __aws_eks_nodegroups | lambdafs.cluster._small_node_groups(__aws_eks_groups) }}"
 # For the loops over node groups
 __aws_eks_group_template: "{{ lambdafs_eks_cluster_name }}-{{ item.name }}"

@@ -26,11 +26,47 @@
   tags: [configure]
 
 - name: Create the VPC and its internet gateway
-  ansible.builtin.import_tasks: vpc.yml
   tags: [configure]
+  block:
+    - name: Create or update the VPC
+      amazon.aws.ec2_vpc_net:
+        region: "{{ lambdafs_region }}"
+        vpc_id: "{{ __aws_network_plan.vpc.id if __aws_network_plan.vpc.exists else omit }}"
+        name: "{{ lambdafs_vpc_name }}"
+        cidr_block: "{{ lambdafs_vpc_cidr }}"
+        dns_support: true
+        dns_hostnames: true
+        multi_ok: "{{ not __aws_network_plan.vpc.exists }}"
+        tags: "{{ __lambdafs_tags }}"
+        purge_tags: false
+      register: __aws_network_vpc
+      when: _aws_network_steps.vpc
 
-- name: Create the subnets
-  ansible.builtin.import_tasks: subnets.yml
+    - name: Create or update the internet gateway
+      amazon.aws.ec2_vpc_igw:
+        region: "{{ lambdafs_region }}"
+        vpc_id: "{{ __aws_network_plan.vpc.id }}"
+        internet_gateway_id: "{{ __aws_network_resources.internet_gateways | map(attribute='id') | first | default(omit) }}"
+        tags: >-
+          {{ omit if __aws_network_plan.vpc.is_external and not __aws_network_resources.internet_gateways
+             else __lambdafs_tags | combine({'Name': lambdafs_cluster_name ~ '-igw'}) }}
+        purge_tags: false
+      register: __aws_network_internet_gateway
+      when: _aws_network_steps.internet_gateway
+
+- name: Create or update the subnets
+  amazon.aws.ec2_vpc_subnet:
+    region: "{{ lambdafs_region }}"
+    vpc_id: "{{ __aws_network_plan.vpc.id }}"
+    cidr: "{{ item.cidr }}"
+    az: "{{ item.zone }}"
+    map_public: "{{ item.public }}"
+    tags: "{{ item.tags }}"
+    purge_tags: false
+  loop: "{{ _aws_network_steps.subnets }}"
+  loop_control:
+    label: "{{ item.cidr }}"
+  register: __aws_network_subnets
   tags: [configure]
 
 - name: Create the NAT gateway
@@ -38,10 +74,39 @@
   when: lambdafs_nat_gateway | bool and not _aws_network_defers_nat | default(false)
   tags: [configure]
 
-- name: Route the public subnets
-  ansible.builtin.import_tasks: public_routes.yml
+- name: Route the public subnets to the internet gateway
+  amazon.aws.ec2_vpc_route_table:
+    region: "{{ lambdafs_region }}"
+    vpc_id: "{{ __aws_network_plan.vpc.id }}"
+    lookup: "{{ 'id' if __aws_network_plan.public.table_id else 'tag' }}"
+    route_table_id: "{{ __aws_network_plan.public.table_id or omit }}"
+    subnets: "{{ __aws_network_plan.public.subnet_ids }}"
+    purge_subnets: false
+    routes: "{{ __aws_network_plan.public.routes }}"
+    purge_routes: "{{ __aws_network_plan.public.purge_routes }}"
+    tags: "{{ __aws_network_plan.public.tags }}"
+    purge_tags: false
+  when: _aws_network_steps.public_routes
   tags: [configure]
 
 - name: Create or update the security group
-  ansible.builtin.import_tasks: security_group.yml
   tags: [configure]
+  block:
+    - name: Report the security group rules to be removed
+      ansible.builtin.debug:
+        msg: "{{ __aws_network_group_plan.removed }}"
+      when: _aws_network_steps.security_group and __aws_network_group_plan.removed | length > 0
+
+    - name: Create or update the security group
+      amazon.aws.ec2_security_group:
+        region: "{{ lambdafs_region }}"
+        name: "{{ __aws_network_group_plan.name }}"
+        description: "Members of cluster {{ lambdafs_cluster_name }}, and SSH from its operator"
+        vpc_id: "{{ __aws_network_plan.vpc.id }}"
+        rules: "{{ __aws_network_group_plan.rules }}"
+        rules_egress:
+          - proto: all
+            cidr_ip: 0.0.0.0/0
+        tags: "{{ __aws_network_group_plan.tags }}"
+        purge_tags: false
+      when: _aws_network_steps.security_group

@@ -11,8 +11,23 @@
     - name: Stage the parts
       ansible.builtin.import_tasks: stage.yml
 
-    - name: Test ndb_restore before the drop
-      ansible.builtin.import_tasks: test_restore.yml
+    # Starts all data nodes, then waits for each
+    - name: Test ndb_restore on the staged parts
+      lambdafs.cluster.ndb_restore_part:
+        state: rehearsed
+        id: "{{ _backup_source.ndb.id }}"
+        data_dir: "{{ item.1.data_dir }}"
+        files: "{{ item.1.files }}"
+        program: "{{ hostvars[item.1.host].__backup_program }}"
+        connectstring: "{{ __backup_sql.connectstring }}"
+        job: "{{ __backup_run }}-rehearse"
+        wait: "{{ item.0 }}"
+      connection: ssh
+      delegate_to: "{{ item.1.host }}"
+      become: true
+      loop: "{{ [false, true] | product(_backup_source.shares) }}"
+      loop_control:
+        label: "{{ item.1.host }}"
 
     - name: Start the safety backup
       ansible.builtin.include_tasks: start.yml
@@ -46,8 +61,23 @@
       ansible.builtin.include_tasks: resume.yml
       when: _backup_source.ndb | length > 0
   rescue:
-    - name: Handle the failure
-      ansible.builtin.import_tasks: recover.yml
+    - name: Roll back if no data was dropped yet
+      when: __backup_phase == 'blocked'
+      block:
+        - name: Unblock the NameNodes
+          ansible.builtin.include_tasks: unblock_namenodes.yml
+      rescue:
+        - name: Report that the NameNodes stay blocked
+          ansible.builtin.debug:
+            msg: The NameNodes could not be unblocked.
+
+    - name: Remove the staged parts unless they are needed to finish the restore
+      ansible.builtin.include_tasks: unstage.yml
+      when: __backup_phase != 'dropped'
+
+    - name: Report the state of the data
+      ansible.builtin.fail:
+        msg: "The restore failed, see above. {{ __backup_advice[__backup_phase] }}"
 
 - name: Remove the staged parts
   ansible.builtin.import_tasks: unstage.yml

@@ -1,9 +1,11 @@
 ---
-- name: Preflight
+- name: Check the benchmark settings
   ansible.builtin.import_tasks: preflight.yml
 
-- name: Inspect the benchmark utility
-  ansible.builtin.import_tasks: inspect.yml
+- name: Compare the benchmark utility's files with the settings
+  lambdafs.cluster.hadoop_config_info:
+    files: "{{ [{'path': __benchmark_jar, 'state': 'file'}, {'path': __benchmark_key, 'state': 'file'}] + __benchmark_setup }}"
+  register: __benchmark_compared
 
 - name: Set up the benchmark utility if its files differ
   ansible.builtin.include_tasks: set_up.yml

@@ -5,8 +5,24 @@
   tags: [driver, configure, service, health]
 
 - name: Prepare the deployment's SSH key pair
-  ansible.builtin.import_tasks: key.yml
+  connection: local
+  delegate_to: localhost
+  become: false
+  run_once: true
   tags: [driver, configure]
+  block:
+    - name: Create the directory for the deployment's SSH key
+      ansible.builtin.file:
+        path: "{{ driver_vm_ssh_key | dirname }}"
+        state: directory
+        mode: "0700"
+
+    - name: Generate the SSH key pair
+      ansible.builtin.import_tasks: create_key.yml
+      when: driver_vm_ssh_key is not exists
+
+    - name: Read the SSH public key
+      ansible.builtin.import_tasks: read_key.yml
 
 - name: Check a fully installed driver for configuration drift
   ansible.builtin.import_tasks: inspect_files.yml
@@ -19,13 +35,78 @@
   tags: [driver, configure]
 
 - name: Configure Hadoop and SSH
-  ansible.builtin.import_tasks: configure.yml
   tags: [driver, configure]
+  block:
+    - name: Locate the newly installed Hadoop and Java
+      ansible.builtin.include_tasks:
+        file: inspect.yml
+        apply:
+          tags: [driver, configure]
+      when: __driver_vm_steps.hadoop and not (_driver_vm_found.installed and _driver_vm_found.java_installed)
+
+    - name: Configure Hadoop
+      ansible.builtin.include_tasks:
+        file: hadoop.yml
+        apply:
+          tags: [driver, configure]
+      when: __driver_vm_steps.hadoop
+
+    - name: Configure SSH access from the drivers to the other hosts
+      when: __driver_vm_steps.ssh
+      block:
+        - name: Authorize the deployment's SSH key
+          ansible.posix.authorized_key:
+            user: "{{ lambdafs_ssh_user }}"
+            key: "{{ __driver_vm_public_key.stdout }}"
+            comment: "lambdafs {{ lambdafs_cluster_name }}"
+          when: __driver_vm_public_key.stdout is defined
+
+        - name: Configure the SSH client for the other hosts
+          ansible.builtin.blockinfile:
+            path: "{{ __driver_vm_ssh_config.path }}"
+            block: "{{ __driver_vm_ssh_config.text }}"
+            marker: "{{ __driver_vm_ssh_config.marker }}"
+            insertbefore: BOF
+            create: true
+            owner: "{{ lambdafs_ssh_user }}"
+            group: "{{ lambdafs_ssh_user }}"
+            mode: "{{ __driver_vm_ssh_config.mode }}"
+          when: __driver_vm_is_driver
+
+        # As upstream does. Anyone with access to the driver then has access to everything that this key opens
+        - name: Copy the operator's private SSH key to the driver
+          ansible.builtin.copy:
+            src: "{{ lambdafs_ssh_private_key_file }}"
+            dest: "{{ driver_vm_home }}/.ssh/id_rsa"
+            owner: "{{ lambdafs_ssh_user }}"
+            group: "{{ lambdafs_ssh_user }}"
+            mode: "0600"
+          diff: false
+          when: driver_vm_copy_operator_key | bool and __driver_vm_is_driver
+
+    - name: Configure kubectl on the driver
+      ansible.builtin.include_tasks:
+        file: kubeconfig.yml
+        apply:
+          tags: [driver, configure]
+      when: __driver_vm_steps.kubeconfig
 
 - name: Configure time synchronization
-  ansible.builtin.import_tasks: service.yml
   when: __driver_vm_steps.time
   tags: [driver, service]
+  block:
+    - name: Configure NTP servers
+      lambdafs.cluster.vm_files:
+        files: ["{{ __driver_vm_time_file }}"]
+      register: __driver_vm_time_sources
+      when: __driver_vm_runs_chrony
+
+    - name: Enable and start chrony
+      ansible.builtin.systemd_service:
+        name: chrony.service
+        enabled: true
+        state: "{{ 'restarted' if __driver_vm_time_sources is changed else 'started' }}"
+      when: __driver_vm_runs_chrony and not ansible_check_mode
 
 - name: Check that Hadoop and Java run
   ansible.builtin.import_tasks: health.yml

@@ -12,49 +12,21 @@
 - name: Validate the OpenWhisk settings
   ansible.builtin.assert:
     that: __eks_openwhisk_problems | length == 0
-    fail_msg: "{{ __eks_openwhisk_problems | join('; ') }}"
+    fail_msg: "{{ __eks_openwhisk_problems | join('\n') }}"
     quiet: true
   vars:
-    __eks_openwhisk_problems: "{{ __eks_openwhisk_checks | rejectattr('ok') | map(attribute='message') }}"
-    __eks_openwhisk_checks:
-      - ok: "{{ __eks_openwhisk_helm.stdout | default('') is match('v[34]\\.') }}"
-        message: >-
-          helm is {{ __eks_openwhisk_helm.stdout | default('') or 'not on PATH' }}, expected version 3 or 4;
-          install it with make venv, or see https://helm.sh/docs/intro/install/
-      - ok: "{{ __eks_openwhisk_values_with_keys | length == 0 }}"
-        message: >-
-          eks_openwhisk_values contains whisk.auth or db.auth, expected keys in eks_openwhisk_auth_system,
-          eks_openwhisk_auth_guest and eks_openwhisk_database_password; move them there
-      - ok: "{{ (eks_openwhisk_tls_certificate_file | length > 0) == (eks_openwhisk_tls_key_file | length > 0) }}"
-        message: >-
-          one of eks_openwhisk_tls_certificate_file and eks_openwhisk_tls_key_file is empty, expected both or neither
-      - ok: "{{ __eks_openwhisk_given_keys | reject('match', __eks_openwhisk_key_form) | length == 0 }}"
-        message: >-
-          eks_openwhisk_auth_system or eks_openwhisk_auth_guest is malformed, expected UUID:SECRET with 64 letters and
-          digits after the colon; correct it
-      - ok: "{{ __eks_openwhisk_given_keys | select('match', __eks_openwhisk_public_keys) | length == 0 }}"
-        message: >-
-          eks_openwhisk_auth_system or eks_openwhisk_auth_guest is the chart's default, which is public;
-          expected a key of your own, or an empty value to generate one
-      - ok: "{{ eks_openwhisk_namenode_memory_mb | int <= eks_openwhisk_memory_limits_mb.max | int }}"
-        message: >-
-          eks_openwhisk_namenode_memory_mb is {{ eks_openwhisk_namenode_memory_mb }}, expected at most
-          {{ eks_openwhisk_memory_limits_mb.max }}; lower it, or raise eks_openwhisk_memory_limits_mb
-      - ok: "{{ eks_openwhisk_namenode_concurrency | int <= eks_openwhisk_concurrency_limits.max | int }}"
-        message: >-
-          eks_openwhisk_namenode_concurrency is {{ eks_openwhisk_namenode_concurrency }}, expected at most
-          {{ eks_openwhisk_concurrency_limits.max }}; lower it, or raise eks_openwhisk_concurrency_limits
-      - ok: "{{ not _eks_openwhisk_jar_is_url or eks_openwhisk_namenode_jar_checksum is match('[0-9a-f]{64}$') }}"
-        message: >-
-          eks_openwhisk_namenode_jar is a URL and eks_openwhisk_namenode_jar_checksum is
-          '{{ eks_openwhisk_namenode_jar_checksum }}', expected the jar's SHA-256 in 64 digits
-      - ok: >-
-          {{ __eks_openwhisk_values.invoker.containerFactory.impl == 'kubernetes'
-             and __eks_openwhisk_values.invoker.options is search(__eks_openwhisk_mounted) }}
-        message: >-
-          eks_openwhisk_values or eks_openwhisk_invoker_options override the options that give the NameNodes this deployment's
-          configuration, expected invoker.containerFactory.impl 'kubernetes' and a whisk.kubernetes.pod-template with the
-          Secret {{ __eks_openwhisk_configuration }}; remove the override
+    __eks_openwhisk_problems: "{{ __eks_openwhisk_given | lambdafs.cluster._openwhisk_settings_problems }}"
+    __eks_openwhisk_given:
+      helm: "{{ __eks_openwhisk_helm.stdout | default('') }}"
+      values: "{{ eks_openwhisk_values }}"
+      keys: ["{{ eks_openwhisk_auth_system }}", "{{ eks_openwhisk_auth_guest }}"]
+      tls_files: ["{{ eks_openwhisk_tls_certificate_file }}", "{{ eks_openwhisk_tls_key_file }}"]
+      memory_mb: ["{{ eks_openwhisk_namenode_memory_mb | int }}", "{{ eks_openwhisk_memory_limits_mb.max | int }}"]
+      concurrency: ["{{ eks_openwhisk_namenode_concurrency | int }}", "{{ eks_openwhisk_concurrency_limits.max | int }}"]
+      jar: "{{ eks_openwhisk_namenode_jar }}"
+      checksum: "{{ eks_openwhisk_namenode_jar_checksum }}"
+      invoker: "{{ __eks_openwhisk_values.invoker }}"
+      secret: "{{ __eks_openwhisk_configuration }}"
 
 - name: Check that the NameNodes fit on the invoker nodes
   lambdafs.cluster.openwhisk_capacity_info:

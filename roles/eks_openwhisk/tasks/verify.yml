@@ -1,5 +1,8 @@
 ---
-# Runs on the control node, after main.yml; the API is called from eks_openwhisk_client
+# Runs on the control node; the API is called from eks_openwhisk_client
+- name: Find the OpenWhisk release and its API
+  ansible.builtin.import_tasks: find.yml
+
 - name: Check the scheme of the load balancer
   ansible.builtin.assert:
     that: __eks_openwhisk_problem | length == 0
@@ -43,20 +46,12 @@
 
 - name: Check that all NameNode deployments respond and all volumes are bound
   ansible.builtin.assert:
-    that: item.found | length == 0
-    fail_msg: "{{ item.found | join(', ') }} {{ item.message }}"
+    that: __eks_openwhisk_problems | length == 0
+    fail_msg: "{{ __eks_openwhisk_problems | join('\n') }}"
     quiet: true
-  loop:
-    - found: "{{ __eks_openwhisk_missing }}"
-      message: "not registered, expected {{ eks_openwhisk_namenodes }} deployments: run --tags namenodes"
-    - found: "{{ __eks_openwhisk_surplus }}"
-      message: >-
-        registered, expected {{ eks_openwhisk_namenodes }} deployments: run --tags namenodes -e lambdafs_namenode_prune=true
-    - found: "{{ __eks_openwhisk_unresponsive }}"
-      message: "did not respond as a web action, expected every deployment to respond: run --tags namenodes"
-    - found: "{{ __eks_openwhisk_unbound }}"
-      message: "not bound to a volume, expected every claim to be bound: see kubectl describe pvc"
-  loop_control:
-    label: "{{ item.message }}"
+  vars:
+    __eks_openwhisk_problems: >-
+      {{ _eks_openwhisk_registered.deployments
+         | lambdafs.cluster._openwhisk_health_problems(__eks_openwhisk_wanted, __eks_openwhisk_claims.resources | default([])) }}
   when: __eks_openwhisk_responds and not ansible_check_mode
   tags: [openwhisk, health]

@@ -47,9 +47,6 @@ __eks_openwhisk_configuration_version: >-
   {{ (_file_system_kept | default({})).result.metadata.resourceVersion
      | default((__eks_openwhisk_configured.resources | default([]) | first | default({})).metadata.resourceVersion)
      | default('') }}
-# Matches invoker options that mount the configuration into NameNode pods. Only the last pod template takes effect
-__eks_openwhisk_mounted: >-
-  pod-template=(?!.*pod-template=).*secretName[^,}]*{{ __eks_openwhisk_configuration | regex_escape }}\b
 __eks_openwhisk_service: "{{ lambdafs_openwhisk_release }}-nginx"
 __eks_openwhisk_names: >-
   {{ ['*.' ~ lambdafs_region ~ '.elb.amazonaws.com',
@@ -204,9 +201,6 @@ __eks_openwhisk_must_recreate: >-
 _eks_openwhisk_found_host: >-
   {{ (__eks_openwhisk_services | first | default({})).status.loadBalancer.ingress
      | default([]) | map(attribute='hostname', default='') | select | first | default('') }}
-__eks_openwhisk_key_form: "[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}:[A-Za-z0-9]{64}$"
-# Prefixes of the chart's default keys
-__eks_openwhisk_public_keys: "(789c46b1-71f6-4ed5-8c54-816aa4f8c502|23bc46b1-71f6-4ed5-8c54-816aa4f8c502)"
 __eks_openwhisk_invoker_group: invoker-nodes
 __eks_openwhisk_chain: >-
   {{ lookup('ansible.builtin.file', __eks_openwhisk_certificate_path, rstrip=false)
@@ -224,18 +218,8 @@ __eks_openwhisk_jar_settings:
 __eks_openwhisk_zookeeper: "{{ hostvars[__lambdafs_zookeeper_staying | first] }}"
 __eks_openwhisk_wanted: >-
   {{ range(eks_openwhisk_namenodes | int) | map('regex_replace', '^', eks_openwhisk_namenode_prefix) }}
-__eks_openwhisk_names_found: "{{ _eks_openwhisk_registered.deployments | map(attribute='name') }}"
-__eks_openwhisk_surplus: "{{ __eks_openwhisk_names_found | reject('in', __eks_openwhisk_wanted) }}"
-__eks_openwhisk_missing: "{{ __eks_openwhisk_wanted | reject('in', __eks_openwhisk_names_found) }}"
-__eks_openwhisk_unresponsive: >-
-  {{ _eks_openwhisk_registered.deployments | selectattr('web_status', 'defined') | rejectattr('web_status', 'in', [200, 204])
-     | map(attribute='name') }}
-__eks_openwhisk_unbound: >-
-  {{ __eks_openwhisk_claims.resources | default([]) | rejectattr('status.phase', 'eq', 'Bound')
-     | map(attribute='metadata.name') }}
-__eks_openwhisk_given_keys: "{{ [eks_openwhisk_auth_system, eks_openwhisk_auth_guest] | select }}"
-__eks_openwhisk_values_with_keys: >-
-  {{ [eks_openwhisk_values.whisk, eks_openwhisk_values.db] | select('defined') | selectattr('auth', 'defined') }}
+__eks_openwhisk_surplus: >-
+  {{ _eks_openwhisk_registered.deployments | map(attribute='name') | reject('in', __eks_openwhisk_wanted) }}
 __eks_openwhisk_remaining_volumes: >-
   {{ __eks_openwhisk_volumes.resources | default([])
      | selectattr('spec.claimRef.namespace', 'defined')

@@ -25,5 +25,5 @@
 
 - name: Update the SSH configuration
   ansible.builtin.include_role:
-    name: lambdafs.cluster.preflight
-    tasks_from: ssh_config.yml
+    name: lambdafs.cluster.ssh_access
+    tasks_from: config.yml

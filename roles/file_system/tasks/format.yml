@@ -9,11 +9,11 @@
 
 - name: Check that confirm_format matches the cluster name
   ansible.builtin.assert:
-    that: file_system_confirm_format in ['', lambdafs_cluster_name]
-    fail_msg: >-
-      confirm_format is '{{ file_system_confirm_format }}', expected the cluster's name {{ lambdafs_cluster_name }}: correct
-      it, or remove it; nothing was formatted
+    that: __file_system_problems | length == 0
+    fail_msg: "{{ __file_system_problems | join('\n') }}"
     quiet: true
+  vars:
+    __file_system_problems: "{{ file_system_confirm_format | lambdafs.cluster._format_problems(lambdafs_cluster_name) }}"
   tags: [driver, configure]
 
 - name: Format the file system unless it is already formatted
@@ -23,19 +23,12 @@
   when: __file_system_is_first
   tags: [driver, configure]
 
-- name: Update the schema of an earlier release, then format
+- name: Finish the format
   ansible.builtin.include_tasks:
-    file: format_outdated.yml
+    file: finish_format.yml
     apply:
       tags: [driver, configure]
-  when: __file_system_format.schema_outdated | default(false)
-  tags: [driver, configure]
-
-# A confirmation is valid for one format, even if these tasks run again in the same run
-- name: Record that this run formatted the file system
-  ansible.builtin.set_fact:
-    _file_system_formatted: true
-  when: __file_system_is_first and __file_system_format is changed
+  when: __file_system_format is changed or __file_system_format.schema_outdated | default(false)
   tags: [driver, configure]
 
 - name: Configure the λFS basic test

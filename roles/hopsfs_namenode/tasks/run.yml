@@ -5,8 +5,25 @@
   tags: [driver, configure, service, health]
 
 - name: Configure the NameNode
-  ansible.builtin.import_tasks: configure.yml
   tags: [driver, configure]
+  block:
+    - name: Write Hadoop's configuration
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.driver_vm
+        tasks_from: hadoop.yml
+      vars:
+        driver_vm_namenode_hosts: "{{ hopsfs_namenode_hosts }}"
+
+    - name: Write the NameNode's systemd unit
+      ansible.builtin.template:
+        src: hopsfs-namenode.service.j2
+        dest: "{{ __hopsfs_namenode_unit }}"
+        owner: root
+        group: root
+        mode: "0644"
+
+    - name: Inspect the NameNode service again
+      ansible.builtin.import_tasks: inspect_unit.yml
 
 - name: Start or restart the NameNode
   ansible.builtin.import_tasks: service.yml

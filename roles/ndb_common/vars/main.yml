@@ -7,8 +7,6 @@ _ndb_common_connectstring: >-
   {{ _ndb_common_nodes | selectattr('kind', '==', 'mgmd') | map(attribute='host')
      | map('regex_replace', '$', ':' ~ ndb_common_mgmd_port) | join(',') }}
 _ndb_common_own: "{{ _ndb_common_nodes | selectattr('name', '==', inventory_hostname) }}"
-__ndb_common_problems: >-
-  {{ _ndb_common_nodes | lambdafs.cluster.ndb_problems(ndb_common_replicas | int, ndb_common_shared_arbitrator | bool) }}
 
 __ndb_common_bin_dir: "{{ _ndb_common_server.bin_dir }}"
 

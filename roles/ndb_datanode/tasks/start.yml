@@ -13,8 +13,20 @@
   tags: [ndb, configure, service, health]
 
 - name: Configure the data nodes
-  ansible.builtin.import_tasks: configure.yml
   tags: [ndb, configure]
+  block:
+    - name: Prepare the data volume if it is not mounted
+      ansible.builtin.include_tasks:
+        file: volume.yml
+        apply:
+          tags: [ndb, configure]
+      when: __ndb_datanode_lacks_volume
+
+    - name: Write the data node's systemd unit, scripts and data directory
+      lambdafs.cluster.vm_files:
+        files: "{{ __ndb_datanode_files }}"
+      register: __ndb_datanode_unit_written
+      when: __ndb_datanode_files | lambdafs.cluster.differing_files(_ndb_common_server.fingerprints) | length > 0
 
 - name: End the role if all data nodes are up to date
   ansible.builtin.meta: end_role

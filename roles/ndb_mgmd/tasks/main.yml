@@ -6,8 +6,12 @@
       ansible.builtin.import_tasks: preflight.yml
       tags: [ndb, preflight, install, configure, service, health]
 
-    - name: Install the management server binary
-      ansible.builtin.import_tasks: install.yml
+    - name: Install the management server
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.ndb_common
+        tasks_from: install.yml
+      vars:
+        ndb_common_programs: [ndb_mgmd]
       tags: [ndb, install]
 
     - name: Configure and start the management servers

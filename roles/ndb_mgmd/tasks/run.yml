@@ -9,8 +9,25 @@
   tags: [ndb, configure, service, health]
 
 - name: Configure the management servers
-  ansible.builtin.import_tasks: configure.yml
   tags: [ndb, configure]
+  block:
+    - name: Write the management server's systemd units, scripts and directories
+      lambdafs.cluster.vm_files:
+        files: "{{ __ndb_mgmd_files }}"
+      register: __ndb_mgmd_written
+      when: __ndb_mgmd_files | lambdafs.cluster.differing_files(_ndb_common_server.fingerprints) | length > 0
+
+    - name: Write config.ini unless the cluster already runs with it
+      ansible.builtin.include_tasks:
+        file: config.yml
+        apply:
+          tags: [ndb, configure]
+      vars:
+        __ndb_mgmd_reload: false
+      when: __ndb_mgmd_steps.values() is any
+
+    - name: Save a copy of the configuration
+      ansible.builtin.import_tasks: save_config.yml
 
 - name: End the role if all management servers are up to date
   ansible.builtin.meta: end_role

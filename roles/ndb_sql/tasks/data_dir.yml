@@ -8,8 +8,26 @@
   register: __ndb_sql_data
 
 - name: Initialize the MySQL data directory
-  ansible.builtin.include_tasks:
-    file: initialize.yml
-    apply:
-      tags: [ndb, configure]
   when: not __ndb_sql_data.stat.exists
+  block:
+    # Root has no password until the first start switches it to socket authentication. No client can connect before that
+    - name: Remove the leftovers of an interrupted initialization
+      ansible.builtin.file:
+        path: "{{ __ndb_sql_staging }}"
+        state: absent
+
+    - name: Initialize a MySQL data directory in a staging directory
+      ansible.builtin.command:
+        argv:
+          - "{{ _ndb_common_server.paths.mysqld }}"
+          - --no-defaults
+          - --initialize-insecure
+          - --user={{ ndb_common_user }}
+          - --basedir={{ _ndb_common_server.base_dir }}
+          - --datadir={{ __ndb_sql_staging }}
+        creates: "{{ ndb_sql_data_dir }}"
+
+    - name: Move the initialized data directory into place
+      ansible.builtin.command:
+        argv: [mv, --no-target-directory, "{{ __ndb_sql_staging }}", "{{ ndb_sql_data_dir }}"]
+        creates: "{{ ndb_sql_data_dir }}"

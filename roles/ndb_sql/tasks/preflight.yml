@@ -6,11 +6,8 @@
   vars:
     ndb_common_programs: "{{ __ndb_sql_programs }}"
 
-- name: Check that the MySQL port is available
-  ansible.builtin.import_tasks: check_port.yml
-
-- name: Validate the SQL node settings
-  ansible.builtin.import_tasks: check_settings.yml
+- name: Check the settings and the port of the SQL node
+  ansible.builtin.import_tasks: check.yml
 
 - name: Check the length of the database password
   ansible.builtin.assert:

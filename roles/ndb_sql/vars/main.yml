@@ -71,7 +71,6 @@ __ndb_sql_settings: >-
       'ndb_wait_connected': 120,
       'ndb_wait_setup': 120}
      | combine(ndb_sql_extra_settings, __ndb_sql_tls_settings, __ndb_sql_fixed_settings) }}
-__ndb_sql_reserved_settings: "{{ ndb_sql_extra_settings | intersect(__ndb_sql_fixed_settings) }}"
 
 _ndb_sql_databases: "{{ [ndb_sql_database] + ndb_sql_further_databases }}"
 

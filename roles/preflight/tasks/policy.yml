@@ -1,43 +1,5 @@
 ---
-- name: Check that the state directory belongs to this deployment
-  lambdafs.cluster._deployment_identity:
-    region: "{{ lambdafs_region }}"
-    cluster_name: "{{ lambdafs_cluster_name }}"
-    project: "{{ lambdafs_project }}"
-    directory: "{{ lambdafs_state_dir }}"
-    offline: true
-    profile: "" # no credentials are used, so a profile beside access keys is no conflict
-
-- name: Check that the policy fits into a managed policy
-  ansible.builtin.assert:
-    that: __preflight_policy_size | int <= 6144
-    fail_msg: >-
-      The policy has {{ __preflight_policy_size }} characters, expected at most 6144, which is IAM's limit: shorten
-      lambdafs_project, lambdafs_eks_cluster_name or backup_location.
-    quiet: true
-
-- name: Write the operator's policy and the permissions boundary
-  lambdafs.cluster.vm_files:
-    files:
-      - path: "{{ lambdafs_state_dir }}"
-        state: directory
-        mode: "0700"
-      - path: "{{ __preflight_policy_dir }}"
-        state: directory
-        mode: "0700"
-      - path: "{{ __preflight_policy_dir }}/operator-policy.json"
-        content: "{{ __preflight_policy_files.managed | to_nice_json(indent=2, sort_keys=false) }}\n"
-        mode: "0644"
-      - path: "{{ __preflight_policy_dir }}/role-boundary.json"
-        content: "{{ __preflight_policy_files.boundary | to_nice_json(indent=2, sort_keys=false) }}\n"
-        mode: "0644"
-
-- name: Print the commands that create the IAM policies
-  ansible.builtin.debug:
-    msg:
-      - >-
-        aws iam create-policy --path /{{ lambdafs_project }}/ --policy-name {{ __lambdafs_role_boundary }}
-        --policy-document {{ ('file://' ~ __preflight_policy_dir ~ '/role-boundary.json') | quote }}
-      - >-
-        aws iam create-policy --policy-name {{ lambdafs_cluster_name }}-operator
-        --policy-document {{ ('file://' ~ __preflight_policy_dir ~ '/operator-policy.json') | quote }}
+# Alias of a released entry point
+- name: Run the role iam_policy
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.iam_policy

@@ -73,7 +73,7 @@ __lambdafs_needrestart:
   content: "{{ lookup('ansible.builtin.file', role_path ~ '/../settings/files/needrestart/lambdafs.conf', rstrip=false) }}"
   mode: "0644"
 
-# The members of each tier: its inventory group without the hosts that the role preflight has added to the groups left_out
+# The members of each tier: its inventory group without the hosts that the role members has added to the groups left_out
 # and without_sql_node. Other playbooks have neither group, so every host counts. difference() would not keep the order
 __lambdafs_left_out: "{{ groups['left_out'] | default([]) }}"
 __lambdafs_zookeeper_staying: "{{ groups['zookeeper'] | default([]) | reject('in', __lambdafs_left_out) | list }}"
@@ -139,3 +139,15 @@ __lambdafs_security_group: >-
   {{ __lambdafs_listed.security_groups | default([])
      | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name) }}
 __lambdafs_offers_file: "{{ lambdafs_state_dir }}/offers.json"
+
+# What the IAM policies of this deployment depend on
+__lambdafs_policy_settings:
+  project: "{{ lambdafs_project }}"
+  region: "{{ lambdafs_region }}"
+  eks_cluster: "{{ lambdafs_eks_cluster_name }}"
+  vpc_id: "{{ lambdafs_vpc_id }}"
+# The deployment of this run
+__lambdafs_deployment:
+  cluster_name: "{{ lambdafs_cluster_name }}"
+  project: "{{ lambdafs_project }}"
+  region: "{{ lambdafs_region }}"

@@ -7,6 +7,7 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: status.yml
+        rolespec_validate: false
         public: true
     - name: Identify the jar of the NameNode deployments
       ansible.builtin.import_role:

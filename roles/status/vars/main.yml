@@ -83,7 +83,7 @@ __status_report: >-
                'unfinished': _state_unfinished.operations | default([])})
   }}
 __status_vm_problems: >-
-  {{ groups['all'] | map('extract', hostvars, ['_status_vm_check', 'problems']) | select('defined') | flatten }}
+  {{ groups['all'] | map('extract', hostvars, ['__status_vm_check', 'problems']) | select('defined') | flatten }}
 __status_types: >-
   {{ (__status_resources.instances | map(attribute='instance_type'))
      + (__status_resources.eks_nodegroups | map(attribute='instance_types') | flatten) }}
@@ -91,16 +91,12 @@ __status_hosts: >-
   {{ groups['all'] + (groups['all'] | map('extract', hostvars, 'instance_id') | select('defined')) }}
 __status_problems: >-
   {{ __status_resources.instances
-     | lambdafs.cluster.vm_problems(groups['all'], hostvars, __status_deployment, ansible_inventory_sources) }}
+     | lambdafs.cluster.vm_problems(groups['all'], hostvars, __lambdafs_deployment, ansible_inventory_sources) }}
 # The same problems, plus the VMs that the settings require but that do not exist
 __status_differences: >-
   {{ __status_resources.instances
-     | lambdafs.cluster.vm_problems(groups['all'], hostvars, __status_deployment, ansible_inventory_sources,
+     | lambdafs.cluster.vm_problems(groups['all'], hostvars, __lambdafs_deployment, ansible_inventory_sources,
                                     __lambdafs_vm_tiers) }}
-__status_deployment:
-  cluster_name: "{{ lambdafs_cluster_name }}"
-  project: "{{ lambdafs_project }}"
-  region: "{{ lambdafs_region }}"
 __status_text: >-
   {{
     __status_report | to_nice_json(ensure_ascii=false) if status_format == 'json'

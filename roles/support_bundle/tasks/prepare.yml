@@ -17,10 +17,9 @@
   block:
     - name: Collect the host keys that are already available
       ansible.builtin.import_role:
-        name: lambdafs.cluster.preflight
-        tasks_from: host_keys.yml
+        name: lambdafs.cluster.ssh_access
       vars:
-        _preflight_needs_all_keys: false
+        _ssh_access_needs_all_keys: false
 
     - name: Find unfinished operations
       ansible.builtin.import_role:

@@ -1,6 +1,34 @@
 ---
-- name: Plan the teardown
-  ansible.builtin.import_tasks: plan.yml
+- name: Check the identity of the deployment
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.state
+    tasks_from: identity.yml
+    rolespec_validate: false
+
+- name: Find the AWS resources with the deployment's tags
+  lambdafs.cluster.aws_deployment_teardown:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
+  check_mode: true
+  diff: false
+  changed_when: false # a plan changes nothing
+  register: __teardown_found
+
+- name: Print the resources to be deleted
+  ansible.builtin.debug:
+    msg: "{{ __teardown_plan.overview | join('\n') if __teardown_result_format == 'yaml' else __teardown_plan.overview }}"
+
+- name: Check that confirm_teardown matches the cluster name
+  ansible.builtin.assert:
+    that: teardown_confirm == lambdafs_cluster_name
+    fail_msg: >-
+      Nothing was removed: found confirm_teardown='{{ teardown_confirm }}', expected the name of the cluster.
+      To remove the {{ __teardown_found.plan | length }} resources listed above,
+      add -e confirm_teardown={{ lambdafs_cluster_name }}
+    quiet: true
+  when: not ansible_check_mode
 
 - name: Record that the teardown was confirmed
   lambdafs.cluster.guard:

@@ -14,20 +14,6 @@
   run_once: true
   tags: [zookeeper, health]
 
-- name: Check that the ensemble members match the inventory
-  ansible.builtin.assert:
-    that: _zookeeper_live.member_ids == __zookeeper_wanted_ids
-    fail_msg: >-
-      the ensemble's members are {{ _zookeeper_live.member_ids | join(', ') }}, expected
-      {{ __zookeeper_wanted_ids | join(', ') }}:
-      run the configure stage to add servers, or remove_member with zookeeper_leaving_ids to remove servers
-    quiet: true
-  vars:
-    __zookeeper_wanted_ids: "{{ __zookeeper_servers | map(attribute='id') }}"
-  run_once: true
-  when: not ansible_check_mode
-  tags: [zookeeper, health]
-
 - name: Find missing znodes
   lambdafs.cluster.zookeeper_tree:
     hosts: "{{ _zookeeper_own.host }}:{{ zookeeper_client_port }}"
@@ -42,15 +28,17 @@
   when: _zookeeper_live.quorum
   tags: [zookeeper, health]
 
-- name: Check that no znode is missing
+- name: Check that the members match the inventory and no znode is missing
   ansible.builtin.assert:
-    that: __zookeeper_tree.created | length == 0
-    fail_msg: >-
-      {{ __zookeeper_tree.created | length }} of {{ __zookeeper_tree.wanted }} znodes missing:
-      {{ __zookeeper_tree.created | join(' ') }}, expected none: run the role's entry point tree
+    that: __zookeeper_problems | length == 0
+    fail_msg: "{{ __zookeeper_problems | join('\n') }}"
     quiet: true
+  vars:
+    __zookeeper_problems: >-
+      {{ _zookeeper_live
+         | lambdafs.cluster._zookeeper_ensemble_problems(__zookeeper_servers | map(attribute='id'), __zookeeper_tree) }}
   run_once: true
-  when: _zookeeper_live.quorum and not ansible_check_mode
+  when: not ansible_check_mode
   tags: [zookeeper, health]
 
 - name: Set the zookeeper_status fact

@@ -28,9 +28,6 @@ __zookeeper_missing_packages: >-
      + ([] if _zookeeper_server.java else ['default-jre-headless'])
      + ([] if _zookeeper_server.kazoo else ['python3-kazoo']) }}
 
-# Lets the first start on ZooKeeper 3.4 data write the missing snapshot
-__zookeeper_trust_empty: -Dzookeeper.snapshot.trust.empty=true
-
 # The APT cache of a new host may be empty
 __zookeeper_package_unknown: >-
   {{ _zookeeper_server.method == 'package' and not _zookeeper_server.installed
@@ -72,10 +69,6 @@ __zookeeper_metrics_settings:
 __zookeeper_fixed_settings:
   reconfigEnabled: true
   standaloneEnabled: false
-__zookeeper_reserved_settings: >-
-  {{ zookeeper_extra_settings | select('match', '(server|weight|group)[.]|clientPort$|dynamicConfigFile$')
-     | union(zookeeper_extra_settings | intersect(__zookeeper_fixed_settings)) }}
-__zookeeper_needed_words: [conf, mntr, srvr]
 __zookeeper_common_settings: >-
   {{ zookeeper_extra_settings
      | combine({

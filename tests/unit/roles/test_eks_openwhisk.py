@@ -9,14 +9,11 @@ from typing import Any
 import jsonschema
 import pytest
 import yaml
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_checks import mounts_secret
 
 from tests.repository import ROOT
 from tests.unit.roles.role_templates import Roles
 
-CONFIGURED = (
-    "__eks_openwhisk_values.invoker.containerFactory.impl == 'kubernetes' "
-    "and __eks_openwhisk_values.invoker.options is search(__eks_openwhisk_mounted)"
-)
 TEMPLATE = "-Dwhisk.kubernetes.pod-template="
 
 
@@ -50,7 +47,10 @@ def test_the_chart_takes_every_value_of_the_role() -> None:
     ],
 )
 def test_an_override_of_the_pod_template_is_detected(given: dict[str, Any], expected: bool) -> None:
-    assert role(**given).value(CONFIGURED) is expected
+    assert (
+        mounts_secret(*role(**given).value("[__eks_openwhisk_values.invoker, __eks_openwhisk_configuration]"))
+        is expected
+    )
 
 
 def test_only_the_charts_own_database_is_initialized() -> None:

@@ -25,8 +25,8 @@ HOST_LISTS = ("zookeeper_hosts", "ndb_common_mgmd_hosts", "ndb_common_sql_hosts"
 )
 def test_a_tier_has_as_many_vms_as_its_count(settings: dict[str, Any], expected: list[list[str]]) -> None:
     indexes = {name: {"lambdafs_index": name[-1]} for names in VMS.values() for name in names}
-    preflight = Roles("settings", "preflight", groups=VMS, hostvars=indexes, **settings)
-    excluded = preflight.value("__preflight_excluded_hosts")
+    members = Roles("settings", "members", groups=VMS, hostvars=indexes, **settings)
+    excluded = members.value("__members_excluded_hosts")
     roles = Roles("settings", "zookeeper", "ndb_common", groups=VMS | excluded, **settings)
     assert [roles.value(name) for name in HOST_LISTS] == expected
 
@@ -65,8 +65,8 @@ def test_plays_skip_hosts_that_are_not_part_of_the_deployment(
 ) -> None:
     indexes = {name: {"lambdafs_index": name[-1]} for names in VMS.values() for name in names}
     groups = {"all": ["localhost"], **VMS, **FILE_SYSTEMS}
-    roles = Roles("settings", "preflight", groups=groups, hostvars=indexes, **settings)
-    found = {group: sorted(names) for group, names in roles.value("__preflight_excluded_hosts").items()}
+    roles = Roles("settings", "members", groups=groups, hostvars=indexes, **settings)
+    found = {group: sorted(names) for group, names in roles.value("__members_excluded_hosts").items()}
     assert found == {"left_out": sorted(left_out), "without_sql_node": sorted(without_sql_node)}
 
 
@@ -108,6 +108,6 @@ def test_in_a_deployment_servers_beyond_the_counts_are_not_configured(
     role: str, settings: dict[str, Any], expected: tuple[int, str, str]
 ) -> None:
     hostvars = {name: own | {"lambdafs_index": name[-1]} for name, own in ADDRESSES.items()}
-    preflight = Roles("settings", "preflight", groups={"all": [], **STATIC}, hostvars=hostvars, **settings)
-    groups = STATIC | preflight.value("__preflight_excluded_hosts")
+    members = Roles("settings", "members", groups={"all": [], **STATIC}, hostvars=hostvars, **settings)
+    groups = STATIC | members.value("__members_excluded_hosts")
     assert configured(role, groups=groups, hostvars=hostvars, **settings) == expected

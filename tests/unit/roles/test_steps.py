@@ -239,9 +239,9 @@ RUNNING = {"id": "i-1", "state": "running", "public_ip_address": "203.0.113.1"}
 )
 def test_the_inventory_is_refreshed_unless_it_has_the_running_vms(listed: list[Any], current: bool) -> None:
     role = Roles(
-        "preflight",
+        "members",
         groups={"aws_ec2": ["a"]},
         hostvars={"a": {"instance_id": "i-1", "public_ip_address": "203.0.113.1"}},
         _preflight_account={"resources": {"instances": listed}},
     )
-    assert role.value("__preflight_inventory_is_current") is current
+    assert role.value("__members_inventory_is_current") is current

@@ -1,0 +1,48 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Why the NDB roles must not install or configure a node."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+
+def install_problems(method: str, archive: str, checksum: object, fingerprint: object) -> Iterator[str]:
+    """Check the settings that select and verify NDB's binaries."""
+    if method == "archive" and not re.match(r".+\.tar\.gz$", archive):
+        yield f"ndb_common_archive is '{archive}', expected the URL or path of mysql-cluster-VERSION-PLATFORM.tar.gz"
+    if archive and not re.match("[0-9a-f]{64}$", str(checksum)):
+        yield f"ndb_common_archive_checksum is '{checksum}', expected the archive's SHA-256 in 64 digits"
+    if not re.match("[0-9A-F]{40}$", str(fingerprint)):
+        yield f"ndb_common_apt_key_fingerprint is '{fingerprint}', expected 40 digits of 0-9 and A-F"
+
+
+def method_problems(server: Mapping[str, Any], bin_dir: str, base_dir: str) -> Iterator[str]:
+    """Check that a host, as ndb_server_info describes it, supports its installation method."""
+    if server["method"] == "preinstalled" and server["missing"]:
+        yield (
+            f"{', '.join(server['missing'])} found neither in {bin_dir} nor in {base_dir}/bin, expected there: choose "
+            "another ndb_common_install_method"
+        )
+    if server["method"] == "package" and not server["apt"]:
+        yield "no apt-get found, expected Debian or Ubuntu, or an archive or image that has NDB"
+
+
+def sql_problems(
+    socket: str, extra: Mapping[str, Any], fixed: Mapping[str, Any], tls: Mapping[str, str]
+) -> Iterator[str]:
+    """Check the socket of an SQL node, and the user's, the role's and the TLS settings of its my.cnf."""
+    if reserved := [key for key in extra if key in fixed]:
+        yield (
+            f"ndb_sql_extra_settings holds {', '.join(reserved)}, expected none of these: the role derives them from "
+            "the inventory and its own settings"
+        )
+    if not re.match("/run/(?!ndb-sql/)[^/]+/[^/]+$", socket):
+        yield f"ndb_sql_socket is {socket}, expected /run/DIRECTORY/FILE with a directory other than ndb-sql"
+    if len(tls) not in (0, 3):
+        yield (
+            f"{len(tls)} of ndb_sql_tls_ca, ndb_sql_tls_certificate and ndb_sql_tls_key are set, expected all three "
+            "or none"
+        )

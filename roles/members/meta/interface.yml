@@ -1,0 +1,5 @@
+---
+inputs:
+  _members_required_tiers: the tiers that must have all their VMs
+results:
+  _members_vms: the result of the check of the inventory's VMs; defined after load.yml

@@ -1,0 +1,17 @@
+---
+# Runs after the aws_compute and aws_scaling roles
+- name: Record whether this run changed any VMs
+  ansible.builtin.set_fact:
+    __members_vms_unchanged: "{{ __members_no_vm_changes and __members_inventory_is_current }}"
+
+- name: Skip the inventory refresh if no VMs changed
+  ansible.builtin.meta: end_role
+  when: __members_vms_unchanged
+
+- name: Refresh the inventory
+  ansible.builtin.meta: refresh_inventory
+
+- name: Update the SSH configuration
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.ssh_access
+    tasks_from: config.yml

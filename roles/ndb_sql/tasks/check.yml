@@ -1,0 +1,12 @@
+---
+# After the preflight of ndb_common
+- name: Validate the SQL node settings, and check that no unmanaged MySQL server is running
+  ansible.builtin.assert:
+    that: __ndb_sql_problems | length == 0
+    fail_msg: "{{ __ndb_sql_problems | join('\n') }}"
+    quiet: true
+  vars:
+    __ndb_sql_problems: >-
+      {{ ndb_sql_socket
+         | lambdafs.cluster._ndb_sql_problems(ndb_sql_extra_settings, __ndb_sql_fixed_settings, __ndb_sql_tls_settings)
+         + [_ndb_common_server.processes | lambdafs.cluster.ndb_foreign_server('ndb-sql.service', ndb_sql_port)] | select }}

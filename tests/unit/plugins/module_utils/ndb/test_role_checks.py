@@ -1,0 +1,28 @@
+"""The reasons not to install or configure an NDB node."""
+
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks import (
+    install_problems,
+    method_problems,
+    sql_problems,
+)
+
+from tests.unit.problems import assert_names
+
+
+def test_installation_settings():
+    assert_names(install_problems("auto", "", "", "A" * 40))
+    assert_names(install_problems("archive", "ndb.tar.gz", "a" * 64, "A" * 40))
+    assert_names(install_problems("archive", "ndb.zip", 12, "a" * 40), "ndb.zip", "'12'", "fingerprint")
+
+
+@pytest.mark.parametrize(("method", "names"), [("archive", []), ("preinstalled", ["ndbmtd"]), ("package", ["apt-get"])])
+def test_installation_method(method, names):
+    assert_names(method_problems({"method": method, "missing": ["ndbmtd"], "apt": False}, "/bin", "/usr"), *names)
+    assert_names(method_problems({"method": method, "missing": [], "apt": True}, "/bin", "/usr"))
+
+
+@pytest.mark.parametrize("socket", ["/run/ndb-sql/a.sock", "/run/a.sock", "/var/mysql/a.sock"])
+def test_sql_settings(socket):
+    assert_names(sql_problems("/run/ndb-sql2/a.sock", {"own": 1}, {"port": 1}, dict.fromkeys("abc")))
+    assert_names(sql_problems(socket, {"port": 2}, {"port": 1}, {"ssl_ca": "a"}), "port", socket, "ndb_sql_tls_key")

@@ -1,0 +1,95 @@
+"""The reasons not to install or start a ZooKeeper server."""
+
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._checks import (
+    ensemble_problems,
+    host_problems,
+    join_problems,
+    settings_problems,
+)
+
+from tests.unit.problems import assert_names
+
+SETTINGS = {
+    "method": "archive",
+    "archive": "apache-zookeeper-3.9.3-bin.tar.gz",
+    "checksum": "a" * 128,
+    "extra_settings": {"serverCnxnFactory": "x", "clientPortAddress": "y"},
+    "fixed_settings": {"reconfigEnabled": True},
+    "four_letter_words": ["conf", "mntr", "srvr", "ruok"],
+}
+SERVER = {
+    "apt": True,
+    "version": "3.10.0",
+    "method": "preinstalled",
+    "home": "/opt/zk",
+    "installed": True,
+    "memory_mb": 2000,
+    "data": {"logs_alone": False, "blank": True},
+    "configuration": {"members": []},
+    "foreign_pids": [],
+}
+HOST = {
+    "missing_packages": ["java"],
+    "preinstalled_home": "/opt/zk",
+    "heap_mb": 0,
+    "jvm_options": [],
+    "log_dir": "/log",
+    "stop_foreign_server": False,
+}
+RESERVED = ("server.4", "weight.1", "group.1", "clientPort", "dynamicConfigFile", "reconfigEnabled")
+WITH_DATA = {"data": {"logs_alone": True, "blank": False}}
+
+
+@pytest.mark.parametrize(
+    ("given", "names"),
+    [
+        ({}, []),
+        ({"method": "package", "archive": "", "checksum": ""}, []),
+        ({"archive": "source.tar.gz", "checksum": 12}, ["source.tar.gz", "'12'"]),
+        ({"extra_settings": dict.fromkeys(RESERVED)}, [", ".join(RESERVED)]),
+        ({"four_letter_words": ["mntr"]}, ["conf, srvr"]),
+    ],
+)
+def test_settings(given, names):
+    assert_names(settings_problems(SETTINGS | given), *names)
+
+
+@pytest.mark.parametrize(
+    ("server", "given", "names"),
+    [
+        ({}, {}, []),
+        ({"apt": False}, {"heap_mb": 2000}, ["java", "zookeeper_heap_mb"]),
+        ({"version": "3.4.13-6ubuntu4", "installed": False}, {}, ["3.4.13"]),
+        ({"version": "", "installed": False}, {}, ["/opt/zk/lib"]),
+        ({"version": "", "installed": False, "method": "package"}, {}, []),
+        (WITH_DATA, {}, ["/log"]),
+        (WITH_DATA, {"jvm_options": ["-Dzookeeper.snapshot.trust.empty=true"]}, []),
+        ({"foreign_pids": [7, 8]}, {}, ["7, 8"]),
+        ({"foreign_pids": [7]}, {"stop_foreign_server": True}, []),
+    ],
+)
+def test_host(server, given, names):
+    assert_names(host_problems(SERVER | server, HOST | given), *names)
+
+
+@pytest.mark.parametrize(
+    ("quorum", "server", "given", "names"),
+    [
+        (False, WITH_DATA, {}, []),
+        (False, {}, {"absent": ["zk-2"], "mixed_data": True}, ["zk-2", "zookeeper_hosts"]),
+        (True, {}, {"absent": ["zk-2"], "mixed_data": True}, []),
+        (True, WITH_DATA, {}, ["/data/version-2"]),
+        (True, WITH_DATA, {"id": 1}, []),
+        (True, WITH_DATA | {"configuration": {"members": ["server.1"]}}, {}, []),
+    ],
+)
+def test_new_server(quorum, server, given, names):
+    new = {"id": 2, "data_dir": "/data", "log_dir": "/log", "absent": [], "mixed_data": False}
+    assert_names(join_problems(SERVER | server, {"quorum": quorum, "member_ids": [1]}, new | given), *names)
+
+
+def test_ensemble():
+    live = {"member_ids": [1, 2]}
+    assert_names(ensemble_problems(live, [1, 2], {"created": []}))
+    assert_names(ensemble_problems(live, [1, 2, 3], {"created": ["/a"], "wanted": 5}), "1, 2, 3", "/a")
