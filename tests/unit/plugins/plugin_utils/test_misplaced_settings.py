@@ -28,7 +28,7 @@ FILE = ROOT / "inventory" / "lambdafs.aws_ec2.yml"
         ("inventory/group_vars/zookeeper.yml", "lambdafs_zookeeper_count: 5", "for zookeeper only"),
         ("inventory/group_vars/zookeeper.yml", "{zookeeper_heap_mb: 512, lambdafs_ssh_user: admin}", ""),
         ("playbooks/group_vars/all.yml", "lambdafs_eks: false", ""),
-        ("group_vars/web.yml", "port: 80", ""),
+        ("group_vars/web.yml", "{port: 80, stop_timeout: 5}", ""),
         ("group_vars/all.yml", "lambdafs_eks: false", ""),
     ],
 )
@@ -37,7 +37,8 @@ def test_settings_where_they_are_passed_over(
 ) -> None:
     """In a checkout, as site.yml is run there."""
     monkeypatch.setattr(misplaced, "COLLECTION", tmp_path)
-    for folder in ("roles/zookeeper", "group_vars", "host_vars", "inventory/group_vars", "inventory/host_vars"):
+    roles = ("roles/zookeeper/defaults", "roles/stop/tasks")
+    for folder in (*roles, "group_vars", "host_vars", "inventory/group_vars", "inventory/host_vars"):
         (tmp_path / folder).mkdir(parents=True)
     (tmp_path / "inventory/group_vars/all.yml").symlink_to(tmp_path / "group_vars/all.yml")
     (tmp_path / "site.yml").touch()

@@ -15,7 +15,7 @@ INVENTORY = "inventory/lambdafs.aws_ec2.yml"
 SETTINGS = "roles/settings/meta/argument_specs.yml"
 SCALING_GROUPS = "roles/aws_scaling/vars/main.yml"
 SCALING_OPTIONS = "roles/aws_scaling/meta/argument_specs.yml"
-STOP = "playbooks/stop.yml"
+STOP = "roles/stop/tasks/main.yml"
 START = "playbooks/start.yml"
 
 
