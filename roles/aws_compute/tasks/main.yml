@@ -11,7 +11,24 @@
   ansible.builtin.import_tasks: sizing.yml
   tags: [configure]
 
-- name: Import the SSH public key as an EC2 key pair
+# Otherwise an Auto Scaling group could take the address of a missing VM
+- name: Reserve the fixed private IP addresses
+  lambdafs.cluster.ec2_address_reservations:
+    region: "{{ lambdafs_region }}"
+    addresses: "{{ _aws_compute_plan.reserve }}"
+    tags: "{{ __lambdafs_tags }}"
+  when:
+    - _aws_compute_plan.reserve | length > 0
+    - __aws_compute_security_group_id != __aws_compute_placeholder_id
+  tags: [configure]
+
+- name: End the role if the VMs are up to date
+  ansible.builtin.meta: end_role
+  when: __aws_compute_steps.values() is not any
+  tags: [configure]
+
+- name: Create the key pair
+  when: __aws_compute_steps.key_pair
   tags: [configure]
   block:
     - name: Look up a key pair that the deployment did not create
@@ -20,7 +37,6 @@
         filters:
           key-name: "{{ lambdafs_key_name }}"
       register: __aws_compute_key_pair
-      when: lambdafs_key_name not in __lambdafs_listed.key_pairs | map(attribute='key_name')
 
     # An existing key pair is used as it is. With the deployment's tags, teardown would delete it
     - name: Import the SSH public key as an EC2 key pair
@@ -33,25 +49,14 @@
         purge_tags: false
       when:
         - lambdafs_ssh_public_key | length > 0 or lambdafs_ssh_public_key_file is file
-        - __aws_compute_key_pair is not skipped and __aws_compute_key_pair.keypairs | length == 0
-
-# Otherwise an Auto Scaling group could take the address of a missing VM
-- name: Reserve the fixed private IP addresses
-  lambdafs.cluster.ec2_address_reservations:
-    region: "{{ lambdafs_region }}"
-    addresses: "{{ _aws_compute_plan.reserve }}"
-    tags: "{{ __lambdafs_tags }}"
-  when:
-    - _aws_compute_plan.reserve | length > 0
-    - __aws_compute_security_group_id != __aws_compute_placeholder_id
-  tags: [configure]
+        - __aws_compute_key_pair.keypairs | length == 0
 
 - name: Create and start the VMs
   ansible.builtin.include_tasks:
     file: instances.yml
     apply:
       tags: [compute, configure]
-  when: not _aws_compute_settled
+  when: __aws_compute_steps.instances
   tags: [configure]
 
 - name: Update the size and performance of the volumes
@@ -59,7 +64,7 @@
     file: volumes.yml
     apply:
       tags: [compute, configure]
-  when: __aws_compute_volume_plan.values() | select | length > 0
+  when: __aws_compute_steps.volumes
   tags: [configure]
 
 # provision.yml defers this until it has started creating the NAT gateway and the EKS cluster
@@ -68,5 +73,5 @@
     file: wait.yml
     apply:
       tags: [compute, configure]
-  when: not _aws_compute_defers_wait | default(false)
+  when: __aws_compute_steps.wait
   tags: [configure]

@@ -32,6 +32,12 @@ __aws_compute_checked: >-
      else __aws_compute_resized | map(attribute='id') | intersect(_aws_compute_plan.start) }}
 __aws_compute_names: >-
   {{ _aws_compute_plan.keep + (_aws_compute_plan.create | map(attribute='name') | list) }}
+# The steps of main.yml, each true if it is pending
+__aws_compute_steps:
+  key_pair: "{{ lambdafs_key_name not in __lambdafs_listed.key_pairs | map(attribute='key_name') }}"
+  instances: "{{ not _aws_compute_settled }}"
+  volumes: "{{ __aws_compute_volume_plan.values() is any }}"
+  wait: "{{ not _aws_compute_defers_wait | default(false) }}"
 # Whether all VMs are running and match the settings
 _aws_compute_settled: >-
   {{ __aws_compute_all_running and __aws_compute_repairs | length == 0

@@ -88,7 +88,8 @@
       register: __aws_eks_provider
 
     - name: Create the IAM role for the EBS CSI driver's service account
-      ansible.builtin.import_tasks: roles.yml
+      ansible.builtin.include_tasks: roles.yml
+      when: __aws_eks_pending_roles | length > 0
       vars:
         __aws_eks_wanted_roles: ["{{ __aws_eks_roles.driver }}"]
 
@@ -123,7 +124,7 @@
       ansible.builtin.meta: end_role
       when:
         - __aws_eks_class_plan.is_current and __aws_eks_class_plan.others | length == 0
-        - __aws_eks_created_addons is not changed and __aws_eks_created_roles is not changed
+        - not __aws_eks_driver_changed
 
     - name: Create the default StorageClass
       kubernetes.core.k8s:
@@ -152,5 +153,5 @@
       tags: [configure]
   when:
     - not ansible_check_mode
-    - __aws_eks_storage_class is changed or __aws_eks_created_addons is changed or __aws_eks_created_roles is changed
+    - __aws_eks_storage_class is changed or __aws_eks_driver_changed
   tags: [configure]

@@ -22,7 +22,8 @@
             label: "{{ item.name }}"
 
         - name: Create the IAM roles of the control plane and the nodes
-          ansible.builtin.import_tasks: roles.yml
+          ansible.builtin.include_tasks: roles.yml
+          when: __aws_eks_pending_roles | length > 0
           vars:
             __aws_eks_wanted_roles: ["{{ __aws_eks_roles.cluster }}", "{{ __aws_eks_roles.node }}"]
 

@@ -12,10 +12,7 @@
     delete_instance_profile: false # the module prints a deprecation warning if this is not set
     tags: "{{ __lambdafs_tags }}"
     purge_tags: false
-  loop: >-
-    {{ __aws_eks_wanted_roles
-       | lambdafs.cluster._iam_role_plan(__aws_eks_found_roles.roles, __aws_eks_found_roles.boundary_arn,
-                                         __lambdafs_iam_path, __lambdafs_tags) }}
+  loop: "{{ __aws_eks_pending_roles }}"
   loop_control:
     label: "{{ item.name }}"
   register: __aws_eks_created_roles
@@ -25,4 +22,3 @@
     __aws_eks_created_arns: >-
       {{ __aws_eks_created_roles.results | selectattr('iam_role.arn', 'defined') | map(attribute='iam_role')
          | items2dict(key_name='role_name', value_name='arn') | combine(__aws_eks_created_arns | default({})) }}
-  when: __aws_eks_created_roles is not skipped

@@ -45,6 +45,11 @@ __aws_eks_roles:
 __aws_eks_unbounded_roles: >-
   {{ __aws_eks_found_roles.roles | selectattr('path', 'eq', __lambdafs_iam_path) | rejectattr('boundary')
      if __aws_eks_found_roles.boundary_arn else [] }}
+# Those of __aws_eks_wanted_roles that are missing or differ
+__aws_eks_pending_roles: >-
+  {{ __aws_eks_wanted_roles
+     | lambdafs.cluster._iam_role_plan(__aws_eks_found_roles.roles, __aws_eks_found_roles.boundary_arn,
+                                       __lambdafs_iam_path, __lambdafs_tags) }}
 # ARNs of the existing and the new roles, by name
 __aws_eks_arns: >-
   {{ __aws_eks_found_roles.roles | items2dict(key_name='name', value_name='arn')
@@ -155,6 +160,8 @@ __aws_eks_class:
   volumeBindingMode: WaitForFirstConsumer
   reclaimPolicy: Delete
   allowVolumeExpansion: true
+# Whether this run may have changed the EBS CSI driver or its role
+__aws_eks_driver_changed: "{{ __aws_eks_created_addons is changed or __aws_eks_created_roles is defined }}"
 __aws_eks_class_plan: "{{ __aws_eks_classes.resources | lambdafs.cluster._storage_class_plan(__aws_eks_class) }}"
 __aws_eks_owner: {Cluster: "{{ lambdafs_cluster_name }}", Project: "{{ lambdafs_project }}"}
 __aws_eks_stop_plan: "{{ __aws_eks_running.resources.eks_nodegroups | lambdafs.cluster._node_stop_plan }}"

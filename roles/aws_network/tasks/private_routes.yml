@@ -1,4 +1,8 @@
 ---
+- name: End the role if the private routes are up to date
+  ansible.builtin.meta: end_role
+  when: __aws_network_private_steps.values() is not any
+
 - name: Wait until the NAT gateway is available
   amazon.aws.ec2_vpc_nat_gateway_info:
     region: "{{ lambdafs_region }}"
@@ -7,9 +11,7 @@
   until: __aws_network_nat_state.result[0].state != 'pending'
   retries: "{{ (lambdafs_nat_gateway_timeout | int) // 5 }}"
   delay: 5
-  when:
-    - __aws_network_resources.nat_gateways | selectattr('state', 'eq', 'available') | length == 0
-    - __aws_network_plan.nat_gateway.id != __aws_network_placeholder_id
+  when: __aws_network_private_steps.wait
 
 - name: Check that the NAT gateway is available
   ansible.builtin.assert:
@@ -19,7 +21,7 @@
       ({{ __aws_network_nat_state.result[0].failure_message | default('no reason given') }}), expected available:
       run site.yml again, which creates another one.
     quiet: true
-  when: __aws_network_nat_state is not skipped
+  when: __aws_network_private_steps.wait
 
 - name: Route the private subnets to the NAT gateway
   amazon.aws.ec2_vpc_route_table:
@@ -33,4 +35,4 @@
     purge_routes: "{{ __aws_network_plan.private.purge_routes }}"
     tags: "{{ __aws_network_plan.private.tags }}"
     purge_tags: false
-  when: not __aws_network_plan.private.is_current
+  when: __aws_network_private_steps.routes

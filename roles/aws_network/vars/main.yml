@@ -59,3 +59,9 @@ _aws_network_steps: >-
       'nat_gateway': lambdafs_nat_gateway | bool and not plan.nat_gateway.is_current,
       'public_routes': not plan.public.is_current,
       'security_group': not __aws_network_group_plan.is_current} }}
+# The same for private_routes.yml
+__aws_network_private_steps:
+  wait: >-
+    {{ __aws_network_resources.nat_gateways | selectattr('state', 'eq', 'available') | length == 0
+       and __aws_network_plan.nat_gateway.id != __aws_network_placeholder_id }}
+  routes: "{{ not __aws_network_plan.private.is_current }}"

@@ -35,6 +35,10 @@ __ndb_sql_plan: >-
   {{ ansible_play_hosts
      | lambdafs.cluster._host_variables(hostvars, {'state': '_ndb_common_server', 'status': '__ndb_sql_running'})
      | lambdafs.cluster._ndb_sql_plan(__ndb_sql_data_nodes) }}
+__ndb_sql_configure_steps:
+  files: "{{ __ndb_sql_files | lambdafs.cluster.differing_files(_ndb_common_server.fingerprints) | length > 0 }}"
+  apparmor: "{{ _ndb_common_server.apparmor_profiles.mysqld | length > 0 }}"
+  data_dir: "{{ not _ndb_sql_service.running }}"
 __ndb_sql_steps: "{{ __ndb_sql_plan.steps }}"
 
 # A staging directory becomes the data directory when it is complete

@@ -61,17 +61,6 @@
         policy: "{{ __preflight_policy }}"
       register: _preflight_account
 
-    - name: Check the volume size of new data nodes
-      ansible.builtin.import_role:
-        name: lambdafs.cluster.ndb_mgmd
-        tasks_from: volume.yml
-        rolespec_validate: false
-      vars:
-        _ndb_mgmd_vm: "{{ _preflight_account.instance_types[lambdafs_ndb_datanode_instance_type] }}"
-      when:
-        - lambdafs_ndb_datanode_count | int > groups['ndb_datanode'] | default([]) | length
-        - lambdafs_ndb_datanode_instance_type in _preflight_account.instance_types | default({})
-
     - name: Store the selected AMIs and Availability Zones as facts
       ansible.builtin.set_fact:
         preflight_images: "{{ _preflight_account.images }}"
@@ -83,6 +72,10 @@
         __lambdafs_public_subnet_cidrs: "{{ __lambdafs_derived.public_subnet_cidrs }}"
         __lambdafs_private_subnet_cidrs: "{{ __lambdafs_derived.private_subnet_cidrs }}"
         __lambdafs_vm_tiers: "{{ __lambdafs_derived.vm_tiers }}"
+
+    - name: Check the AMIs and volumes of new ZooKeeper servers and data nodes
+      ansible.builtin.include_tasks: new_servers.yml
+      when: __preflight_adds_data_nodes or lambdafs_zookeeper_count | int > groups['zookeeper'] | default([]) | length
 
     - name: Check that new instances will have the λFS and HopsFS software
       ansible.builtin.include_role:
@@ -107,15 +100,3 @@
         msg: >-
           {{ __preflight_paid | lambdafs.cluster.aws_planned_costs(lambdafs_region, aws_prices_found)
              | lambdafs.cluster.cost_lines + [lambdafs_stop_after | lambdafs.cluster._deadline_estimate] }}
-
-    - name: Check that ZooKeeper packages exist for the AMI
-      ansible.builtin.import_role:
-        name: lambdafs.cluster.zookeeper
-        tasks_from: image.yml
-        rolespec_validate: false
-
-    - name: Check that NDB packages exist for the AMIs
-      ansible.builtin.import_role:
-        name: lambdafs.cluster.ndb_common
-        tasks_from: image.yml
-        rolespec_validate: false

@@ -28,6 +28,10 @@
       {{ __lambdafs_scope
          | lambdafs.cluster._unfinished_plan(__state_evidence, __state_settings, _state_checkpoint | default('only')) }}
 
+- name: End the role if no operation is unfinished
+  ansible.builtin.meta: end_role
+  when: not (_state_unfinished.refusal or _state_unfinished.notice)
+
 - name: Check that no unfinished operation prevents this run
   ansible.builtin.assert:
     that: _state_unfinished.refusal | length == 0

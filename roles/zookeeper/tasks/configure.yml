@@ -4,7 +4,7 @@
     file: inspect.yml
     apply:
       tags: [zookeeper, configure]
-  when: not _zookeeper_server.installed or not _zookeeper_server.user_exists or not _zookeeper_server.java
+  when: __zookeeper_configure_steps.inspect
 
 - name: Write zoo.cfg and create the ZooKeeper directories
   lambdafs.cluster.zookeeper_config:
@@ -16,10 +16,10 @@
     owner: "{{ __zookeeper_owner }}"
     group: "{{ __zookeeper_owner_group }}"
   register: __zookeeper_configured
-  when: not _zookeeper_server.configured | default(false)
+  when: __zookeeper_configure_steps.zoo_cfg
 
 - name: Write the systemd units of ZooKeeper and its metrics exporter
   lambdafs.cluster.vm_files:
     files: "{{ __zookeeper_files }}"
   register: __zookeeper_units
-  when: __zookeeper_files | lambdafs.cluster.differing_files(_zookeeper_server.fingerprints) | length > 0
+  when: __zookeeper_configure_steps.units

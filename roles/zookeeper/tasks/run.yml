@@ -5,9 +5,7 @@
     file: configure.yml
     apply:
       tags: [zookeeper, configure]
-  when: >-
-    not (_zookeeper_complete and _zookeeper_server.user_exists and _zookeeper_server.configured | default(false))
-    or __zookeeper_files | lambdafs.cluster.differing_files(_zookeeper_server.fingerprints) | length > 0
+  when: __zookeeper_configure_steps.values() is any
   tags: [zookeeper, configure]
 
 - name: Start or restart ZooKeeper

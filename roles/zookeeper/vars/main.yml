@@ -101,5 +101,9 @@ __zookeeper_hosts: >-
 __zookeeper_plan: >-
   {{ __zookeeper_servers
      | lambdafs.cluster._zookeeper_plan(__zookeeper_hosts, _zookeeper_live | default({}), zookeeper_metrics | bool) }}
+__zookeeper_configure_steps:
+  inspect: "{{ not (_zookeeper_server.installed and _zookeeper_server.user_exists and _zookeeper_server.java) }}"
+  zoo_cfg: "{{ not _zookeeper_server.configured | default(false) }}"
+  units: "{{ __zookeeper_files | lambdafs.cluster.differing_files(_zookeeper_server.fingerprints) | length > 0 }}"
 __zookeeper_steps: "{{ __zookeeper_plan.steps }}"
 __zookeeper_serves: "{{ inventory_hostname in __zookeeper_plan.serving }}"

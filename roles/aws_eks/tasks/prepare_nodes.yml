@@ -1,0 +1,43 @@
+---
+- name: Create the launch templates of new node groups
+  amazon.aws.ec2_launch_template:
+    region: "{{ lambdafs_region }}"
+    template_name: "{{ __aws_eks_group_template }}"
+    block_device_mappings: "{{ __aws_eks_group_disks }}"
+    # One hop, so that actions cannot read the node's credentials
+    metadata_options: {http_endpoint: enabled, http_tokens: required, http_put_response_hop_limit: 1}
+    tag_specifications:
+      - {resource_type: instance, tags: "{{ __aws_eks_group_tags }}"}
+      - {resource_type: volume, tags: "{{ __aws_eks_group_tags }}"}
+    tags: "{{ __aws_eks_group_tags | combine({'Name': __aws_eks_group_template}) }}"
+    purge_tags: false
+  loop: "{{ __aws_eks_group_plan.new }}" # AWS cannot add a launch template to an existing node group
+  loop_control:
+    label: "{{ item.name }}"
+
+# OpenWhisk's own pods only prefer core nodes, and would be scheduled on invoker nodes that start earlier
+- name: Start the core nodes of a stopped cluster first
+  ansible.builtin.import_tasks: node_groups.yml
+  vars:
+    __aws_eks_applied: "{{ __aws_eks_group_plan.stopped_core }}"
+
+- name: Check that EKS can launch the core nodes
+  ansible.builtin.include_tasks:
+    file: group_health.yml
+    apply:
+      tags: [configure]
+  vars:
+    __aws_eks_awaited: "{{ __aws_eks_created_groups.results | map(attribute='item.name') }}"
+  when: __aws_eks_created_groups is changed and not ansible_check_mode
+
+- name: Wait until the core nodes are ready
+  kubernetes.core.k8s_info:
+    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kind: Node
+  register: __aws_eks_core_nodes
+  until: >-
+    __aws_eks_core_nodes.resources | default([])
+    | lambdafs.cluster.eks_node_problems(__aws_eks_created_groups.results | map(attribute='nodegroup')) | length == 0
+  retries: "{{ __aws_eks_retries }}"
+  delay: 5
+  when: __aws_eks_created_groups is changed and not ansible_check_mode
