@@ -83,6 +83,9 @@ def apply() -> None:
     def prep_nics(self: Instance, nic_spec: list[dict[str, Any]], *args: Any, **kwargs: Any) -> None:
         own = nic_spec or [{"DeviceIndex": 0}]
         original_interfaces(self, delete_with_instance(own), *args, **kwargs)
+        # EC2 reports the groups of the primary interface as those of the instance
+        if own[0].get("Groups") and not self.security_groups:
+            self.security_groups = list(self.nics[0].group_set)
 
     replace(InstanceBackend, "run_instances", run_instances)
     replace(Instance, "prep_nics", prep_nics)

@@ -56,6 +56,12 @@ def run(ec2: Any, **more: Any) -> dict[str, Any]:
     return created
 
 
+def test_an_instance_is_in_the_security_groups_of_its_interface(ec2: Any, subnet: dict[str, str]) -> None:
+    group = ec2.create_security_group(VpcId=subnet["VpcId"], GroupName="own", Description="own")["GroupId"]
+    run(ec2, NetworkInterfaces=[{"DeviceIndex": 0, "SubnetId": subnet["SubnetId"], "Groups": [group]}])
+    assert ec2.describe_instances(Filters=[{"Name": "instance.group-id", "Values": [group]}])["Reservations"]
+
+
 def test_interface_reserves_its_address_and_outlives_its_instance(ec2: Any, subnet: dict[str, str]) -> None:
     kept = ec2.create_network_interface(SubnetId=subnet["SubnetId"], PrivateIpAddress="10.0.8.233")["NetworkInterface"]
     wanted = {"SubnetId": subnet["SubnetId"], "PrivateIpAddress": "10.0.8.233"}
