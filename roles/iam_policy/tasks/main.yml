@@ -42,15 +42,27 @@
         aws iam create-policy --policy-name {{ lambdafs_cluster_name }}-operator
         --policy-document {{ ('file://' ~ __iam_policy_dir ~ '/operator-policy.json') | quote }}
 
-- name: Write the deadline's policy and permissions boundary
-  lambdafs.cluster.vm_files:
-    files:
-      - path: "{{ lambdafs_state_dir }}/iam/deadline-policy.json"
-        content: "{{ __iam_policy_deadline.managed | to_nice_json(indent=2, sort_keys=false) }}\n"
-        mode: "0644"
-      - path: "{{ lambdafs_state_dir }}/iam/deadline-boundary.json"
-        content: "{{ __iam_policy_deadline.boundary | to_nice_json(indent=2, sort_keys=false) }}\n"
-        mode: "0644"
-  vars:
-    __iam_policy_deadline: "{{ __lambdafs_policy_settings | lambdafs.cluster._deadline_policies(lambdafs_cluster_name) }}"
+- name: Generate the policies of the deadline
   when: lambdafs_stop_after | lambdafs.cluster._deadline_seconds is truthy
+  block:
+    - name: Write the deadline's policy and permissions boundary
+      lambdafs.cluster.vm_files:
+        files:
+          - path: "{{ lambdafs_state_dir }}/iam/deadline-policy.json"
+            content: "{{ __iam_policy_deadline.managed | to_nice_json(indent=2, sort_keys=false) }}\n"
+            mode: "0644"
+          - path: "{{ lambdafs_state_dir }}/iam/deadline-boundary.json"
+            content: "{{ __iam_policy_deadline.boundary | to_nice_json(indent=2, sort_keys=false) }}\n"
+            mode: "0644"
+      vars:
+        __iam_policy_deadline: "{{ __lambdafs_policy_settings | lambdafs.cluster._deadline_policies(lambdafs_cluster_name) }}"
+
+    - name: Print the commands that create the deadline's IAM policies
+      ansible.builtin.debug:
+        msg:
+          - >-
+            aws iam create-policy --path /{{ lambdafs_project }}/ --policy-name {{ lambdafs_cluster_name }}-deadline-boundary
+            --policy-document {{ ('file://' ~ lambdafs_state_dir ~ '/iam/deadline-boundary.json') | quote }}
+          - >-
+            aws iam create-policy --policy-name {{ lambdafs_cluster_name }}-deadline
+            --policy-document {{ ('file://' ~ lambdafs_state_dir ~ '/iam/deadline-policy.json') | quote }}
