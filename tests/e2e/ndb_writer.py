@@ -35,7 +35,10 @@ RETRY_SECONDS = 60.0
 
 def connect(arguments: argparse.Namespace) -> Any:
     """An autocommit connection; raises pymysql.MySQLError or OSError if it cannot connect."""
-    context = ssl.create_default_context(cafile=arguments.ca)
+    # Without a CA, the default context would load those of the system at each attempt
+    context = (
+        ssl.create_default_context(cafile=arguments.ca) if arguments.ca else ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    )
     # The server's certificate is self-signed, names no host and has no key identifiers
     context.check_hostname = False
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT

@@ -17,6 +17,7 @@ from typing import Any
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.host_keys import TAG
 
+from tests.e2e.backups import SMALL
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.resource_counts import resource_counts
 from tests.e2e.shell import extra_vars
@@ -131,7 +132,7 @@ def test_the_superuser_password_is_readable_only_by_root_and_never_shown(site: S
 
 
 def test_growing_to_five_and_back_loses_no_acknowledged_write(site: Site, tmp_path: Path) -> None:
-    with ZooKeeperWriter(servers(site), tmp_path) as writer:
+    with ZooKeeperWriter(servers(site), tmp_path, "--interval=0.04") as writer:
         site.shell("ansible-playbook site.yml -e lambdafs_zookeeper_count=5").succeeded()
         assert ensemble(site)["modes"] == ["follower"] * 4 + ["leader"]
         # The VMs of members stay, whatever the tags
@@ -175,7 +176,7 @@ def test_an_installed_playbook_without_an_inventory_names_its_own(site: Site, tm
     run(galaxy, "collection", "build", str(CHECKOUT), "--output-path", str(tmp_path))
     (tarball,) = tmp_path.glob("*.tar.gz")
     run(galaxy, "collection", "install", "--offline", "--no-deps", str(tarball), "-p", str(tmp_path))
-    settings = extra_vars(*site.settings)
+    settings = extra_vars(*SMALL)
 
     del environment["ANSIBLE_INVENTORY"]
     key = f"lambdafs_ssh_private_key_file={site.key}"

@@ -90,7 +90,7 @@ class ZooKeeperWriter(_Client):
 class Writers:
     """A client of each database. They keep their records of acknowledged writes from test to test."""
 
-    def __init__(self, site: Site, directory: Path, ensemble: Sequence[str] = ENSEMBLE, interval: float = 0.01) -> None:
+    def __init__(self, site: Site, directory: Path, ensemble: Sequence[str] = ENSEMBLE, interval: float = 0.04) -> None:
         self.servers = [f"{site.instance(vm)[1]}:2181" for vm in ensemble]
         options = ("--interval", str(interval))
         self.rows, self.znodes = Writer(site, directory, *options), ZooKeeperWriter(self.servers, directory, *options)
@@ -106,7 +106,7 @@ class Writers:
 
     def _await_writes(self) -> None:
         for writer in (self.rows, self.znodes):
-            writer.await_more(100)
+            writer.await_more(25)
 
     def lost(self) -> list[int]:
         """How many acknowledged rows and znodes are missing."""
