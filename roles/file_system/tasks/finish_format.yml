@@ -17,7 +17,7 @@
         __file_system_may_update_schema: false
 
 # A confirmation is valid for one format, even if these tasks run again in the same run
-- name: Record that this run formatted the file system
+- name: Record that this run formatted the file system # noqa: no-handler
   ansible.builtin.set_fact:
     _file_system_formatted: true
   when: __file_system_format is changed

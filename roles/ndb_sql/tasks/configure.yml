@@ -2,7 +2,6 @@
 - name: Write my.cnf and the SQL node's systemd unit
   lambdafs.cluster.vm_files:
     files: "{{ __ndb_sql_files }}"
-  register: __ndb_sql_written
   when: __ndb_sql_configure_steps.files
 
 - name: Configure AppArmor for mysqld
@@ -15,4 +14,4 @@
 
 - name: Refresh the SQL node state after the changes
   ansible.builtin.include_tasks: inspect.yml
-  when: __ndb_sql_written is changed
+  when: __ndb_sql_configure_steps.files
