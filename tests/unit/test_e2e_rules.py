@@ -122,6 +122,11 @@ def test_every_test_is_in_exactly_one_shard():
     assert set(selectors) == {found[0] for found in matches.values()}
 
 
+def test_every_scenario_of_molecule_is_a_shard():
+    named = [word.removeprefix("SCENARIO=") for shard in SHARDS for word in shard.command if "SCENARIO=" in word]
+    assert sorted(named) == sorted(path.parent.name for path in ROOT.glob("molecule/*/molecule.yml"))
+
+
 def test_the_shard_names_of_the_last_release_still_select_tests():
     released = """
         awx-jobs backup builds comparison deadline deadline-api diagnostics experiments file-systems installed lab life

@@ -12,7 +12,7 @@
 - name: Validate the OpenWhisk settings
   ansible.builtin.assert:
     that: __eks_openwhisk_problems | length == 0
-    fail_msg: "{{ __eks_openwhisk_problems | join('\n') }}"
+    fail_msg: "{{ __eks_openwhisk_problems | join('; ') }}"
     quiet: true
   vars:
     __eks_openwhisk_problems: "{{ __eks_openwhisk_given | lambdafs.cluster._openwhisk_settings_problems }}"
