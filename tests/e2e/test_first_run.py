@@ -78,7 +78,7 @@ def test_the_policy_of_an_earlier_release_only_causes_warnings(client: Any, chec
     with generated_policy(client("iam")), attached(client("iam"), released_policy(release)):
         problems, warnings = check_account(LIMITED_KEY)
     assert problems == ""
-    assert "ec2:GetEbsDefaultKmsKeyId" in warnings
+    assert ("ec2:GetEbsDefaultKmsKeyId" in warnings) is (release != "0.3.0"), "0.3.0 added this permission"
     assert "iam:SimulatePrincipalPolicy" not in warnings
 
 
