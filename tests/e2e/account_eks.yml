@@ -11,6 +11,6 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.aws_eks
         tasks_from: "{{ part }}"
-      loop: [preflight, request, wait, security_groups, identities, nodes, access]
+      loop: [main, connect, nodes, access]
       loop_control:
         loop_var: part
