@@ -31,7 +31,7 @@
   when: __aws_compute_steps.key_pair
   tags: [configure]
   block:
-    - name: Look up a key pair that the deployment did not create
+    - name: Check whether an EC2 key pair with this name exists
       amazon.aws.ec2_key_info:
         region: "{{ lambdafs_region }}"
         filters:

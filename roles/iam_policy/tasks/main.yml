@@ -48,10 +48,10 @@
     - name: Write the deadline's policy and permissions boundary
       lambdafs.cluster.vm_files:
         files:
-          - path: "{{ lambdafs_state_dir }}/iam/deadline-policy.json"
+          - path: "{{ __iam_policy_dir }}/deadline-policy.json"
             content: "{{ __iam_policy_deadline.managed | to_nice_json(indent=2, sort_keys=false) }}\n"
             mode: "0644"
-          - path: "{{ lambdafs_state_dir }}/iam/deadline-boundary.json"
+          - path: "{{ __iam_policy_dir }}/deadline-boundary.json"
             content: "{{ __iam_policy_deadline.boundary | to_nice_json(indent=2, sort_keys=false) }}\n"
             mode: "0644"
       vars:
@@ -62,7 +62,7 @@
         msg:
           - >-
             aws iam create-policy --path /{{ lambdafs_project }}/ --policy-name {{ lambdafs_cluster_name }}-deadline-boundary
-            --policy-document {{ ('file://' ~ lambdafs_state_dir ~ '/iam/deadline-boundary.json') | quote }}
+            --policy-document {{ ('file://' ~ __iam_policy_dir ~ '/deadline-boundary.json') | quote }}
           - >-
             aws iam create-policy --policy-name {{ lambdafs_cluster_name }}-deadline
-            --policy-document {{ ('file://' ~ lambdafs_state_dir ~ '/iam/deadline-policy.json') | quote }}
+            --policy-document {{ ('file://' ~ __iam_policy_dir ~ '/deadline-policy.json') | quote }}

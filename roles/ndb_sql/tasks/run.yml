@@ -4,7 +4,7 @@
   ansible.builtin.import_tasks: inspect.yml
   tags: [ndb, configure, service, health]
 
-- name: Configure the SQL node unless it runs with its files
+- name: Configure the SQL node unless it is running and up to date
   ansible.builtin.include_tasks:
     file: configure.yml
     apply:

@@ -12,13 +12,13 @@
     __stop_unsure: >-
       {{ __stop_listed.resources.instances | lambdafs.cluster._instances_of(['NDB_DataNodeVM'])
          | selectattr('state', 'in', ['pending', 'running']) | selectattr('has_instance_store') }}
-- name: Add those with an edited Component tag to the group of data nodes
+- name: Add VMs with an edited Component tag to the group of data nodes
   ansible.builtin.add_host:
     name: "{{ item }}"
     groups: [ndb_datanode]
   loop: "{{ __stop_unsure | map(attribute='name') | intersect(groups['all']) | difference(__lambdafs_ndb_datanode_hosts) }}"
   changed_when: false
-- name: Prepare SSH access to them
+- name: Prepare SSH access to the data nodes
   ansible.builtin.import_role:
     name: lambdafs.cluster.ssh_access
   vars:
