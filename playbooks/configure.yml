@@ -219,8 +219,6 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.zookeeper
         tasks_from: remove_member.yml
-        apply:
-          tags: [configure, zookeeper]
 
 - name: Finish the setup of NDB
   ansible.builtin.import_playbook: ndb_finish.yml
@@ -252,8 +250,6 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: "{{ __lambdafs_step }}.yml"
-        apply:
-          tags: [configure, driver, install]
       loop: [preflight, install]
       loop_control:
         loop_var: __lambdafs_step

@@ -67,8 +67,6 @@
     - name: Install and configure Hadoop
       ansible.builtin.include_role:
         name: lambdafs.cluster.driver_vm
-        apply:
-          tags: [configure, driver, namenodes]
       tags: [preflight, install, service, health]
 
 - name: Configure the drivers

@@ -28,6 +28,4 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: recover.yml
-        apply:
-          tags: [eks]
       when: "'eks' in ansible_run_tags and 'openwhisk' not in ansible_run_tags + ansible_skip_tags"

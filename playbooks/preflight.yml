@@ -21,8 +21,6 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: jar.yml
-        apply:
-          tags: [always]
       when:
         - lambdafs_eks | bool and lambdafs_driver_lambdafs_count | int == 0
         - eks_openwhisk_client == 'localhost' and not _eks_openwhisk_jar_is_url

@@ -32,7 +32,6 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.ssh_access
         apply:
-          tags: [always]
           run_once: true
       run_once: true
     - name: Report missing host keys

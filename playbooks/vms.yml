@@ -22,6 +22,4 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.members
         tasks_from: load.yml
-        apply:
-          tags: [always]
       run_once: true

@@ -38,17 +38,11 @@
   tags: [driver, configure]
   block:
     - name: Locate the newly installed Hadoop and Java
-      ansible.builtin.include_tasks:
-        file: inspect.yml
-        apply:
-          tags: [driver, configure]
+      ansible.builtin.include_tasks: inspect.yml
       when: __driver_vm_steps.hadoop and not (_driver_vm_found.installed and _driver_vm_found.java_installed)
 
     - name: Configure Hadoop
-      ansible.builtin.include_tasks:
-        file: hadoop.yml
-        apply:
-          tags: [driver, configure]
+      ansible.builtin.include_tasks: hadoop.yml
       when: __driver_vm_steps.hadoop
 
     - name: Configure SSH access from the drivers to the other hosts
@@ -85,10 +79,7 @@
           when: driver_vm_copy_operator_key | bool and __driver_vm_is_driver
 
     - name: Configure kubectl on the driver
-      ansible.builtin.include_tasks:
-        file: kubeconfig.yml
-        apply:
-          tags: [driver, configure]
+      ansible.builtin.include_tasks: kubeconfig.yml
       when: __driver_vm_steps.kubeconfig
 
 - name: Configure time synchronization

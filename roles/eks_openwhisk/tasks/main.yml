@@ -35,10 +35,7 @@
           ansible.builtin.import_tasks: inspect_cluster.yml
 
         - name: Create the node labels, namespace and Secrets that the release needs
-          ansible.builtin.include_tasks:
-            file: prepare.yml
-            apply: &tags
-              tags: [openwhisk, install]
+          ansible.builtin.include_tasks: prepare.yml
           when:
             - __eks_openwhisk_has_cluster
             - >-
@@ -49,9 +46,7 @@
           ansible.builtin.import_tasks: chart.yml
 
         - name: Initialize an empty database, and restart the pods that need it
-          ansible.builtin.include_tasks:
-            file: after_release.yml
-            apply: *tags
+          ansible.builtin.include_tasks: after_release.yml
           when:
             - __eks_openwhisk_has_cluster
             - >-

@@ -16,16 +16,10 @@
         - not ansible_check_mode or __ndb_datanode_service.loaded
 
     - name: Wait for the new data nodes to start
-      ansible.builtin.include_tasks:
-        file: wait.yml
-        apply:
-          tags: [ndb, service]
+      ansible.builtin.include_tasks: wait.yml
       vars:
         _ndb_datanode_awaited_ids: "{{ __ndb_datanode_plan.new_play_ids }}"
       when: _ndb_datanode_awaited_ids | length > 0
 
     - name: Record the started data nodes
-      ansible.builtin.include_tasks:
-        file: record_started.yml
-        apply:
-          tags: [ndb, service]
+      ansible.builtin.include_tasks: record_started.yml

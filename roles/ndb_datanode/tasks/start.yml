@@ -16,10 +16,7 @@
   tags: [ndb, configure]
   block:
     - name: Prepare the data volume if it is not mounted
-      ansible.builtin.include_tasks:
-        file: volume.yml
-        apply:
-          tags: [ndb, configure]
+      ansible.builtin.include_tasks: volume.yml
       when: __ndb_datanode_lacks_volume
 
     - name: Write the data node's systemd unit, scripts and data directory

@@ -18,10 +18,7 @@
       when: __ndb_mgmd_files | lambdafs.cluster.differing_files(_ndb_common_server.fingerprints) | length > 0
 
     - name: Write config.ini unless the cluster already runs with it
-      ansible.builtin.include_tasks:
-        file: config.yml
-        apply:
-          tags: [ndb, configure]
+      ansible.builtin.include_tasks: config.yml
       vars:
         __ndb_mgmd_reload: false
       when: __ndb_mgmd_steps.values() is any

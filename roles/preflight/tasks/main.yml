@@ -82,8 +82,6 @@
         name: lambdafs.cluster.driver_vm
         tasks_from: image.yml
         rolespec_validate: false
-        apply:
-          tags: [always, preflight]
       when:
         - preflight_check_software | bool and lambdafs_ndb_mgmd_count | int > 0
         - ansible_run_tags | intersect(['all'] + __preflight_provisioning_tags) | length > 0

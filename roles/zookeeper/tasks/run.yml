@@ -26,10 +26,7 @@
       when: __zookeeper_steps.values() is not any
 
     - name: Start, add or restart servers as needed
-      ansible.builtin.include_tasks:
-        file: converge.yml
-        apply:
-          tags: [zookeeper, service]
+      ansible.builtin.include_tasks: converge.yml
 
 - name: Check ZooKeeper health
   ansible.builtin.include_tasks:
