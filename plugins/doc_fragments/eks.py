@@ -5,7 +5,7 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """The default fragment names a cluster, STATE and WAIT add their options, and INFO has notes for info modules."""
+    """The default fragment names a cluster, INFO has notes for info modules, and the others add their options."""
 
     DOCUMENTATION = r"""
 options:
@@ -22,6 +22,16 @@ options:
     type: str
     choices: [present, absent]
     default: present
+"""
+
+    REPLACE_FAILED = r"""
+options:
+  replace_failed:
+    description:
+      - Tags that prove ownership. If the creation or deletion of the resource has failed and it has these tags, it is
+        deleted and created again. If it lacks them, the module fails.
+    type: dict
+    version_added: 0.4.0
 """
 
     WAIT = r"""

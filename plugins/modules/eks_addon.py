@@ -40,13 +40,9 @@ options:
     description: Whether to keep the add-on's Kubernetes objects when the add-on is deleted.
     type: bool
     default: false
-  replace_failed:
-    description:
-      - Tags that prove ownership. If the creation or deletion of the add-on has failed and it has these tags, it is
-        deleted and created again. If it lacks them, the module fails.
-    type: dict
 extends_documentation_fragment:
   - lambdafs.cluster.eks.state
+  - lambdafs.cluster.eks.replace_failed
   - lambdafs.cluster.eks
   - lambdafs.cluster.eks.wait
   - lambdafs.cluster.attributes

@@ -63,13 +63,9 @@ options:
     description: Whether the principal that creates the cluster becomes its administrator. Used only at creation.
     type: bool
     default: true
-  replace_failed:
-    description:
-      - Tags that prove ownership. If the creation or deletion of the cluster has failed and it has these tags, it is
-        deleted and created again. If it lacks them, the module fails.
-    type: dict
 extends_documentation_fragment:
   - lambdafs.cluster.eks.state
+  - lambdafs.cluster.eks.replace_failed
   - lambdafs.cluster.eks.wait
   - lambdafs.cluster.attributes
   - amazon.aws.tags

@@ -103,13 +103,9 @@ options:
     description: Whether a change of O(version) evicts pods that are protected by a pod disruption budget.
     type: bool
     default: false
-  replace_failed:
-    description:
-      - Tags that prove ownership. If the creation or deletion of the node group has failed and it has these tags, it is
-        deleted and created again. If it lacks them, the module fails.
-    type: dict
 extends_documentation_fragment:
   - lambdafs.cluster.eks.state
+  - lambdafs.cluster.eks.replace_failed
   - lambdafs.cluster.eks
   - lambdafs.cluster.eks.wait
   - lambdafs.cluster.attributes
