@@ -24,7 +24,8 @@ def deployed(tmp_path_factory):
     with ExitStack() as stack:
 
         def deploy(*settings, **lab_variables):
-            if settings not in current:
+            key = settings, frozenset(lab_variables.items())
+            if key not in current:
                 current.clear()
                 stack.close()
                 root = tmp_path_factory.mktemp("shared")
@@ -33,8 +34,8 @@ def deployed(tmp_path_factory):
                 )
                 site.settings = (*(one.replace("NET.", site.address("")) for one in settings), *site.settings)
                 site.play("site.yml").succeeded()
-                current[settings] = site
-            return current[settings]
+                current[key] = site
+            return current[key]
 
         yield deploy
 
