@@ -690,8 +690,13 @@ releases:
           to the deployment's route tables stay.
         - Teardown no longer deletes what Kubernetes created for another, deleted
           EKS cluster of the same name.
+        - The accelerator also forks ``command``, ``copy`` and ``template`` on the
+          control node.
+        - The last lines of a failing HopsFS NameNode reach its journal. Its unit
+          changes, so the next run restarts these NameNodes one at a time.
         - With ``lambdafs_state_store=parameter_store``, ``site.yml`` no longer fails
           on the checkout of OpenWhisk's chart, which it tried to store.
+        - Writing a benchmark's manifest no longer takes seconds for each client VM.
         - '``stop.yml`` stops instances whose ``Component`` tag was edited or removed,
           and fails if an instance still runs.'
         - aws_compute role - retries the start of an instance for two minutes while
@@ -797,11 +802,6 @@ releases:
           memory and exit.
         - zookeeper, eks_openwhisk and driver_vm roles - health checks bypass the
           ``http_proxy`` and ``https_proxy`` of a VM.
-        - The accelerator also forks ``command``, ``copy`` and ``template`` on the
-          control node.
-        - The last lines of a failing HopsFS NameNode reach its journal. Its unit
-          changes, so the next run restarts these NameNodes one at a time.
-        - Writing a benchmark's manifest no longer takes seconds for each client VM.
       major_changes:
         - A deployment remembers its software bundle, archives and NameNode jar. An
           empty setting keeps them, and ``none`` discards them.
@@ -855,9 +855,10 @@ releases:
           an existing release, or protects its data.
         - iam_policy.yml - the operator policy allows ``ec2:GetEbsDefaultKmsKeyId``,
           ``kms:DescribeKey``, ``kms:GetKeyPolicy`` and ``kms:ListGrants`` for the
-          check of the default EBS encryption key. With an earlier policy, preflight prints a warning and continues.
-          To stay within IAM's size limit, the policy allows ``ec2:*Instances`` and
-          ``ec2:*Address`` on resources with the project's tag.
+          check of the default EBS encryption key. With an earlier policy, preflight
+          prints a warning and continues. To stay within IAM's size limit, the policy
+          allows ``ec2:*Instances`` and ``ec2:*Address`` on resources with the project's
+          tag.
         - module_utils - the files of ``aws`` are in subpackages, and several files
           and functions have new names. The released paths and names keep working.
         - ndb_config - the option ``resize_to_mib`` checks the configuration against
@@ -906,3 +907,92 @@ releases:
           name: support_bundle
           namespace: null
     release_date: '2026-12-29'
+  0.4.0:
+    changes:
+      breaking_changes:
+        - Delete an empty ``/benchmark`` that an experiment of an earlier release
+          left. While it exists, verification skips the basic test.
+        - If the NameNode image has no digest, or is in private ECR, the next ``site.yml``
+          upgrades OpenWhisk's release, which restarts the invokers and NameNodes
+          once. No data changes. Do not run it during a benchmark.
+        - In a checkout, ``make test`` runs only the fast linters and the unit tests,
+          and needs no root. ``make shard SHARDS=test`` runs the shards that it ran
+          before.
+        - Run ``iam_policy.yml`` and update the policies. The operator's policy now
+          allows ``ecr:DescribeImages``, and the deadline's permissions boundary ``eks:DeleteNodegroup``.
+          With the earlier ones, a run that needs either permission warns and continues.
+      bugfixes:
+        - A profile with ``mfa_serial`` is rejected with the command that exports
+          its credentials.
+        - The settings ``become``, ``become_user``, ``strategy`` and ``any_errors_fatal``
+          of ``ansible.cfg`` no longer affect the plays.
+        - backup - the error quotes the output of a shell that has corrupted a transfer.
+        - benchmark - the error quotes the log of a failed follower, and a run without
+          NameNode logs is reported.
+        - driver_vm - ``hdfs dfs`` no longer prints "Permission denied" for its log
+          file.
+        - eks_openwhisk - nodes no longer reuse their copy of a NameNode image that
+          has no digest.
+        - experiment - ``/benchmark`` is removed if the experiment created it, so
+          verification runs the basic test again.
+        - "experiment - ``cache_hit_rate`` is empty for ``write`` and ``mkdir``, for\
+          \ which \u03BBFS always reports 1."
+        - "experiment - the reset between runs no longer fails on stale caches of\
+          \ \u03BBFS and HopsFS+Cache. It deletes in parallel in NDB, and is part\
+          \ of the estimate. The NameNodes restart before and after a series."
+        - lab - the logs of real NameNodes reach benchmark results and support bundles.
+        - ndb_common - the bundled libraries of a symlinked binary are no longer reported
+          as missing.
+        - ndb_mgmd - ``ndb_mgmd_transaction_memory`` works before NDB 8.0.30, and
+          ``CompressedLCP`` needs an initial restart there.
+        - ndb_mgmd - the memory estimate was too low. New clusters get a smaller ``DataMemory``;
+          existing ones keep theirs.
+        - ndb_schema - the column default that a format needs also reaches ClusterJ
+          on NDB 8.0.
+        - preflight - a denial by a service control policy is a warning, because the
+          simulator cannot evaluate its conditions.
+        - site - a reformat restarts the NameNodes, whose caches held the erased file
+          system.
+        - site - it replaces a failed EKS cluster, node group or add-on.
+        - site - it works with a restrictive umask on the VMs, and grows a root volume
+          that is full.
+        - site - new Availability Zones, subnet ranges or a new VPC for an existing
+          deployment are rejected instead of ignored.
+        - site, start, scale - a capacity shortage ends the run at once, and the error
+          names the zone and the setting.
+        - stop - a failed node group is deleted, nodes that a PodDisruptionBudget
+          holds are terminated, and a busy node group no longer delays the other tiers.
+          Nodes that still run are listed.
+        - upgrade - the upgrade from NDB 8.0 to 8.4 is no longer rejected because
+          of the default of a new parameter.
+      minor_changes:
+        - backup - it warns if the data nodes lack ``ndb_restore``.
+        - deadline - it deletes a node group whose creation has failed.
+        - eks_addon, eks_cluster, eks_nodegroup - ``replace_failed`` replaces a resource
+          whose creation or deletion has failed.
+        - eks_openwhisk - images in private ECR are pinned to their digests.
+        - experiment - the run and the figure report a changed library that the NameNodes
+          lack because their image is the same.
+        - lab - ``LAMBDAFS_LAB_NDB`` selects an NDB archive of any version instead
+          of the lab's own build.
+        - playbooks, roles - each directory has a README with a map. Task files that
+          no README or argument spec named were merged or moved, and a role reports
+          more of its problems in one error.
+        - status, verify - they report full and almost full file systems, and a shell
+          that prints at login.
+        - tests - ``make test-all SINCE=COMMIT`` runs the shards that a change affects.
+          ``SHARDS=weekly`` selects the longest ones, which it no longer includes.
+        - tests - shards are merged, and their earlier names select the merged ones.
+      release_summary: This release replaces failed EKS resources, reports capacity
+        shortages at once, fixes the upgrade from NDB 8.0 to 8.4, and makes experiments
+        independent of the NameNodes' caches. It is tested against an emulated AWS
+        and has not run on real AWS. Read the porting guide before you run it on an
+        existing deployment.
+    fragments:
+      - 0.4.0.yml
+      - failed-resources.yml
+      - ndb-versions.yml
+      - real-experiments.yml
+      - structure.yml
+      - test-tiers.yml
+    release_date: '2026-12-31'
