@@ -2,12 +2,14 @@
 # Times playbooks in a lab of its own, and counts their AWS requests.
 # 1. Reruns on one deployment: those of the commit BASE and of this checkout, each with the accelerator on and off.
 # 2. site.yml from an empty account with waits like AWS's, and a rerun without and with CLIENTS clients (200).
-# Usage: bench/run.sh [--quick] [RERUNS]   (3; --quick: part 1 for site.yml only, at trial size, one rerun each)
+# Usage: bench/run.sh [--quick] [RERUNS]   (3; --quick: part 1 for site.yml and status.yml, at trial size, once each)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-# The permission check of 0.2.0 fails against the IAM policy simulator, so the comparison runs without it
-quick='' settings='-e preflight_check_rights=false'
+export BASE=${BASE:-d2420cae}
+quick='' settings=''
+# The permission check of 0.2.0 fails against the IAM policy simulator
+[[ $BASE != 53cfbba* ]] || settings='-e preflight_check_rights=false'
 if [ "${1:-}" = --quick ]; then
   quick=1 settings+=' -e lambdafs_size=trial'
   shift
@@ -19,7 +21,7 @@ rm -rf "$results"
 mkdir -p "$results"
 base=$(mktemp -d)
 
-export BASE=${BASE:-53cfbba} ANSIBLE_CONFIG=$PWD/ansible.cfg PYTHONDONTWRITEBYTECODE='' LAMBDAFS_ACCELERATOR=on
+export ANSIBLE_CONFIG=$PWD/ansible.cfg PYTHONDONTWRITEBYTECODE='' LAMBDAFS_ACCELERATOR=on
 export LAMBDAFS_LAB_NAME=bench LAMBDAFS_LAB_SUBNET=10.8.0.0/16 LAMBDAFS_LAB_PORT=5008 LAMBDAFS_LAB_VCPU_QUOTA=100000
 export LAMBDAFS_LAB_CLUSTER_SECONDS=${LAMBDAFS_LAB_CLUSTER_SECONDS:-540}
 export LAMBDAFS_LAB_EKS_SECONDS=${LAMBDAFS_LAB_EKS_SECONDS:-150}
@@ -52,9 +54,9 @@ repeat() { # name, hyperfine's options and a command that has nothing to change
 repeat_all() { # what the names begin with, and the checkout
   local play="cd ${2@Q} && ANSIBLE_CONFIG=ansible.cfg ansible-playbook $settings"
   repeat "$1-site" "$play site.yml"
+  repeat "$1-status" "$play playbooks/status.yml"
   [ -z "$quick" ] || return 0
   repeat "$1-ndb" "$play site.yml --tags ndb"
-  repeat "$1-status" "$play playbooks/status.yml"
   repeat "$1-refused" --ignore-failure "$play site.yml -e lambdafs_ndb_replicas=7"
 }
 
