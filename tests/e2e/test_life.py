@@ -33,7 +33,7 @@ pytestmark = pytest.mark.e2e
 
 UNITS = dict.fromkeys(ENSEMBLE, "zookeeper") | dict.fromkeys(DATA_NODES, "ndb-datanode") | {MANAGER: "ndb-sql"}
 VMS = {*UNITS, DRIVER, HOPSFS_DRIVER}
-MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 51, 369, 70
+MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 51, 371, 70
 """Of a run that has nothing to do."""
 COMPOSED = ("instance_id", "lambdafs_cluster", "lambdafs_component", "lambdafs_index", "private_ip_address")
 

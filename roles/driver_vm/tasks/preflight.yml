@@ -3,7 +3,7 @@
   ansible.builtin.import_tasks: check_settings.yml
 
 - name: Inspect the installed software
-  ansible.builtin.import_tasks: inspect_vm.yml
+  ansible.builtin.import_tasks: inspect.yml
 
 - name: Check that Hadoop and Java are installed or can be installed
   ansible.builtin.assert:
