@@ -44,7 +44,7 @@
   connection: local
   become: false
   become_user: root
-  strategy: linear
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [verify]
   tasks:

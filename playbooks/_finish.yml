@@ -38,7 +38,7 @@
   connection: local
   become: false
   become_user: root
-  strategy: linear
+  strategy: ansible.builtin.linear
   gather_facts: false
   tasks:
     - name: Fail if a volume has to wait

@@ -6,7 +6,7 @@
   connection: local
   become: false
   become_user: root
-  strategy: linear
+  strategy: ansible.builtin.linear
   gather_facts: false
   tags: [provision, compute]
   tasks:
@@ -19,11 +19,13 @@
   hosts: zookeeper:ndb_mgmd:ndb_sql:&left_out
   become: true
   become_user: root
-  strategy: linear
+  strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
   tags: [provision, compute]
+  roles:
+    - role: lambdafs.cluster.values
   tasks:
     - name: Check whether the server is still a member of the ensemble
       ansible.builtin.include_role:

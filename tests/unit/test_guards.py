@@ -84,6 +84,15 @@ def test_a_surplus_vm_that_was_not_checked_stays(tmp_path: Path, limit: str, sho
     assert (code != 0, shown in output, "aws_compute" in output) == (True, True, False), output
 
 
+def test_a_surplus_vm_whose_sql_node_has_stopped_passes_its_check(tmp_path: Path) -> None:
+    """A stored inventory, such as AWX's, lacks the defaults of the connection's settings."""
+    names = ("Determine the members of each tier", "Check whether their tiers still use the surplus VMs")
+    given = {"lambdafs_index": 0, "lambdafs_ndb_sql_count": 0, "ansible_user": "{{ lambdafs_ssh_user }}"}
+    playbook, inventory = plays_of(tmp_path, "retire", *names), write_inventory(tmp_path, {"ndb_sql": ["sql0"]})
+    code, output = play(playbook, inventory, "-e", json.dumps(given), PATH=no_units(tmp_path), **_EVERY_TASK)
+    assert (code, "sql0 : ok=2 " in output) == (0, True), output
+
+
 def test_a_surplus_vm_that_the_inventory_lacks_stays(tmp_path: Path) -> None:
     states = {"runs": "running", "rests": "stopped"}
     listed = {
