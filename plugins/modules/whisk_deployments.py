@@ -18,6 +18,8 @@ description:
   - After a concurrent modification or a lost response, the module reads the deployment again and recomputes the change,
     up to six times.
   - Everything that can be validated in advance is validated before the first change.
+  - If the server rejects a request, the module finishes the requests in flight and fails with the server's message. The
+    next run applies the rest.
 author:
   - lambdafs.cluster developers (@lambdafs)
 options:
@@ -94,7 +96,7 @@ options:
   verify:
     description:
       - Whether to read the code, main class and parameters of every deployment from the server instead of trusting the
-        hashes in its annotations. This downloads the code of each deployment.
+        hashes in its annotations. This detects manual changes, and downloads the code of each deployment.
     type: bool
     default: false
   parallel:
