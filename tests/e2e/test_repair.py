@@ -33,7 +33,7 @@ def remembered(site, part):
 
 def test_a_type_that_is_too_small_for_the_running_configuration_is_rejected_and_not_remembered(site):
     before = remembered(site, "ndb_datanode")
-    given = extra_vars("lambdafs_ndb_datanode_instance_type=t3.nano", "ndb_mgmd_datanode_memory_mb=480")
+    given = extra_vars("lambdafs_ndb_datanode_instance_type=t3.micro", "ndb_mgmd_datanode_memory_mb=960")
     result = site.play("site.yml", "--tags", "compute", *given, "-e", f"confirm_resize={CLUSTER}")
     result.rejected("lambdafs_ndb_datanode_instance_type", "ndb_mgmd_datanode_memory_mb")
     assert remembered(site, "ndb_datanode") == before
