@@ -43,7 +43,8 @@ def test_introspection_finds_what_the_collection_needs() -> None:
 
 
 def test_a_build_context_is_created(tmp_path: Path) -> None:
-    ansible_builder("create", "--context", str(tmp_path))
+    # The default name depends on whether Podman is installed
+    ansible_builder("create", "--context", str(tmp_path), "--output-filename", "Containerfile")
     steps = (tmp_path / "Containerfile").read_text(encoding="utf-8")
     assert f'EE_BASE_IMAGE="{DEFINITION["images"]["base_image"]["name"]}"' in steps
     assert HELM_4.file in steps
