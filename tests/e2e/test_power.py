@@ -202,7 +202,7 @@ def test_a_restart_of_openwhisk_that_is_interrupted_continues_with_the_next_pod(
     assert {name for name, _ in before - halfway} == {"owdev-controller-0"}
     site.shell("ansible-playbook playbooks/rolling_restart.yml --tags openwhisk").succeeded()
     after = openwhisk_pods(platform)
-    assert {name for name, _ in halfway - after} == {"owdev-scheduler-0", "owdev-invoker-0"}
+    assert {name for name, _ in halfway - after} == {"owdev-invoker-0"}
     assert platform.versions() == actions
 
 

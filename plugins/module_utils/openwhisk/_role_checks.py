@@ -19,7 +19,7 @@ def settings_problems(given: Mapping[str, Any]) -> Iterator[str]:
     Args:
         given: the version of `helm`; the user's `values` and `keys`; `tls_files`; the NameNodes' `memory_mb` and
             `concurrency`, each with its limit; the `jar` and its `checksum`; the release's values for the `invoker`;
-            the name of the `secret` with the NameNodes' configuration.
+            the name of the `secret` with the NameNodes' configuration; whether the `scheduler` is enabled.
     """
     if not re.match(r"v[34]\.", given["helm"]):
         yield (
@@ -40,6 +40,11 @@ def settings_problems(given: Mapping[str, Any]) -> Iterator[str]:
         yield (
             f"eks_openwhisk_namenode_jar is a URL and eks_openwhisk_namenode_jar_checksum is '{given['checksum']}', "
             "expected the jar's SHA-256 in 64 digits"
+        )
+    if given["scheduler"] and f"/{given['invoker']['imageName']}".partition("@")[0].endswith("/scusemua/invoker"):
+        yield (
+            f"the invoker image {given['invoker']['imageName']} exits at startup with OpenWhisk's scheduler, expected "
+            "an image that supports it; remove eks_openwhisk_invoker_image, or set eks_openwhisk_scheduler to false"
         )
     if not mounts_secret(given["invoker"], given["secret"]):
         yield (

@@ -31,6 +31,8 @@ def invoker_options(settings: Mapping[str, Any]) -> str:
     """
     template = pod_template(settings["release"], pinned=settings.get("images_pinned", False))
     properties = {
+        # As in λFS's fork of the invoker. The default client blocks a thread for each request
+        "whisk.container-pool.akka-client": "true",
         f"{TIMEOUTS}.idle-container": settings["idle_container"],
         f"{TIMEOUTS}.pause-grace": settings["pause_grace"],
         f"{PODS}.timeouts.run": f"{settings['pod_start_timeout']} seconds",

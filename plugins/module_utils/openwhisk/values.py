@@ -43,6 +43,7 @@ def openwhisk_values(settings: Settings, own: Mapping[str, Any] | None = None) -
         _invoker(settings),
         _persistence(settings),
         _services(settings),
+        _probes(),
         own or {},
     )
 
@@ -152,6 +153,17 @@ def _persistence(settings: Settings) -> Values:
     return merged({"k8s": {"persistence": persistence}}, sizes)
 
 
+def _probes() -> Values:
+    """The chart's own timings kill a JVM that needs 40 s to start, or that answers three probes after more than 1 s."""
+    probes = {
+        "livenessProbe": {"initialDelaySeconds": 300, "periodSeconds": 30, "timeoutSeconds": 30},
+        "readinessProbe": {"timeoutSeconds": 30},
+    }
+    components = dict.fromkeys(("zookeeper", "kafka", "controller", "scheduler"), probes)
+    # Each readiness probe of Kafka starts a JVM
+    return {"probes": merged(components, {"kafka": {"readinessProbe": {"periodSeconds": 30}}})}
+
+
 def _services(settings: Settings) -> Values:
     return {
         "whisk": {"testing": {"includeTests": False}},
@@ -159,9 +171,12 @@ def _services(settings: Settings) -> Values:
         "controller": {
             "replicaCount": settings["controller_replicas"],
             "jvmHeapMB": str(settings["controller_heap_mb"]),
+            # OpenWhisk would reserve every tenth invoker for actions with their own image
+            "options": "-Dwhisk.loadbalancer.managed-fraction=100%",
         },
         "scheduler": {
             "enabled": settings["scheduler"],
+            "options": "-Dwhisk.fraction.managed-fraction=100%",
             "inProgressJobRetention": f"{settings['pod_start_timeout']} seconds",
         },
         # Without a scheduler the chart would still claim a volume that no pod uses

@@ -55,7 +55,7 @@ eks_openwhisk_runtimes:
       attached: {attachmentName: jarfile, attachmentType: application/java-archive}
 
 # Invokers
-eks_openwhisk_invoker_image: scusemua/invoker:6.25vcpu-40gb
+eks_openwhisk_invoker_image: openwhisk/invoker:ef725a6
 eks_openwhisk_invoker_replicas: "{{ [[3, lambdafs_eks_invoker_count | int] | min, 1] | max }}"
 eks_openwhisk_invoker_heap_mb: 2048
 eks_openwhisk_invoker_days: 60
@@ -73,7 +73,7 @@ eks_openwhisk_kept_logs_mb: 1024
 eks_openwhisk_controller_replicas: 1
 eks_openwhisk_controller_heap_mb: 2048
 eks_openwhisk_nginx_replicas: 1
-eks_openwhisk_scheduler: true
+eks_openwhisk_scheduler: false
 eks_openwhisk_event_providers: false
 eks_openwhisk_persistence: true
 eks_openwhisk_storage_class: ""

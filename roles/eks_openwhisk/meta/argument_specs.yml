@@ -26,7 +26,7 @@ argument_specs:
         default: fd0576db87a1520921e231014ce1d89c9eb278c4
         description:
           - Commit, tag or branch of that repository.
-          - The default is the chart that λFS was published with.
+          - The default is a commit of λFS's fork of the chart that supports OpenWhisk's scheduler.
       eks_openwhisk_chart_repository:
         type: str
         default: ''
@@ -224,10 +224,10 @@ argument_specs:
           - Runtime families to add to those of the chart, in the format of OpenWhisk's runtimes manifest.
       eks_openwhisk_invoker_image:
         type: str
-        default: scusemua/invoker:6.25vcpu-40gb
+        default: openwhisk/invoker:ef725a6
         description:
           - Invoker image, as C(name:tag).
-          - λFS's invoker images give each NameNode the vCPUs and memory that their tag states.
+          - The default is built from the same commit as the chart's controller.
       eks_openwhisk_invoker_replicas:
         type: int
         description:
@@ -275,8 +275,8 @@ argument_specs:
         type: str
         default: 10 seconds
         description:
-          - How long a container waits for an invocation before the invoker marks it as paused. Only paused containers can be
-            evicted to make room for another action. On Kubernetes a paused NameNode keeps running and serving TCP requests.
+          - How long a container waits for an invocation before the invoker marks it as paused. With the scheduler, only paused
+            containers can be evicted. On Kubernetes a paused NameNode keeps running and serving TCP requests.
       eks_openwhisk_pod_start_timeout:
         type: int
         default: 300
@@ -299,9 +299,11 @@ argument_specs:
           - Number of nginx servers in front of the controllers.
       eks_openwhisk_scheduler:
         type: bool
-        default: true
+        default: false
         description:
-          - Whether OpenWhisk's scheduler, which needs etcd, distributes the invocations.
+          - Whether OpenWhisk's scheduler, which needs etcd, distributes the invocations instead of the controller.
+          - It ignores O(eks_openwhisk_namenode_concurrency) when it adds NameNodes, and does not work with the images
+            C(scusemua/invoker).
       eks_openwhisk_event_providers:
         type: bool
         default: false

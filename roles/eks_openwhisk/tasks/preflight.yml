@@ -26,6 +26,7 @@
       jar: "{{ eks_openwhisk_namenode_jar }}"
       checksum: "{{ eks_openwhisk_namenode_jar_checksum }}"
       invoker: "{{ __eks_openwhisk_values.invoker }}"
+      scheduler: "{{ __eks_openwhisk_values.scheduler.enabled }}"
       secret: "{{ __eks_openwhisk_configuration }}"
 
 - name: Check that the NameNodes fit on the invoker nodes

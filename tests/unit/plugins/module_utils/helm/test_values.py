@@ -81,7 +81,7 @@ def test_what_the_chart_says_of_another_account_is_taken_away() -> None:
 
 @pytest.mark.parametrize(
     "changes",
-    [{}, {"ingress_type": "NodePort"}, {"scheduler": False}, {"storage_class": "gp3"}, {"certificate_arn": "arn:x"}],
+    [{}, {"ingress_type": "NodePort"}, {"scheduler": True}, {"storage_class": "gp3"}, {"certificate_arn": "arn:x"}],
 )
 def test_the_chart_reads_every_value_that_is_written(changes: dict[str, Any]) -> None:
     schema = json.loads((CHART / "values.schema.json").read_text(encoding="utf-8"))
@@ -131,7 +131,7 @@ def test_the_database_is_never_wiped_by_values_that_stay() -> None:
 def test_own_values_win_and_the_rest_stays() -> None:
     values = openwhisk_values(settings(), {"invoker": {"imageTag": "mine"}, "whisk": {"loadbalancer": {"x": 1}}})
     assert values["invoker"]["imageTag"] == "mine"
-    assert values["invoker"]["imageName"] == "scusemua/invoker"
+    assert values["invoker"]["imageName"] == "openwhisk/invoker"
     assert values["whisk"]["loadbalancer"] == {"x": 1}
     assert values["whisk"]["runtimes"] == RUNTIMES_FILE
 
@@ -145,3 +145,16 @@ def test_the_load_balancer_gets_one_of_the_deployments_subnets_in_each_zone(inte
     ]
     found = openwhisk_values(settings(internal=internal, subnets=subnets))["whisk"]["ingress"]["annotations"]
     assert found["service.beta.kubernetes.io/aws-load-balancer-subnets"] == expected
+
+
+def test_the_default_invoker_is_apaches_and_runs_without_the_scheduler():
+    values = openwhisk_values(settings())
+    assert (values["invoker"]["imageName"], values["scheduler"]["enabled"]) == ("openwhisk/invoker", False)
+
+
+@pytest.mark.parametrize("component", ["zookeeper", "kafka", "controller", "scheduler"])
+def test_probes_tolerate_a_slow_start_and_a_busy_node(component):
+    probes = openwhisk_values(settings())["probes"][component]
+    # Four JVMs of 45 CPU seconds each, on one physical core
+    assert probes["livenessProbe"]["initialDelaySeconds"] > 4 * 45
+    assert min(probe["timeoutSeconds"] for probe in probes.values()) >= 10

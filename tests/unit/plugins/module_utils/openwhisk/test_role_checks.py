@@ -21,6 +21,7 @@ SETTINGS = {
     "checksum": "",
     "invoker": {"containerFactory": {"impl": "kubernetes"}, "options": "pod-template={secretName: own}"},
     "secret": "own",
+    "scheduler": False,
 }
 
 
@@ -64,3 +65,17 @@ def test_health():
     claims = [{"metadata": {"name": phase}, "status": {"phase": phase}} for phase in ("Bound", "Lost")]
     assert_names(health_problems(deployments[:1], ["n0"], claims[:1]))
     assert_names(health_problems(deployments, ["n0", "n1", "n2"], claims), "n2", "n3", "n1", "Lost")
+
+
+@pytest.mark.parametrize(
+    ("image", "scheduler", "names"),
+    [
+        ("scusemua/invoker", True, ["eks_openwhisk_scheduler"]),
+        ("mirror.example/scusemua/invoker@sha256", True, ["eks_openwhisk_invoker_image"]),
+        ("scusemua/invoker", False, []),
+        ("openwhisk/invoker", True, []),
+    ],
+)
+def test_the_forks_invoker_is_rejected_with_the_scheduler(image, scheduler, names):
+    given = {"invoker": SETTINGS["invoker"] | {"imageName": image}, "scheduler": scheduler}
+    assert_names(settings_problems(SETTINGS | given), *names)
