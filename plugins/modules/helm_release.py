@@ -13,8 +13,11 @@ description:
   - If the values and the chart are unchanged, no new revision is created. The chart is compared by its files, not by
     its version.
   - Unlike M(kubernetes.core.helm), it recovers from an interrupted run (C(pending-install), C(pending-upgrade),
-    C(uninstalling)), recreates objects with immutable fields (Jobs, StatefulSets), adds files to a chart, avoids
-    repeating the work of a first install, and reports why a release did not become ready before it rolls back.
+    C(uninstalling)), recreates objects with immutable fields (Jobs, Pods, StatefulSets), adds files to a chart,
+    avoids repeating the work of a first install, and reports why a release did not become ready before a rollback.
+  - It watches the objects whose label C(release) is the name of the release. A lasting crash loop, an image that the
+    registry refuses, or a failed Job ends the wait early. An outdated pod that is not ready is deleted, because it
+    would block the rolling update of its StatefulSet.
   - Values are passed to Helm on standard input, never in a file or an argument.
   - Helm's environment variables are ignored, except those that locate its repositories, registry logins, caches and
     plugins. The release is always recorded in Secrets.
@@ -147,6 +150,12 @@ options:
     description: Seconds to wait for pods and Jobs.
     type: int
     default: 900
+  log_dir:
+    description:
+      - Directory in which the logs and events of a failed release are saved, without secrets, before it is rolled back
+        or uninstalled. The error names the file. By default they are not saved.
+    type: path
+    version_added: 0.5.0
 extends_documentation_fragment:
   - lambdafs.cluster.attributes
 """
@@ -201,9 +210,12 @@ import tempfile
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
+from queue import SimpleQueue
+from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
 from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import isolated
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import (
     ChartError,
     ChartSource,
@@ -228,6 +240,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.release impo
     with_chart,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Release
 
 ARGUMENT_SPEC = {
     "release": {"type": "str", "required": True},
@@ -260,6 +273,7 @@ ARGUMENT_SPEC = {
     "first_values": {"type": "dict", "default": {}},
     "initialized": {"type": "bool"},
     "timeout": {"type": "int", "default": 900},
+    "log_dir": {"type": "path"},
 }
 
 
@@ -269,12 +283,21 @@ def run(module: AnsibleModule) -> Outcome:
     target = Target(given["release"], given["namespace"], given["timeout"])
     binary = module.get_bin_path("helm", required=True)
 
-    def helm_command(arguments: Sequence[str], text: str) -> tuple[int, str, str]:
+    def helm_command(arguments: Sequence[str], text: str, **options: Any) -> tuple[int, str, str]:
         command = [binary, "--kubeconfig", given["kubeconfig"], *arguments]
-        result: tuple[int, str, str] = module.run_command(command, data=text, binary_data=True)
+        result: tuple[int, str, str] = module.run_command(command, data=text, binary_data=True, **options)
         return result
 
-    helm = Helm(helm_command, target)
+    def watched_command(arguments: Sequence[str], text: str) -> tuple[int, str, str]:
+        watch = Watch(Release(given["kubeconfig"], target.namespace, target.release))
+        process: SimpleQueue[Any] = SimpleQueue()
+        # On SIGTERM, Helm records an install or upgrade as failed
+        with watch.during_rollout(lambda: process.get().terminate()):
+            code, out, error = helm_command(arguments, text, before_communicate_callback=process.put)
+        # Helm can also succeed at that moment, between two crashes, and then prints a notice before its result
+        return (code or 1, "", watch.failure) if watch.failure else (code, out, error)
+
+    helm = Helm(helm_command, target, watched_command)
     helm.check_version()
     if given["state"] == "absent":
         return remove(helm, module.check_mode)
@@ -288,7 +311,7 @@ def run(module: AnsibleModule) -> Outcome:
         add_objects(chart, given["objects"])
         values = with_chart(merged(plain, given["secret_values"]), digest(chart), given["origin"])
         services = [Replacement("Service", name, keep_pods=False) for name in given["recreate_services"]]
-        cluster = KubernetesCluster(given["kubeconfig"], target)
+        cluster = KubernetesCluster(given["kubeconfig"], target, given["log_dir"] or "", list(module.no_log_values))
         wanted = Wanted(
             chart,
             values,

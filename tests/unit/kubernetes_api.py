@@ -46,7 +46,7 @@ def kubernetes_api(directory: Path) -> Iterator[Api]:
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             status, body = api.respond(self.path.partition("?")[0], self.headers.get("Authorization", ""))
-            content = json.dumps(body).encode()
+            content = body if isinstance(body, bytes) else json.dumps(body).encode()
             self.send_response(status)
             self.send_header("Content-Type", "application/json")
             self.send_header("Content-Length", str(len(content)))

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Finds the lines in a service's journal that explain why it is not up."""
+"""Finds the lines in a service's journal or a container's log that explain why it is not up."""
 
 from __future__ import annotations
 
@@ -12,10 +12,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._reda
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._start_progress import last_error
 
 _ENTRY = re.compile(r"(\d+\.\d+) (\S+?)(?:\[\d+\])?: (.*)")
-_ERROR = re.compile(r"\b(?:ERROR|FATAL|SEVERE|ALERT|CRITICAL)\b|(?:Exception|Error)(?::|$)|^Error\b")
+_ERROR = re.compile(r"\b(?:ERROR|FATAL|SEVERE|ALERT|CRITICAL)\b|(?:Exception|Error)(?:\$\w+)?(?::|$)|^Error\b")
 _LEVEL = re.compile(r"\b(?:INFO|WARN|ERROR|FATAL|Exception in thread)\b")
 _FRAME = re.compile(r"at \S+\(.*\)|\.\.\. \d+ (?:more|common)")
 _EXIT = re.compile(r"process exited|OOM killer|^Stopped |^Dependency failed")
+_UNCAUGHT = 'Exception in thread "main"'
 _CRASH = "process exited"
 _YOUNG_SECONDS = 60
 _LINES_AT_EACH_END = 3
@@ -50,6 +51,13 @@ def quote_journal(unit: str, journal: str, now: float) -> str:
     if unit.startswith("ndb-datanode") and run.crashed and any(" -- " in line for line in run.output):
         lines = [last_error("\n".join(run.output))]  # a data node logs the cause at the level INFO
     return f"journalctl -u {unit} reports: {' | '.join([*lines, *run.end[-2:]]) or 'nothing'}"
+
+
+def quote_output(output: str) -> str:
+    """One line: the errors in the output of a crashed process, or else its last lines. It does not hide secrets."""
+    lines = [line for line in map(str.strip, output.splitlines()) if line and not _FRAME.match(line)]
+    start = next((number for number, line in enumerate(lines) if _UNCAUGHT in line), 0)
+    return " | ".join(line[:_WIDTH] for line in _decisive(_Run(output=lines[start:])))
 
 
 def _runs(journal: str) -> list[_Run]:

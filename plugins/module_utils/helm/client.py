@@ -54,8 +54,10 @@ class Target:
 class Helm:
     """Helm for one release."""
 
-    def __init__(self, run: Run, target: Target) -> None:
+    def __init__(self, run: Run, target: Target, run_rollout: Run | None = None) -> None:
+        """`run_rollout` replaces `run` for the commands that wait for pods."""
         self._run = run
+        self._run_rollout = run_rollout or run
         self._target = target
         self._major = MAJOR_VERSION
 
@@ -96,7 +98,8 @@ class Helm:
         waiting = ["--dry-run=server"] if dry_run else [*self._apply_and_wait(), "--wait-for-jobs"]
         command = ["upgrade", *self._release(), str(chart), "--install", "--reset-values", "--output", "json"]
         command += ["--history-max", str(HISTORY_MAX), "--values", "-", *waiting]
-        return _revision(_checked(*self._run(command, json.dumps(values))))
+        run = self._run if dry_run else self._run_rollout
+        return _revision(_checked(*run(command, json.dumps(values))))
 
     def template(self, chart: Path, values: Mapping[str, Any], kubernetes: str) -> str:
         """Render the release for a Kubernetes version, without contacting a cluster."""
@@ -106,7 +109,7 @@ class Helm:
     def rollback(self, number: int) -> None:
         """Roll back to a revision, and wait for it."""
         release, *namespace = self._release()
-        self._output("rollback", release, str(number), *namespace, *self._apply_and_wait())
+        _checked(*self._run_rollout(["rollback", release, str(number), *namespace, *self._apply_and_wait()], ""))
 
     def uninstall(self) -> None:
         """Remove the release with its history, and wait until its objects are gone."""

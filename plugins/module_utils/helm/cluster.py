@@ -10,9 +10,10 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._drift import drifted_objects
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._failure_report import report_failure
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import HelmError, Target
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.diagnosis import diagnosis
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import Key, Replacement, by_key, parse
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 POLL_SECONDS = 0.5
@@ -23,12 +24,14 @@ NOT_FOUND = 404
 class KubernetesCluster:
     """The namespace of one release; see `helm_release.Cluster`."""
 
-    def __init__(self, kubeconfig: str, target: Target) -> None:
+    def __init__(self, kubeconfig: str, target: Target, log_dir: str = "", secrets: Sequence[str] = ()) -> None:
+        """`diagnosis` saves the logs in `log_dir` unless it is empty, and hides `secrets`."""
         from kubernetes import config
 
         connect: Callable[..., Any] = config.new_client_from_config
         self._api = connect(kubeconfig, persist_config=False)
         self._target = target
+        self._kubeconfig, self._log_dir, self._secrets = kubeconfig, log_dir, secrets
 
     # The typed APIs take almost a second to load, and an up-to-date release needs none of them
     @cached_property
@@ -56,6 +59,7 @@ class KubernetesCluster:
                 self._core.delete_namespaced_persistent_volume_claim,
                 self._core.read_namespaced_persistent_volume_claim,
             ),
+            "Pod": (self._core.delete_namespaced_pod, self._core.read_namespaced_pod),
             "Service": (self._core.delete_namespaced_service, self._core.read_namespaced_service),
             "StatefulSet": (apps.delete_namespaced_stateful_set, apps.read_namespaced_stateful_set),
         }
@@ -103,19 +107,8 @@ class KubernetesCluster:
 
     def diagnosis(self) -> list[str]:
         """See `Cluster`."""
-        own = {"label_selector": f"release={self._target.release}"}
-        return diagnosis(
-            self._list(self._core.list_namespaced_pod, **own),
-            self._list(self._batch.list_namespaced_job, **own),
-            self._list(self._core.list_namespaced_persistent_volume_claim, **own),
-            self._list(self._core.list_namespaced_event),
-        )
-
-    def _list(self, call: Callable[..., Any], **options: Any) -> list[dict[str, Any]]:
-        with _named_errors():
-            found = call(self._target.namespace, _request_timeout=REQUEST_SECONDS, **options)
-        items: list[dict[str, Any]] = self._api.sanitize_for_serialization(found)["items"]
-        return items
+        release = Release(self._kubeconfig, self._target.namespace, self._target.release)
+        return report_failure(release, self._log_dir, self._secrets)
 
     def _request(self, call: Callable[..., Any], name: str, **options: Any) -> Any:
         """The response, or None if the object does not exist."""

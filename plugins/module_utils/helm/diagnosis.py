@@ -1,98 +1,145 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Explains why a release did not become ready, from its unhealthy pods, Jobs, claims and load balancers.
+"""Explains why a release does not work, from its unhealthy pods, Jobs and claims.
 
 Pure: objects come as the Kubernetes API's JSON.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import (
+    condition,
+    containers,
+    last_crash,
+    obstacle,
+    phase,
+    running_init_container,
+    state,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import name_of
+
 Object = Mapping[str, Any]
+_Quotes = Mapping[tuple[str, str], str]
 
 SHOWN = 6
-MESSAGE_LENGTH = 160
+MESSAGE_LENGTH = 240
+_PULL_LIMIT = "pull rate limit"
+_PULL_LIMIT_ADVICE = (
+    "Docker Hub's pull limit is reached, which all nodes share: set docker.registry.username and "
+    "docker.registry.password in eks_openwhisk_values, or eks_openwhisk_image_registry to a mirror"
+)
+# The order of pods. Without a readiness probe, a pod in a crash loop is ready between its crashes
+_FAILING, _RESTARTED, _WARNED, _WAITING = range(4)
 
 
 def diagnosis(
-    pods: Iterable[Object], jobs: Iterable[Object], claims: Iterable[Object], events: Sequence[Object]
+    pods: Iterable[Object],
+    jobs: Iterable[Object],
+    claims: Iterable[Object],
+    events: Sequence[Object],
+    quotes: _Quotes | None = None,
 ) -> list[str]:
-    """One phrase for each unhealthy object, the most informative kinds first.
+    """One phrase for each unhealthy object. Causes come first, and the pods that wait for them last.
 
     Args:
         pods: pods of the release.
         jobs: Jobs of the release.
         claims: volume claims of the namespace.
         events: events of the namespace.
+        quotes: the decisive lines of crashed containers' logs, by the names of pod and container.
     """
+    pods = [pod for pod in pods if phase(pod) != "Succeeded" and not pod["metadata"].get("deletionTimestamp")]
     lines = [
-        *(line for job in jobs for line in _job(job)),
+        *(f"Job {name_of(job)} failed: {_text(failed)}" for job in jobs if (failed := condition(job, "Failed"))),
         *(line for claim in claims for line in _claim(claim, events)),
-        *(line for pod in pods for line in _pod(pod, events)),
+        *_pods(pods, events, quotes or {}),
     ]
     more = len(lines) - SHOWN
-    return [*lines[:SHOWN], f"and {more} more"] if more > 0 else lines
-
-
-def _job(job: Object) -> list[str]:
-    for condition in job.get("status", {}).get("conditions") or []:
-        if condition["type"] == "Failed" and condition["status"] == "True":
-            return [f"Job {_name(job)} failed: {_text(condition)}"]
-    return []
+    lines = [*lines[:SHOWN], f"and {more} more"] if more > 0 else lines
+    # An invoker deletes an action's pod that does not start, so only its events may be left
+    reports = [*events, *(obstacle(one) for pod in pods for one in containers(pod))]
+    return [*lines, _PULL_LIMIT_ADVICE] if any(_PULL_LIMIT in (one.get("message") or "") for one in reports) else lines
 
 
 def _claim(claim: Object, events: Sequence[Object]) -> list[str]:
-    phase = claim.get("status", {}).get("phase", "Pending")
-    if phase == "Bound":
+    if phase(claim) == "Bound":
         return []
-    return [f"claim {_name(claim)} is {phase}: {_last_warning(claim, events) or 'no volume was provisioned for it'}"]
+    reason = _last_warning(claim, events) or "no volume was provisioned for it"
+    return [f"claim {name_of(claim)} is {phase(claim)}: {reason}"]
 
 
-def _pod(pod: Object, events: Sequence[Object]) -> list[str]:
-    status = pod.get("status", {})
-    phase = status.get("phase", "Pending")
-    conditions = {condition["type"]: condition for condition in status.get("conditions") or []}
-    if phase == "Succeeded" or conditions.get("Ready", {}).get("status") == "True":
-        return []
-    if pod["metadata"].get("deletionTimestamp"):
-        return []
-    scheduled = conditions.get("PodScheduled", {})
-    if scheduled.get("status") == "False":
-        return [f"pod {_name(pod)} is {phase}: {_text(scheduled)}"]
-    reasons = _container_reasons(status)
-    if not reasons:
-        reasons = [_last_warning(pod, events) or "no reason reported"]
-    return [f"pod {_name(pod)} is {phase}: {', '.join(reasons)}"]
+def _pods(pods: Sequence[Object], events: Sequence[Object], quotes: _Quotes) -> Iterator[str]:
+    """Replicas that fail in the same way share a phrase, so that they do not crowd out another cause."""
+    groups: dict[tuple[Any, ...], list[tuple[Object, str]]] = {}
+    for pod in sorted(pods, key=_last_crash_time, reverse=True):
+        rank, reason = _pod(pod, events, quotes)
+        if reason:
+            workload = pod["metadata"].get("generateName") or name_of(pod)
+            codes = [last_crash(one).get("exitCode") for one in containers(pod)]
+            groups.setdefault((rank, workload, *codes), []).append((pod, reason))
+    for key in sorted(groups, key=lambda key: key[0]):
+        (pod, reason), *others = groups[key]
+        similar = f" (and {len(others)} similar)" if others else ""
+        yield f"pod {name_of(pod)}{similar} is {phase(pod)}: {reason}"
 
 
-def _container_reasons(status: Mapping[str, Any]) -> list[str]:
-    reasons = []
-    for container in [*(status.get("initContainerStatuses") or []), *(status.get("containerStatuses") or [])]:
-        state = container.get("state") or {}
-        ended = state.get("terminated") or (container.get("lastState") or {}).get("terminated") or {}
-        if state.get("waiting") and state["waiting"].get("reason") != "PodInitializing":
-            reasons.append(f"container {container['name']} is waiting: {_text(state['waiting'])}")
-        elif ended.get("exitCode"):
-            reasons.append(f"container {container['name']} exited with code {ended['exitCode']}: {_text(ended)}")
-    return reasons
+def _last_crash_time(pod: Object) -> str:
+    return max((str(last_crash(one).get("finishedAt") or "") for one in containers(pod)), default="")
+
+
+def _pod(pod: Object, events: Sequence[Object], quotes: _Quotes) -> tuple[int, str]:
+    if unscheduled := condition(pod, "PodScheduled", "False"):
+        return _FAILING, _text(unscheduled)
+    reasons = ", ".join(reason for one in containers(pod) for reason in _container(pod, one, events, quotes))
+    if condition(pod, "Ready"):
+        return _RESTARTED, reasons
+    if reasons := reasons or _text(pod.get("status", {})):
+        return _FAILING, reasons
+    if waiting := running_init_container(pod):
+        return _WAITING, f"init container {waiting} is still running"
+    if warning := _last_warning(pod, events):
+        return _WARNED, warning
+    return _WAITING, "no reason reported"
+
+
+def _container(pod: Object, container: Object, events: Sequence[Object], quotes: _Quotes) -> Iterator[str]:
+    name, waiting, ended = container["name"], obstacle(container), last_crash(container)
+    if waiting and not (ended and waiting.get("reason") == "CrashLoopBackOff"):
+        # The back-off's own message lacks the registry's response in older versions of Kubernetes
+        pulls = [event for event in events if (event.get("message") or "").startswith("Failed to pull")]
+        pull = _last_warning(pod, pulls) if waiting.get("reason") == "ImagePullBackOff" else ""
+        yield f"container {name} is waiting: {pull.replace('Failed', 'ImagePullBackOff', 1) or _text(waiting)}"
+    if not ended:
+        return
+    yield f"container {name} exited with code {ended['exitCode']}: {_text(ended)}"
+    if restarts := container.get("restartCount"):
+        since = state(container, "running").get("startedAt")
+        yield f"restarts: {restarts}" + (f" (running since {since})" if since else "")
+    probes = [event for event in events if (event.get("message") or "").startswith(("Liveness", "Startup"))]
+    if probe := _last_warning(pod, probes):
+        yield probe
+    if quote := quotes.get((name_of(pod), name)):
+        yield f"log: {quote}"
 
 
 def _last_warning(item: Object, events: Sequence[Object]) -> str:
+    """The UID excludes the events of a StatefulSet's earlier pods, which had the same name."""
     own = [
         event
         for event in events
-        if event.get("type") == "Warning" and event.get("involvedObject", {}).get("name") == _name(item)
+        if event.get("type") == "Warning"
+        and (subject := event.get("involvedObject", {})).get("name") == name_of(item)
+        and subject.get("uid") in (None, item["metadata"].get("uid"))
     ]
     own.sort(key=lambda event: str(event.get("lastTimestamp") or event.get("eventTime") or ""))
     return _text(own[-1]) if own else ""
 
 
-def _text(condition: Mapping[str, Any]) -> str:
-    words = " ".join(f"{condition.get('reason', '')} {condition.get('message') or ''}".split())
-    return words if len(words) <= MESSAGE_LENGTH else words[: MESSAGE_LENGTH - 1] + "…"
-
-
-def _name(item: Object) -> str:
-    return str(item["metadata"]["name"])
+def _text(report: Object) -> str:
+    """A long message loses its middle, because a chain of errors ends with the cause."""
+    words = " ".join(f"{report.get('reason', '')} {report.get('message') or ''}".split())
+    half = MESSAGE_LENGTH // 2
+    return words if len(words) <= MESSAGE_LENGTH else f"{words[: half - 1]}…{words[-half:]}"

@@ -14,6 +14,7 @@ Object = Mapping[str, Any]
 _REQUEST_SECONDS = 30
 _PROXY_SECONDS = 5
 _NOT_FOUND = 404
+_CONFLICT = 409
 
 
 class KubernetesError(Exception):
@@ -53,11 +54,11 @@ class Release:
         return found
 
     def delete_pod(self, pod: Object) -> None:
-        """Delete a pod if it still exists, without waiting."""
+        """Delete a pod if it still exists, without waiting. A successor with the same name is kept."""
         try:
-            self._request("DELETE", f"pods/{name_of(pod)}")
+            self._request("DELETE", f"pods/{name_of(pod)}", body={"preconditions": {"uid": pod["metadata"]["uid"]}})
         except KubernetesError as error:
-            if error.status != _NOT_FOUND:
+            if error.status not in (_NOT_FOUND, _CONFLICT):
                 raise
 
     def proxy(self, pod: Object, path: str, body: Object | None = None, cookie: str = "") -> tuple[Any, str]:

@@ -24,6 +24,7 @@
     first_values: "{{ __eks_openwhisk_first_values }}"
     initialized: "{{ omit if __eks_openwhisk_database == 'unknown' else __eks_openwhisk_database == 'initialized' }}"
     timeout: "{{ eks_openwhisk_timeout }}"
+    log_dir: "{{ lambdafs_state_dir }}/support"
   register: _eks_openwhisk_release
   check_mode: "{{ ansible_check_mode or __eks_openwhisk_preview }}"
   changed_when: _eks_openwhisk_release is changed and not __eks_openwhisk_preview

@@ -8,17 +8,24 @@
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     name: "{{ __eks_openwhisk_old_pod }}"
 
-- name: Wait for the replacement pod to become ready
-  kubernetes.core.k8s_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
-    kind: Pod
-    namespace: "{{ lambdafs_openwhisk_namespace }}"
-    name: "{{ __eks_openwhisk_old_pod }}"
-  register: __eks_openwhisk_successor
-  retries: "{{ (eks_openwhisk_timeout | int / 5) | round(0, 'ceil') | int }}"
-  delay: 5
-  until: __eks_openwhisk_succeeded
-  when: not ansible_check_mode
+- name: Check the replacement pod
+  block:
+    - name: Wait for the replacement pod to become ready
+      kubernetes.core.k8s_info:
+        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kind: Pod
+        namespace: "{{ lambdafs_openwhisk_namespace }}"
+        name: "{{ __eks_openwhisk_old_pod }}"
+      register: __eks_openwhisk_successor
+      retries: "{{ (eks_openwhisk_timeout | int / 5) | round(0, 'ceil') | int }}"
+      delay: 5
+      until: __eks_openwhisk_succeeded
+      when: not ansible_check_mode
+  rescue:
+    - name: Diagnose the failure
+      ansible.builtin.import_tasks: _diagnose.yml
+      vars:
+        __eks_openwhisk_failure: "pod {{ __eks_openwhisk_old_pod }} is not ready {{ eks_openwhisk_timeout }} s after its restart"
 
 # During an installation, pods are restarted before the API's host name is known
 - name: Wait for the OpenWhisk API to respond

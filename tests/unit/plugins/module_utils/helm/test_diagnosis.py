@@ -6,6 +6,15 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.diagnosis import MESSAGE_LENGTH, SHOWN, diagnosis
 
+from tests.unit.plugins.module_utils.helm.pod_states import (
+    PULL_LIMIT,
+    RUNNING,
+    crashed,
+    initializing,
+    pod_with,
+    waiting,
+)
+
 
 def pod(name: str = "owdev-invoker-0", phase: str = "Pending", **status: Any) -> dict[str, Any]:
     return {"metadata": {"name": name}, "status": {"phase": phase, **status}}
@@ -78,3 +87,37 @@ def test_a_long_list_and_a_long_message_are_cut() -> None:
     assert lines[-1] == "and 2 more"
     assert len(lines) == SHOWN + 1
     assert all(len(line) < MESSAGE_LENGTH + 40 for line in lines)
+
+
+def test_the_crash_comes_before_the_pods_that_wait_for_it() -> None:
+    pods = [*map(initializing, "abcdefg"), crashed("zookeeper-0", 4, exitCode=137, reason="OOMKilled")]
+    events = [
+        warning("zookeeper-0", "Unhealthy", "Liveness probe failed: refused", "1"),
+        warning("zookeeper-0", "BackOff", "Back-off restarting failed container", "2"),
+    ]
+    assert diagnosis(pods, [], [], events)[:2] == [
+        "pod zookeeper-0 is Running: container main exited with code 137: OOMKilled, restarts: 3, "
+        "Unhealthy Liveness probe failed: refused",
+        "pod a is Pending: init container wait-for-zookeeper is still running",
+    ]
+
+
+def test_replicas_do_not_crowd_out_another_cause() -> None:
+    pods = [*(crashed(f"invoker-{number}", number + 1) for number in range(8)), crashed("kafka-0", 2, ready=True)]
+    invokers, kafka = diagnosis(pods, [], [], [])
+    assert "invoker-0 (and 7 similar)" in invokers
+    assert "kafka-0 is Running: container main exited with code 1" in kafka
+
+
+def test_the_events_of_an_earlier_pod_with_the_same_name_are_ignored() -> None:
+    event = warning("kafka-0", "FailedMount", "no secret", "1")
+    event["involvedObject"]["uid"] = "earlier"
+    assert "FailedMount" not in diagnosis([pod_with("kafka-0", RUNNING)], [], [], [event])[0]
+
+
+def test_the_pull_limit_names_the_settings_even_if_the_pod_is_gone() -> None:
+    events = [warning("action", "Failed", f"Failed to pull image {'x' * 300}: {PULL_LIMIT}", "1")]
+    cause, advice = diagnosis([waiting("action", "ImagePullBackOff", "Back-off pulling image")], [], [], events)
+    assert "toomanyrequests" in cause
+    assert "docker.registry.password in eks_openwhisk_values" in advice
+    assert diagnosis([], [], [], events) == [advice]

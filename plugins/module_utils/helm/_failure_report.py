@@ -1,0 +1,89 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Reads why a release does not work, and saves its logs and events without secrets."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
+from pathlib import Path
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._cluster import (
+    _as_yaml,
+    _event_line,
+    _log_jobs,
+    _read_secrets,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evidence import Evidence, fit
+from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._journal import quote_output
+from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import Redactor
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import containers, last_crash, state
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.diagnosis import diagnosis
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Object, Release, name_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
+
+_STEP_SECONDS = 30
+_MAX_BYTES = 20 * 2**20
+_TIMESTAMP = re.compile(r"^\d{4}-\d\d-\d\dT\S+ ", re.MULTILINE)
+# The kubelet's response, with status 200, for a container that it has just removed
+_REMOVED = "unable to retrieve container logs"
+
+
+def report_failure(release: Release, directory: str = "", secrets: Sequence[str] = ()) -> list[str]:
+    """Phrases for an error message. What cannot be read or saved is one of them, and raises no error.
+
+    Args:
+        directory: where to save the logs and events; they are not saved if it is empty.
+        secrets: values to hide besides those in the namespace's Secrets.
+    """
+    evidence, own = Evidence(secrets=list(secrets)), f"release={release.name}"
+    can_redact = _read_secrets(release, evidence, _deadline()) is not None
+    queries = {
+        "pods": partial(release.select, "pods", own),
+        "jobs": partial(release.select, f"/apis/batch/v1/namespaces/{release.namespace}/jobs", own),
+        "claims": partial(release.select, "persistentvolumeclaims", own),
+        "events": partial(release.select, "events", ""),
+    }
+    redactor = Redactor(evidence.secrets)
+    found = evidence.gather(queries, _deadline())
+    notes = [f"could not read {problem}" for problem in evidence.problems[:1]]
+    pods, jobs, claims, events = (redactor.data(found.get(name, [])) for name in queries)
+    crashed = [pod for pod in pods if any(map(last_crash, containers(pod)))]
+    readers = dict(_log_jobs(release, [*crashed, *(pods if directory else [])])) if can_redact else {}
+    logs = {name: redactor.text(text) for name, text in fit(evidence.gather(readers, _deadline()), _MAX_BYTES).items()}
+    if directory and (pods or events):
+        sections = {
+            "events": "".join(sorted(map(_event_line, events))),
+            "status of the pods": _as_yaml({name_of(pod): pod.get("status") for pod in pods}),
+            **logs,
+            "could not be read": "\n".join(evidence.problems),
+        }
+        notes.append(_save(Path(directory), release.name, sections))
+    return [*diagnosis(pods, jobs, claims, events, dict(_quotes(crashed, logs))), *notes]
+
+
+def _deadline() -> float:
+    return time.monotonic() + _STEP_SECONDS
+
+
+def _quotes(pods: Sequence[Object], logs: Mapping[str, str]) -> Iterator[tuple[tuple[str, str], str]]:
+    """From the run that crashed, or else from the other one: a container can restart or end between two requests."""
+    for pod in pods:
+        for container in filter(last_crash, containers(pod)):
+            file = f"{pod['metadata']['namespace']}/logs/{name_of(pod)}/{container['name']}"
+            endings = (".log", ".previous.log") if state(container, "terminated") else (".previous.log", ".log")
+            runs = (logs.get(file + ending, "") for ending in endings)
+            log = next((text for text in runs if text and not text.startswith(_REMOVED)), "")
+            yield (name_of(pod), container["name"]), quote_output(_TIMESTAMP.sub("", log))
+
+
+def _save(directory: Path, release: str, sections: Mapping[str, str]) -> str:
+    name = f"{release}-failure-{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}.log"
+    content = "".join(f"==> {title} <==\n{text}\n" for title, text in sections.items() if text)
+    try:
+        write(directory, name, content.encode())
+    except OSError as error:
+        return f"the logs could not be saved in {directory}: {error.strerror}"
+    return f"the logs and events are in {directory / name}"

@@ -1,0 +1,134 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Decides from successive observations whether a release has a failure that waiting does not heal."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import (
+    condition,
+    containers,
+    crashes,
+    last_crash,
+    obstacle,
+    phase,
+    running_init_container,
+    state,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.diagnosis import _PULL_LIMIT
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Object, _seconds, name_of
+
+# The kubelet pauses for 0, 10, 20, 40, 80, 160 and then 300 s before it restarts a container
+_CRASH_LOOP = 5
+_UNEXCUSED_CRASHES = 2
+"""Crashes after the last other pod has started. The first may still be of a run that began before."""
+_CRASHES_WITHOUT_PROGRESS = 8
+"""A pod that runs for this long without becoming ready probably waits for the one that crashes."""
+_STARTUP_CRASHES = 2
+_REFUSED = re.compile(
+    rf"InvalidImageName|ErrImageNeverPull|{_PULL_LIMIT}|: not found|no match for platform|pull access denied"
+    r"|401 Unauthorized|403 Forbidden"
+)
+_REFUSED_SECONDS = 60
+# A pod from before the wait may not try new credentials until its longest pause has ended
+_OLD_POD_REFUSED_SECONDS = 360
+_STABLE_SECONDS = (10, 120)
+
+_Key = tuple[str, str]
+
+
+class Prognosis:
+    """One wait. Crashes before its first observation never end it by themselves."""
+
+    def __init__(self) -> None:
+        self._existing: set[str] | None = None
+        self._progress: set[tuple[str, str]] = set()
+        self._crashes_at_progress: dict[_Key, int] = {}
+        self._excused: dict[_Key, int] = {}
+        self._refused_since: dict[_Key, float] = {}
+
+    def failure(self, pods: Sequence[Object], jobs: Sequence[Object], now: float) -> str:
+        """Record an observation. Return a phrase for a failure that does not heal, or an empty one.
+
+        Args:
+            pods: the release's pods that are neither terminating nor outdated.
+            jobs: the release's Jobs.
+            now: a monotonic time.
+        """
+        if self._existing is None:
+            self._existing = {_uid(item) for item in [*pods, *jobs]}
+        failed = [job for job in jobs if condition(job, "Failed") and _uid(job) not in self._existing]
+        found = [
+            *(f"Job {name_of(job)} has failed" for job in failed),
+            *self._refused_images(pods, self._existing, now),
+            *self._crash_loops(pods),
+        ]
+        return found[0] if found else ""
+
+    def _refused_images(self, pods: Sequence[Object], existing: set[str], now: float) -> Iterator[str]:
+        for key, pod, container in _containers(pods):
+            waiting = obstacle(container)
+            if "Image" in waiting.get("reason", "") and _REFUSED.search(" ".join(waiting.values())):
+                limit = _OLD_POD_REFUSED_SECONDS if _uid(pod) in existing else _REFUSED_SECONDS
+                if now - self._refused_since.setdefault(key, now) >= limit:
+                    yield f"pod {name_of(pod)} cannot pull its image"
+            elif waiting.get("reason") != "ImagePullBackOff":
+                self._refused_since.pop(key, None)
+
+    def _crash_loops(self, pods: Sequence[Object]) -> Iterator[str]:
+        starting = list(filter(_is_starting, pods))
+        progress = {(_uid(pod), "Ready" if condition(pod, "Ready") else phase(pod)) for pod in pods} - self._progress
+        self._progress |= progress
+        advancing = {uid for uid, _stage in progress} | {_uid(pod) for pod in starting if phase(pod) == "Pending"}
+        for key, pod, container in _containers(pods):
+            count = crashes(container)
+            if key not in self._excused or advancing - {_uid(pod)}:
+                self._crashes_at_progress[key] = self._excused[key] = count
+            elif starting:
+                self._excused[key] = count
+            is_looping = count >= _CRASH_LOOP and count - self._excused[key] >= _UNEXCUSED_CRASHES
+            if is_looping or count - self._crashes_at_progress[key] >= _CRASHES_WITHOUT_PROGRESS:
+                yield f"pod {name_of(pod)} keeps crashing"
+
+
+def is_crashing(pod: Object, now: float) -> bool:
+    """Whether a container has crashed, and has not yet run for clearly longer than it did then.
+
+    Args:
+        now: seconds since 1970.
+    """
+    least, most = _STABLE_SECONDS
+    for _key, _pod, container in _containers([pod]):
+        if not (ended := last_crash(container)):
+            continue
+        if not (running := state(container, "running")):
+            return True
+        times = ended.get("startedAt"), ended.get("finishedAt")
+        lasted = _seconds(times[1]) - _seconds(times[0]) if times[0] and times[1] else 0
+        if lasted < most and now - _seconds(running["startedAt"]) < least + 2 * lasted:
+            return True
+    return False
+
+
+def _is_starting(pod: Object) -> bool:
+    """Whether others may be crashing for lack of this pod. A Job's pod is awaited until it has completed."""
+    is_up = condition(pod, "Ready") and pod["spec"].get("restartPolicy", "Always") == "Always"
+    return (
+        phase(pod) in ("Pending", "Running")
+        and not is_up
+        and not running_init_container(pod)
+        and all(crashes(one) <= _STARTUP_CRASHES for one in containers(pod))
+    )
+
+
+def _containers(pods: Sequence[Object]) -> Iterator[tuple[_Key, Object, Object]]:
+    """Those that the kubelet still tries to run."""
+    for pod in pods:
+        if phase(pod) in ("Pending", "Running"):
+            yield from (((_uid(pod), one["name"]), pod, one) for one in containers(pod))
+
+
+def _uid(item: Object) -> str:
+    return str(item["metadata"]["uid"])

@@ -1,0 +1,73 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _openwhisk_diagnosis
+short_description: Fail with the state and logs of OpenWhisk's unhealthy pods (internal)
+version_added: 0.5.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - With O(failure), it always fails. Otherwise it waits for crashed containers, and fails if one does not recover.
+options:
+  failure:
+    description: The error of a wait or probe, to which the causes are added.
+    type: str
+    default: ""
+  log_dir:
+    description: Directory in which the logs and events are saved on failure, except in check mode.
+    type: path
+    required: true
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._openwhisk_release
+"""
+
+EXAMPLES = r"""
+- name: Check that no pod keeps crashing
+  lambdafs.cluster._openwhisk_diagnosis:
+    kubeconfig: /home/ubuntu/.kube/config
+    namespace: openwhisk
+    release: owdev
+    log_dir: /home/ubuntu/logs
+    timeout: 600
+"""
+
+RETURN = ""
+
+from pathlib import Path
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._failure_report import report_failure
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import KubernetesError, Release
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
+    RELEASE_OPTIONS,
+    run_on_release,
+)
+
+
+def main() -> None:
+    """Run the module."""
+    options = {"failure": {"type": "str", "default": ""}, "log_dir": {"type": "path", "required": True}}
+    module = AnsibleModule(argument_spec={**RELEASE_OPTIONS, **options}, supports_check_mode=True)
+    given = module.params
+    if given["failure"] and not Path(given["kubeconfig"]).is_file():
+        module.fail_json(msg=given["failure"])
+
+    def work(release: Release) -> dict[str, Any]:
+        if failure := given["failure"] or Watch(release).wait_for_crashed_pods(given["timeout"]):
+            causes = report_failure(release, "" if module.check_mode else given["log_dir"])
+            raise KubernetesError("; ".join([failure, *causes]))
+        return {"changed": False}
+
+    run_on_release(module, work)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,76 @@
+"""The error of a failed wait quotes the crashed container, and its logs are saved without secrets."""
+
+from __future__ import annotations
+
+import base64
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._failure_report import report_failure
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Release
+
+from tests.unit.kubernetes_api import Api, kubernetes_api
+from tests.unit.plugins.module_utils.helm.pod_states import (
+    Object,
+    crashed,
+)
+
+CORE = "/api/v1/namespaces/ow"
+EXCEPTION = 'Exception in thread "main" akka.ConfigurationException: Dispatcher [lease] not configured'
+CAUSE = "Caused by: com.typesafe.config.ConfigException$Missing: no setting for stored-value"
+FRAMES = ["\tat akka.dispatch.Dispatchers.lookup(Dispatchers.scala:116)"] * 300
+NOISE = [f"[ERROR] cannot reach {name}" for name in "abcd"]
+LOG = ["[INFO] using given-value", *NOISE, EXCEPTION, *FRAMES, CAUSE, *FRAMES, *NOISE, "[INFO] shutting down"]
+
+
+@pytest.fixture
+def api(tmp_path: Path) -> Iterator[Api]:
+    secret = {"metadata": {"name": "db"}, "data": {"db_password": base64.b64encode(b"stored-value").decode()}}
+    event = {"lastTimestamp": "1", "involvedObject": {}, "reason": "Unhealthy", "message": "sent stored-value"}
+    lists: dict[str, list[Object]] = {
+        f"{CORE}/secrets": [secret],
+        f"{CORE}/pods": [crashed("invoker-0", 3)],
+        f"{CORE}/events": [event],
+        f"{CORE}/persistentvolumeclaims": [],
+        "/apis/batch/v1/namespaces/ow/jobs": [],
+        **{f"/apis/apps/v1/namespaces/ow/{kind}sets": [] for kind in ("stateful", "daemon", "replica")},
+    }
+    with kubernetes_api(tmp_path) as served:
+        served.objects |= {path: {"items": items} for path, items in lists.items()}
+        served.objects[f"{CORE}/pods/invoker-0/log"] = "".join(f"2026-01-01T00:00:00Z {one}\n" for one in LOG).encode()
+        yield served
+
+
+def release(api: Api) -> Release:
+    return Release(str(api.kubeconfig), "ow", "owdev")
+
+
+def test_the_exception_is_quoted_and_the_whole_log_is_saved(api: Api, tmp_path: Path) -> None:
+    cause, note = report_failure(release(api), str(tmp_path / "logs"), ["given-value"])
+    assert f"log: {EXCEPTION} | {CAUSE.replace('stored-value', '(hidden)')}" in cause
+    (file,) = (tmp_path / "logs").iterdir()
+    saved = file.read_text(encoding="utf-8")
+    assert note.endswith(str(file))
+    assert file.stat().st_mode & 0o077 == 0
+    assert (saved.count(FRAMES[0]), "Unhealthy" in saved, "-value" in saved) == (600, True, False)
+
+
+def test_no_log_is_read_if_the_secrets_are_unknown(api: Api) -> None:
+    del api.objects[f"{CORE}/secrets"]
+    cause, note = report_failure(release(api))
+    assert cause.endswith("restarts: 2")
+    assert "secrets: HTTP 404" in note
+
+
+def test_a_failed_report_does_not_prevent_the_rollback(api: Api) -> None:
+    assert "could not be saved" in report_failure(release(api), str(api.kubeconfig))[-1]
+    api.tokens.clear()
+    assert "401" in report_failure(release(api))[0]
+
+
+def test_only_a_pod_that_has_not_recovered_fails_the_wait(api: Api) -> None:
+    assert "invoker-0" in Watch(release(api)).wait_for_crashed_pods(0)
+    api.objects[f"{CORE}/pods"] = {"items": [crashed("invoker-0", 30, ready=True)]}
+    assert Watch(release(api)).wait_for_crashed_pods(0) == ""
