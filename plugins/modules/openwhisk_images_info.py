@@ -68,6 +68,12 @@ options:
     description: As in M(lambdafs.cluster.helm_release).
     type: dict
     default: {}
+  registry_password:
+    description:
+      - Password or access token of C(docker.registry.username) in O(values). It is used for the registry
+        C(docker.registry.name), or for Docker Hub if that is empty.
+    type: str
+    version_added: 0.5.0
   kinds:
     description: >-
       Runtime kinds whose images are required. A value such as V(nodejs:default) selects the default of a family.
@@ -107,11 +113,12 @@ images:
 
 import tempfile
 from collections.abc import Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import isolated
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import (
     ChartError,
     ChartSource,
@@ -140,6 +147,7 @@ ARGUMENT_SPEC = {
     "values": {"type": "dict", "default": {}},
     "image_registry": {"type": "str", "default": ""},
     "image_digests": {"type": "dict", "default": {}},
+    "registry_password": {"type": "str", "no_log": True},
     "kinds": {"type": "list", "elements": "str", "default": []},
     "kubernetes_version": {"type": "str", "required": True},
     "timeout": {"type": "float", "default": 30},
@@ -214,7 +222,10 @@ def main() -> None:
             manifest = rendered(module)
     except (ChartError, HelmError) as error:
         module.fail_json(msg=f"the OpenWhisk chart cannot be rendered: {error}")
-    findings = query_images(images_of(manifest, frozenset(module.params["kinds"])), module.params["timeout"])
+    given = module.params
+    credentials = Credentials.of((given["values"].get("docker") or {}).get("registry"))
+    credentials = replace(credentials, password=given["registry_password"] or credentials.password)
+    findings = query_images(images_of(manifest, frozenset(given["kinds"])), given["timeout"], credentials)
     if missing := _describe(findings, MISSING):
         module.fail_json(
             msg=f"OpenWhisk images cannot be pulled: {missing}; expected all {len(findings)} required images; set "

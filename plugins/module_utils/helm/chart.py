@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import re
 import shutil
 import tarfile
 from collections.abc import Mapping, Sequence
@@ -14,11 +15,13 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.common.yaml import yaml_load
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import Helm
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source, runtimes_from, values_from
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
 
 CHART_FILE = "Chart.yaml"
+_IMAGE_PREFIX = re.compile(rb"\{\{-?\s*\.Values\.docker\.registry\.name\s*-?\}\}")
 
 
 class ChartError(Exception):
@@ -84,7 +87,24 @@ def with_images(chart: Path, files: Sequence[JsonFile], values: Mapping[str, Any
         path.write_text(json.dumps(content, sort_keys=True), encoding="utf-8")
     defaults = chart / "values.yaml"
     own = yaml_load(defaults.read_text(encoding="utf-8")) if defaults.is_file() else None
-    return merged(values, values_from(source, merged(own or {}, values)))
+    complete = merged(own or {}, values)
+    return merged(values, values_from(source, complete), _with_credentials(chart, complete, source))
+
+
+def _with_credentials(chart: Path, values: Mapping[str, Any], source: Source) -> dict[str, Any]:
+    """Drop the chart's prefix of images where `Credentials` has none, and return the values that name the registry."""
+    docker = values.get("docker")
+    registry = docker.get("registry") if isinstance(docker, Mapping) else None
+    credentials = Credentials.of(registry if isinstance(registry, Mapping) else None)
+    if not credentials.server:
+        if credentials.username:
+            raise ChartError("credentials for Docker Hub need the Python package docker: pip install docker")
+        return {}
+    prefix = credentials.prefix(source.registry)
+    if not prefix:
+        for path in filter(Path.is_file, (chart / "templates").rglob("*")):
+            path.write_bytes(_IMAGE_PREFIX.sub(b"", path.read_bytes()))
+    return {"docker": {"registry": {"name": prefix or credentials.server}}}
 
 
 def add_objects(chart: Path, objects: Sequence[Mapping[str, Any]]) -> None:

@@ -13,6 +13,7 @@ from ansible.module_utils.common.yaml import yaml_load_all
 
 RUNTIMES = "RUNTIMES_MANIFEST"
 """Variable of OpenWhisk's services that names the images of its runtimes."""
+_RUNTIMES_REGISTRY = "CONFIG_whisk_containerFactory_runtimesRegistry_url"
 
 
 @dataclass(frozen=True)
@@ -96,6 +97,8 @@ def runtimes_from(source: Source, content: Any) -> Any:
         name, tag = source.named(before, str(content["tag"]))
         if (name, tag) == (before, str(content["tag"])):
             return content
+        if name == before and content.get("registry"):
+            return {**content, "tag": tag}
         prefix, _slash, last = name.rpartition("/")
         return {"prefix": prefix, "name": last, "tag": tag}
     return {key: runtimes_from(source, value) for key, value in content.items()}
@@ -110,6 +113,11 @@ def runtime_image(entry: Mapping[str, Any]) -> str:
     return f"{path}:{image.get('tag') or 'latest'}"
 
 
+def _runtime_prefix(entry: Mapping[str, Any], prefix: str) -> str:
+    """An invoker puts its own registry only before an image that has no key `registry`."""
+    return "" if isinstance(entry["image"], Mapping) and entry["image"].get("registry") else prefix
+
+
 def images_of(manifest: str, kinds: frozenset[str]) -> list[str]:
     """The images of a release's objects, excluding tests, and those of the given action kinds.
 
@@ -117,13 +125,15 @@ def images_of(manifest: str, kinds: frozenset[str]) -> list[str]:
         manifest: what Helm renders.
         kinds: kinds of actions; `FAMILY:default` is the default of a family.
     """
-    found = set()
-    for item in yaml_load_all(manifest):
-        if item and "helm.sh/hook" not in (item["metadata"].get("annotations") or {}):
-            for container in _containers(item):
-                found.add(container["image"])
-                found |= set(_runtimes(container, kinds))
-    return sorted(found)
+    containers = [
+        container
+        for item in yaml_load_all(manifest)
+        if item and "helm.sh/hook" not in (item["metadata"].get("annotations") or {})
+        for container in _containers(item)
+    ]
+    variables = {one["name"]: one.get("value") for container in containers for one in container.get("env") or []}
+    prefix = variables.get(_RUNTIMES_REGISTRY) or ""
+    return sorted({image for one in containers for image in (one["image"], *_runtimes(one, kinds, prefix))})
 
 
 def runtime_images(workload: Mapping[str, Any]) -> list[str]:
@@ -142,10 +152,10 @@ def _containers(item: Any) -> Iterator[Mapping[str, Any]]:
                 yield from _containers(value)
 
 
-def _runtimes(container: Mapping[str, Any], kinds: frozenset[str]) -> Iterator[str]:
+def _runtimes(container: Mapping[str, Any], kinds: frozenset[str], prefix: str) -> Iterator[str]:
     for family, entry in _runtime_entries(container):
         if entry["kind"] in kinds or (entry.get("default") and f"{family}:default" in kinds):
-            yield runtime_image(entry)
+            yield _runtime_prefix(entry, prefix) + runtime_image(entry)
 
 
 def _runtime_entries(container: Mapping[str, Any]) -> Iterator[tuple[str, Mapping[str, Any]]]:

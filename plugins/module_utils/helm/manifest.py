@@ -14,9 +14,10 @@ from ansible.module_utils.common.yaml import yaml_dump_all, yaml_load_all
 Manifest = Mapping[str, Any]
 Key = tuple[str, str]
 
-# The mutable spec fields of each kind, according to the API reference of apps/v1 and batch/v1
+# The mutable spec fields of each kind, according to the API reference. Of a Pod's containers, only the image is
 CHANGEABLE = {
     "Job": {"parallelism", "suspend", "activeDeadlineSeconds", "backoffLimit", "ttlSecondsAfterFinished"},
+    "Pod": {"activeDeadlineSeconds"},
     "StatefulSet": {
         "replicas",
         "ordinals",

@@ -15,7 +15,8 @@ from typing import Any
 from urllib.error import HTTPError, URLError
 from urllib.parse import urlencode, urlsplit
 
-from ansible.module_utils.urls import open_url
+from ansible.module_utils.urls import basic_auth_header, open_url
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Image, parsed
 
 try:
@@ -66,12 +67,12 @@ class Finding:
     reason: str = ""
 
 
-def query_images(images: Sequence[str], seconds: float) -> list[Finding]:
+def query_images(images: Sequence[str], seconds: float, credentials: Credentials | None = None) -> list[Finding]:
     """Check all images in parallel. An image without a response in time is unknown."""
     found: dict[str, Finding] = {}
 
     def query_one(image: str) -> None:
-        found[image] = query_image(image, seconds)
+        found[image] = query_image(image, seconds, credentials)
 
     # Daemon threads, because a hanging DNS lookup cannot be interrupted and must not block the process from exiting
     threads = [threading.Thread(target=query_one, args=(image,), daemon=True) for image in images]
@@ -85,22 +86,27 @@ def query_images(images: Sequence[str], seconds: float) -> list[Finding]:
     return [responded.get(image) or Finding(image, UNKNOWN, reason=late) for image in images]
 
 
-def query_image(name: str, seconds: float) -> Finding:
-    """Check one image as the nodes pull it: with AWS credentials in private ECR, and anonymously elsewhere.
+def query_image(name: str, seconds: float, credentials: Credentials | None = None) -> Finding:
+    """Check one image as the nodes pull it. Private ECR is queried with AWS credentials.
 
     Args:
         seconds: how long each request may take.
+        credentials: those of the pods, which are used only for their own registry.
     """
     image = parsed(name)
     if _HAS_BOTO3 and (ecr := _ECR.fullmatch(image.host)):
         return _query_ecr(name, ecr["account"], ecr["region"])
     if not image.host and not DOCKER_HUB:
         return Finding(name, UNKNOWN, reason="checking Docker Hub needs the Python package docker: pip install docker")
+    login = ""
+    if credentials and credentials.apply_to(image.host):
+        login = basic_auth_header(credentials.username, credentials.password).decode()
     try:
-        headers = _manifest_headers(image, seconds)
+        headers = _manifest_headers(image, seconds, login)
     except HTTPError as error:
         if error.code in {401, 403, 404}:
-            return Finding(name, MISSING, reason=f"not found, or not public: HTTP {error.code}")
+            denied = "not accessible to docker.registry.username with its password" if login else "not public"
+            return Finding(name, MISSING, reason=f"not found, or {denied}: HTTP {error.code}")
         return Finding(name, UNKNOWN, reason=f"its registry returned HTTP {error.code}")
     except (URLError, HTTPException, OSError, ValueError) as error:
         return Finding(name, UNKNOWN, reason=f"its registry cannot be reached ({getattr(error, 'reason', error)})")
@@ -128,7 +134,7 @@ def _query_ecr(name: str, account: str, region: str) -> Finding:
     return Finding(name, THERE, found["imageDetails"][0]["imageDigest"])
 
 
-def _manifest_headers(image: Image, seconds: float) -> Any:
+def _manifest_headers(image: Image, seconds: float, login: str) -> Any:
     """The response headers for an image's manifest, or None if the registry requires authentication."""
     url = f"{base_url(image.host)}/v2/{image.path}/manifests/{image.version}"
     headers = {"Accept": ", ".join(FORMS)}
@@ -137,11 +143,15 @@ def _manifest_headers(image: Image, seconds: float) -> Any:
     except HTTPError as error:
         if error.code != 401:
             raise
-        token = _token(error.headers.get("WWW-Authenticate") or "", image, seconds)
-        if not token:
+        challenge = error.headers.get("WWW-Authenticate") or ""
+        if login and challenge.lower().startswith("basic"):
+            headers["Authorization"] = login
+        elif token := _token(challenge, image, seconds, login):
+            headers["Authorization"] = f"Bearer {token}"
+        else:
             return None
-        headers["Authorization"] = f"Bearer {token}"
-        response = open_url(url, method="HEAD", headers=headers, timeout=seconds)
+        private = ["Authorization"] if login else []
+        response = open_url(url, method="HEAD", headers=headers, timeout=seconds, unredirected_headers=private)
     with response:
         return response.headers
 
@@ -153,21 +163,27 @@ def base_url(host: str) -> str:
     return f"{'http' if LOOPBACK.fullmatch(host) else 'https'}://{host}"
 
 
-def _token(challenge: str, image: Image, seconds: float) -> str:
-    """An anonymous token from the realm that the registry names. Empty if it requires authentication."""
+def _token(challenge: str, image: Image, seconds: float, login: str) -> str:
+    """A token from the realm that the registry names. Empty if it needs a login, and none can be sent securely."""
     scheme, _space, rest = challenge.partition(" ")
     given = dict(CHALLENGE.findall(rest))
     if scheme.lower() != "bearer" or not given.get("realm", "").startswith(("https://", "http://")):
+        return ""
+    realm = urlsplit(given["realm"])
+    if login and realm.scheme != "https" and not LOOPBACK.fullmatch(realm.netloc):
         return ""
     wanted = {"scope": given.get("scope") or f"repository:{image.path}:pull"}
     if given.get("service"):
         wanted["service"] = given["service"]
     joint = "&" if "?" in given["realm"] else "?"
+    url, headers = f"{given['realm']}{joint}{urlencode(wanted)}", {"Authorization": login} if login else {}
     try:
-        with open_url(f"{given['realm']}{joint}{urlencode(wanted)}", timeout=seconds) as response:
+        with open_url(url, headers=headers, timeout=seconds, unredirected_headers=list(headers)) as response:
             content: dict[str, Any] = json.loads(response.read(LARGEST_JSON))
     except HTTPError as error:
         if error.code in {401, 403}:
+            if login:
+                raise
             return ""
         raise URLError(f"{given['realm']} returned HTTP {error.code}") from error
     return str(content.get("token") or content.get("access_token") or "")

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source, runtime_image
 
 
@@ -15,6 +16,7 @@ def image_digests(
     registry: str,
     findings: Sequence[Mapping[str, str]],
     installed: Sequence[str],
+    docker_registry: Mapping[str, Any] | None = None,
 ) -> dict[str, str]:
     """The digest of each runtime's image by its name. If the registry did not report one, the installed one is kept.
 
@@ -23,9 +25,12 @@ def image_digests(
         registry: the registry that replaces each image's own, or empty.
         findings: as `openwhisk_images_info` returns them.
         installed: the images of the installed release's runtimes.
+        docker_registry: the chart's value `docker.registry`.
     """
     known = dict(image.split("@") for image in installed if "@" in image)
-    known |= {finding["image"]: finding["digest"] for finding in findings if finding["digest"]}
+    prefix = Credentials.of(docker_registry).prefix(registry)
+    resolved = {finding["image"]: finding["digest"] for finding in findings if finding["digest"]}
+    known |= resolved | {image.removeprefix(prefix): digest for image, digest in resolved.items()}
     images = [runtime_image(entry) for entries in runtimes.values() for entry in entries]
     pulled = {image: ":".join(Source(registry).named(*image.rsplit(":", 1))) for image in images if "@" not in image}
     return {image: known[name] for image, name in pulled.items() if name in known}

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.puller import LITTLE, _on_invoker_nodes
 
@@ -25,9 +26,10 @@ def log_keeper(settings: Mapping[str, Any], script: str, max_mb: int, busybox: M
         busybox: the user's values for the chart's BusyBox image, which these pods share.
     """
     source = Source(settings["image_registry"], settings["image_digests"])
+    image = ":".join(source.named(busybox.get("imageName", "busybox"), str(busybox.get("imageTag", "latest"))))
     container = {
         "name": KEEPER,
-        "image": ":".join(source.named(busybox.get("imageName", "busybox"), str(busybox.get("imageTag", "latest")))),
+        "image": Credentials.of(settings.get("docker_registry")).prefix(source.registry) + image,
         "imagePullPolicy": "IfNotPresent",
         "command": ["sh", "-c", script, KEEPER, _NODE_LOGS, settings["namespace"], str(max_mb * 2**20)],
         "resources": {"requests": LITTLE, "limits": {"memory": "64Mi"}},

@@ -7,7 +7,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source, runtime_image
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source, _runtime_prefix, runtime_image
 
 ROLE = "openwhisk-role"
 LITTLE = {"cpu": "1m", "memory": "16Mi"}
@@ -18,11 +19,18 @@ def image_puller(runtimes: Mapping[str, Sequence[Mapping[str, Any]]], settings: 
 
     Args:
         runtimes: families of runtimes, as in OpenWhisk's manifest.
-        settings: `release`, `affinity`, `invoker_label`, `image_registry` and `image_digests`, as the role has them.
+        settings: `release`, `affinity`, `invoker_label`, `image_registry` and `image_digests`, as the role has them,
+            and optionally the chart's value `docker.registry` as `docker_registry`.
     """
     source = Source(settings["image_registry"], settings["image_digests"])
-    names = sorted({runtime_image(entry) for entries in runtimes.values() for entry in entries})
-    images = [":".join(source.named(*name.rsplit(":", 1))) for name in names]
+    prefix = Credentials.of(settings.get("docker_registry")).prefix(source.registry)
+    images = sorted(
+        {
+            _runtime_prefix(entry, prefix) + ":".join(source.named(*runtime_image(entry).rsplit(":", 1)))
+            for entries in runtimes.values()
+            for entry in entries
+        }
+    )
     containers = [
         {
             "name": f"image-{number}",
@@ -41,17 +49,20 @@ def _on_invoker_nodes(name: str, pod: Mapping[str, Any], settings: Mapping[str, 
     label = settings["invoker_label"]
     spec: dict[str, Any] = {
         **pod,
+        **Credentials.of(settings.get("docker_registry")).pod_fields(settings["release"]),
         "terminationGracePeriodSeconds": 1,
         "tolerations": [{"key": ROLE, "operator": "Equal", "value": label, "effect": "NoSchedule"}],
     }
     if settings["affinity"]:
         spec["nodeSelector"] = {ROLE: label}
+    # The diagnosis selects by release. The selector lacks that label, because it is immutable
+    labels = {"name": name, "release": settings["release"]}
     return {
         "apiVersion": "apps/v1",
         "kind": "DaemonSet",
-        "metadata": {"name": name, "labels": {"name": name}},
+        "metadata": {"name": name, "labels": labels},
         "spec": {
             "selector": {"matchLabels": {"name": name}},
-            "template": {"metadata": {"labels": {"name": name}}, "spec": spec},
+            "template": {"metadata": {"labels": labels}, "spec": spec},
         },
     }

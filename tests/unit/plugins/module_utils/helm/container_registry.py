@@ -23,6 +23,7 @@ class Registry:
         challenge: `Bearer`, `Basic` or empty for none.
         status: answered to everything, if not 0.
         wait: set to let requests go on that are held up; None holds up none.
+        login: the header `Authorization` that a private registry requires.
     """
 
     images: dict[str, str] = field(default_factory=dict)
@@ -31,6 +32,7 @@ class Registry:
     wait: threading.Event | None = None
     asked: list[str] = field(default_factory=list)
     address: str = ""
+    login: str = ""
 
 
 class _Handler(BaseHTTPRequestHandler):
@@ -41,11 +43,13 @@ class _Handler(BaseHTTPRequestHandler):
         repository, _, version = self.path.removeprefix("/v2/").partition("/manifests/")
         form = self.registry.images.get(f"{repository}:{version}")
         self.registry.asked.append(f"{repository}:{version}")
+        basic = self.registry.challenge == "Basic"
+        expected = self.registry.login if basic else f"Bearer {repository}"
         if self.registry.wait:
             self.registry.wait.wait()
         if self.registry.status:
             self._answer(self.registry.status)
-        elif self.registry.challenge and self.headers.get("Authorization") != f"Bearer {repository}":
+        elif self.registry.challenge and self.headers.get("Authorization") != expected:
             self._challenge(repository)
         elif form is None:
             self._answer(404)
@@ -53,6 +57,9 @@ class _Handler(BaseHTTPRequestHandler):
             self._answer(200, {"Content-Type": form, "Docker-Content-Digest": DIGEST})
 
     def do_GET(self) -> None:
+        if self.headers.get("Authorization", "") != self.registry.login:
+            self._answer(401)
+            return
         asked = parse_qs(urlsplit(self.path).query)
         repository = asked["scope"][0].split(":")[1]
         # As Docker Hub does: everybody gets a token, but none that opens what is not there
