@@ -102,14 +102,14 @@
         state: required
         hosts: "{{ groups['driver_' ~ driver_vm_system] }}"
         action: format the file system again
-      when: file_system_confirm_format | length > 0
+      when: file_system_confirm_format is truthy
     - name: Format the file system if it is not formatted
       ansible.builtin.import_role:
         name: lambdafs.cluster.file_system
         tasks_from: format.yml
     - name: Skip drivers whose file system was not formatted again
       ansible.builtin.meta: end_host
-      when: file_system_confirm_format | length == 0 or ansible_check_mode
+      when: file_system_confirm_format is falsy or ansible_check_mode
 
     - name: Restart λFS's NameNodes, whose caches hold the erased file system
       ansible.builtin.include_role:

@@ -22,7 +22,7 @@
         apply:
           tags: [configure, ndb, service]
       when:
-        - groups['ndb_mgmd'] | default([]) | length > 0 and lambdafs_ndb_password | length == 0
+        - groups['ndb_mgmd'] | default([]) | length > 0 and lambdafs_ndb_password is falsy
         - __lambdafs_ndb_password_file is not file
       tags: [service]
 

@@ -10,6 +10,7 @@ from typing import Any
 from ansible import context
 from ansible.plugins.action import ActionBase
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils import _guard_records
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._blank_settings import blank_settings
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._scope import (
     Declaration,
     Run,
@@ -49,7 +50,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             hosts=frozenset(variables["ansible_play_hosts_all"]) if variables.get("ansible_limit") else None,
         )
         declared = Declaration(**given)
-        problems = scope_problems(declared, run)
+        problems = [*scope_problems(declared, run), *blank_settings(variables).values()]
         tags, is_complete = selection(declared, run)
         result.update(changed=False, problems=problems, playbook=declared.playbook, tags=tags, is_complete=is_complete)
         if problems:

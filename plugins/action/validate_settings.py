@@ -12,8 +12,8 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-from ansible.module_utils.common.yaml import yaml_load
 from ansible.plugins.action import ActionBase
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import is_optional, or_empty
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.rules import (
     SETTINGS_PREFIX,
     is_misread,
@@ -39,9 +39,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys impo
     read_key_file,
     read_private_key,
 )
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._blank_settings import blank_settings
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, options_of
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import check_sources
 
-ROLES = Path(__file__).resolve().parents[2] / "roles"
 SETTINGS_ROLE = "settings"
 # AWX gives each job variables such as awx_job_id
 FOREIGN_PREFIXES = {"awx"}
@@ -73,7 +74,9 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         names = {*_names_of_all_hosts(variables)}
         problems = unknown_name_problems(names - NAMES, known, prefixes)
         ignored, warnings = check_sources(self._loader, variables, self._templar)
-        problems += ignored
+        blanks = blank_settings(variables)
+        problems += [*ignored, *blanks.values()]
+        variables = {name: value for name, value in variables.items() if name not in blanks}
 
         profile = plain(self._templar.template(variables.get("aws_profile")))
         problems += profile_problems(profile, os.environ.get("AWS_PROFILE"))
@@ -122,6 +125,8 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             if source and (problem := upstream_value_problem(source, plain(self._templar.template(variables[source])))):
                 problems.append(problem)
                 continue
+            if is_optional(name, spec):
+                value = or_empty(value)
             if spec.get("type") in TEXT_READERS:
                 value = TEXT_READERS[spec["type"]](value)
             outcome = ArgumentSpecValidator({name: spec}).validate({name: value})
@@ -141,7 +146,7 @@ def _literal_problems(options: Options, variables: Mapping[str, Any]) -> Iterato
     for name, spec in options.items():
         if name not in variables or "{{" in str(variables[name]) or "{%" in str(variables[name]):
             continue
-        value = plain(variables[name])
+        value = or_empty(plain(variables[name]))
         outcome = ArgumentSpecValidator({name: spec}).validate({name: value})
         if outcome.error_messages or is_misread(value, spec.get("type", "str"), written=True):
             yield value_problem(name, value, spec)
@@ -153,12 +158,7 @@ def read_role_options(roles: Path) -> dict[str, Options]:
     Raises:
         AnsibleError: the settings role has none.
     """
-    found: dict[str, Options] = {}
-    for path in sorted(roles.glob("*/meta/argument_specs.yml")):
-        entry_points = yaml_load(path.read_text(encoding="utf-8"))["argument_specs"].values()
-        found[path.parents[1].name] = {
-            name: spec for entry_point in entry_points for name, spec in entry_point.get("options", {}).items()
-        }
+    found = {path.parents[1].name: options_of(path) for path in sorted(roles.glob("*/meta/argument_specs.yml"))}
     if SETTINGS_ROLE not in found:
         raise AnsibleError(
             f"{roles / SETTINGS_ROLE}/meta/argument_specs.yml is missing; expected it to define the collection's "

@@ -59,6 +59,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags 
     still_valid,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._nodes import NODE_COMPONENTS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import blank_problem
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import software_tags
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import mfa_problem
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._remembered_sizing import read_sizing
@@ -203,13 +205,16 @@ def _is_eks_node(variables: Mapping[str, Any]) -> bool:
 def _state_dir(settings: Templar) -> Path | None:
     """None if the setting uses a variable that only plays have."""
     try:
-        return Path(_value(settings, "lambdafs_state_dir")).expanduser()
+        return Path(local_path(_value(settings, "lambdafs_state_dir")))
     except AnsibleParserError:
         return None
 
 
 def _value(settings: Templar, name: str) -> str:
     try:
-        return str(settings.template(settings.available_variables[name]))
+        value = settings.template(settings.available_variables[name])
     except AnsibleError as error:
         raise AnsibleParserError(f"{name} has no value ({error}); expected str; correct it") from None
+    if value is None:
+        raise AnsibleParserError(blank_problem(name))
+    return str(value)

@@ -13,6 +13,7 @@ version_added: 0.2.0
 description:
   - Compares C(--tags), C(--skip-tags) and C(--limit) with what a playbook of this collection declares.
   - If another playbook imports it, unknown tags are accepted as that playbook's own, and the run may skip it entirely.
+  - Also rejects blank settings that need a value, because it is the first task of every playbook.
   - Run it once, in a play on C(localhost:all). It discards the proofs of M(lambdafs.cluster.guard) from earlier
     playbooks of the run.
 options:

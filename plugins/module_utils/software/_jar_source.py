@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._checksums import sha256_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_classes import members_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._selection import JAR, NONE, remembered
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import UNRECORDED, decode
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import is_url, read_bundle
@@ -42,6 +43,8 @@ def jar_source(settings: Mapping[str, Any], tags: Mapping[str, str]) -> dict[str
         source, checksum = stored["source"], checksum or stored["checksum"].partition(":")[2]
     elif source and settings["is_remote"] and not is_url(source) and (local := _local_file(source)):
         source, checksum = f"{_LOCAL}{local}", _verified(local, checksum, settings["main_class"])
+    elif not is_url(source) and (local := _local_file(source)):
+        source = str(local)
     is_copied = is_url(source) or source.startswith((_LOCAL, UNRECORDED))
     # A remembered file may have been rebuilt or deleted since. The copy on the host is used then
     upload = _local_file(source) if source.startswith(_LOCAL) else None
@@ -66,9 +69,9 @@ def _stored(software: str, tags: Mapping[str, str]) -> Mapping[str, str] | None:
 
 def _local_file(source: str) -> Path | None:
     try:
-        path = Path(source.removeprefix(_LOCAL)).expanduser().absolute()
+        path = Path(local_path(source.removeprefix(_LOCAL)))
         return path if path.is_file() else None
-    except (OSError, RuntimeError):  # a path on the other host may name a home that is private or unknown here
+    except OSError:  # a path on the other host may name a home that is private here
         return None
 
 

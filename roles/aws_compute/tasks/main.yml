@@ -48,7 +48,7 @@
         tags: "{{ __lambdafs_tags | combine({'Name': lambdafs_key_name}) }}"
         purge_tags: false
       when:
-        - lambdafs_ssh_public_key | length > 0 or lambdafs_ssh_public_key_file is file
+        - lambdafs_ssh_public_key is truthy or __lambdafs_ssh_public_key_file is file
         - __aws_compute_key_pair.keypairs | length == 0
 
 - name: Create and start the VMs

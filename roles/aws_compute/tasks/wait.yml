@@ -11,7 +11,7 @@
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
-    path: "{{ lambdafs_state_dir }}/known_hosts"
+    path: "{{ __lambdafs_state_dir }}/known_hosts"
     instances: "{{ __lambdafs_listed.instances if _aws_compute_settled else omit }}"
     timeout: "{{ lambdafs_host_keys_timeout }}"
   when: lambdafs_host_keys == 'console'

@@ -1,7 +1,7 @@
 ---
 - name: Read the aws-auth ConfigMap
   kubernetes.core.k8s_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     kind: ConfigMap
     namespace: kube-system
     name: aws-auth
@@ -9,7 +9,7 @@
 
 - name: Add the administrators to the aws-auth ConfigMap
   kubernetes.core.k8s:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     definition:
       apiVersion: v1
       kind: ConfigMap

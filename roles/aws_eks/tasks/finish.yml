@@ -13,13 +13,13 @@
 - name: Write the kubeconfig and its token helper
   lambdafs.cluster.vm_files:
     files:
-      - path: "{{ lambdafs_kubeconfig | dirname }}"
+      - path: "{{ __lambdafs_kubeconfig | dirname }}"
         state: directory
         mode: "0700"
       - path: "{{ __aws_eks_token_helper }}"
         content: "{{ lookup('ansible.builtin.template', 'eks_token.sh.j2') }}"
         mode: "0700"
-      - path: "{{ lambdafs_kubeconfig }}"
+      - path: "{{ __lambdafs_kubeconfig }}"
         content: "{{ lookup('ansible.builtin.template', 'kubeconfig.yml.j2') }}"
         mode: "0600"
   when: __aws_eks_live | length > 0
@@ -47,7 +47,7 @@
   block:
     - name: List the StorageClasses
       kubernetes.core.k8s_info:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         api_version: storage.k8s.io/v1
         kind: StorageClass
       register: __aws_eks_classes
@@ -60,14 +60,14 @@
 
     - name: Create the default StorageClass
       kubernetes.core.k8s:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         definition: "{{ __aws_eks_class }}"
       register: __aws_eks_storage_class
       when: not __aws_eks_class_plan.is_current
 
     - name: Unset the default annotation on other StorageClasses
       kubernetes.core.k8s:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         state: patched
         api_version: storage.k8s.io/v1
         kind: StorageClass

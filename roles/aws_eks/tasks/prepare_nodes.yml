@@ -32,7 +32,7 @@
 
 - name: Wait until the core nodes are ready
   kubernetes.core.k8s_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     kind: Node
   register: __aws_eks_core_nodes
   until: >-

@@ -27,13 +27,13 @@
 
     - name: List the Kubernetes nodes
       kubernetes.core.k8s_info:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         kind: Node
       register: __aws_eks_nodes
 
     - name: Read the service account of the EBS CSI driver
       kubernetes.core.k8s_info:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         kind: ServiceAccount
         namespace: kube-system
         name: "{{ __aws_eks_driver_account }}"

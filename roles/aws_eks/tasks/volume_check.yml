@@ -3,7 +3,7 @@
   block:
     - name: Create a test PersistentVolumeClaim and a pod that mounts it
       kubernetes.core.k8s:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         namespace: default
         definition:
           - apiVersion: v1
@@ -35,7 +35,7 @@
 
     - name: Wait until the test pod is ready
       kubernetes.core.k8s_info:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         kind: Pod
         namespace: default
         name: "{{ __aws_eks_check_name }}"
@@ -49,7 +49,7 @@
   rescue:
     - name: Read the Kubernetes events of the test claim and pod
       kubernetes.core.k8s_info:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         kind: Event
         namespace: default
       register: __aws_eks_events
@@ -65,7 +65,7 @@
   always:
     - name: Delete the test pod and claim
       kubernetes.core.k8s:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         state: absent
         api_version: v1
         kind: "{{ item }}"

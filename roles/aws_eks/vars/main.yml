@@ -144,7 +144,7 @@ __aws_eks_nodegroups: >-
      | default(__aws_eks_created_groups.results | default([]) | map(attribute='nodegroup')) }}
 
 # The credential plugin of the kubeconfig
-__aws_eks_token_helper: "{{ lambdafs_state_dir }}/eks_token"
+__aws_eks_token_helper: "{{ __lambdafs_state_dir }}/eks_token"
 __aws_eks_profile: "{{ lookup('ansible.builtin.env', 'AWS_PROFILE') }}"
 __aws_eks_class:
   apiVersion: storage.k8s.io/v1

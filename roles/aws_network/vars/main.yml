@@ -13,7 +13,7 @@ __aws_network_wanted:
   cluster_name: "{{ lambdafs_cluster_name }}"
   region: "{{ lambdafs_region }}"
   tags: "{{ __lambdafs_tags }}"
-  vpc_id: "{{ lambdafs_vpc_id }}"
+  vpc_id: "{{ lambdafs_vpc_id | lambdafs.cluster._or_empty }}"
   vpc_name: "{{ lambdafs_vpc_name }}"
   vpc_cidr: "{{ lambdafs_vpc_cidr }}"
   public_cidrs: "{{ __lambdafs_public_subnet_cidrs }}"

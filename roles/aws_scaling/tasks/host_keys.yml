@@ -4,7 +4,7 @@
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
-    path: "{{ lambdafs_state_dir }}/known_hosts"
+    path: "{{ __lambdafs_state_dir }}/known_hosts"
     timeout: "{{ lambdafs_host_keys_timeout }}"
   when:
     - lambdafs_host_keys == 'console'

@@ -7,7 +7,7 @@ __aws_scaling_tiers:
     setting: client
     template: "{{ __aws_scaling_prefix }}lambda_fs_clients"
     group: "{{ __aws_scaling_prefix }}lambda_fs_clients_ags"
-    count: "{{ lambdafs_client_count | string }}"
+    count: "{{ lambdafs_client_count | lambdafs.cluster._or_empty | string }}"
     max_count: "{{ lambdafs_client_max_count | int }}"
     instance_type: "{{ lambdafs_client_instance_type }}"
     image: "{{ preflight_images.client_lambdafs }}"
@@ -17,7 +17,7 @@ __aws_scaling_tiers:
     setting: hopsfs_client
     template: "{{ __aws_scaling_prefix }}hopsfs_clients"
     group: "{{ __aws_scaling_prefix }}hopsfs_clients_ags"
-    count: "{{ lambdafs_hopsfs_client_count | string }}"
+    count: "{{ lambdafs_hopsfs_client_count | lambdafs.cluster._or_empty | string }}"
     max_count: "{{ lambdafs_hopsfs_client_max_count | int }}"
     instance_type: "{{ lambdafs_hopsfs_client_instance_type }}"
     image: "{{ preflight_images.client_hopsfs }}"
@@ -27,7 +27,7 @@ __aws_scaling_tiers:
     setting: hopsfs_namenode
     template: "{{ __aws_scaling_prefix }}hopsfs_namenodes"
     group: "{{ __aws_scaling_prefix }}hopsfs_namenodes_ags"
-    count: "{{ lambdafs_hopsfs_namenode_count | string }}"
+    count: "{{ lambdafs_hopsfs_namenode_count | lambdafs.cluster._or_empty | string }}"
     max_count: "{{ lambdafs_hopsfs_namenode_max_count | int }}"
     instance_type: "{{ lambdafs_hopsfs_namenode_instance_type }}"
     image: "{{ preflight_images.namenode_hopsfs }}"

@@ -7,9 +7,9 @@
   awx.awx.execution_environment:
     name: "{{ __awx_environment }}"
     organization: "{{ awx_organization }}"
-    image: "{{ awx_execution_environment }}"
+    image: "{{ awx_execution_environment | lambdafs.cluster._or_empty }}"
     pull: missing
-  when: awx_execution_environment | length > 0
+  when: awx_execution_environment is truthy
 
 - name: Create the AWS credential
   awx.awx.credential:
@@ -17,11 +17,11 @@
     organization: "{{ awx_organization }}"
     credential_type: Amazon Web Services
     inputs:
-      username: "{{ awx_aws_access_key }}"
-      password: "{{ awx_aws_secret_key }}"
+      username: "{{ awx_aws_access_key | lambdafs.cluster._or_empty }}"
+      password: "{{ awx_aws_secret_key | lambdafs.cluster._or_empty }}"
     update_secrets: false
   no_log: true
-  when: awx_aws_credential | length == 0
+  when: awx_aws_credential is falsy
 
 - name: Create the machine credential for the VMs
   awx.awx.credential:
@@ -30,10 +30,10 @@
     credential_type: Machine
     inputs:
       username: "{{ lambdafs_ssh_user }}"
-      ssh_key_data: "{{ lookup('ansible.builtin.file', lambdafs_ssh_private_key_file, rstrip=false) }}"
+      ssh_key_data: "{{ lookup('ansible.builtin.file', __lambdafs_ssh_private_key_file, rstrip=false) }}"
     update_secrets: false
   no_log: true
-  when: awx_machine_credential | length == 0
+  when: awx_machine_credential is falsy
 
 - name: Create the credential type for the database password
   awx.awx.credential_type:
@@ -45,7 +45,7 @@
       required: [ndb_password]
     # AWX renders this template
     injectors: {extra_vars: {lambdafs_ndb_password: !unsafe "{{ ndb_password }}"}}
-  when: lambdafs_ndb_password | length > 0
+  when: lambdafs_ndb_password is truthy
 
 - name: Create the database credential
   awx.awx.credential:
@@ -53,10 +53,10 @@
     organization: "{{ awx_organization }}"
     credential_type: "{{ awx_name }} database"
     inputs:
-      ndb_password: "{{ lambdafs_ndb_password }}"
+      ndb_password: "{{ lambdafs_ndb_password | lambdafs.cluster._or_empty }}"
     update_secrets: false
   no_log: true
-  when: lambdafs_ndb_password | length > 0
+  when: lambdafs_ndb_password is truthy
 
 # AWX rejects a job template unless its playbook is in the synced project
 - name: Create and sync the AWX project
@@ -64,7 +64,7 @@
     name: "{{ awx_name }}"
     organization: "{{ awx_organization }}"
     scm_type: git
-    scm_url: "{{ awx_project_url }}"
+    scm_url: "{{ awx_project_url | lambdafs.cluster._or_empty }}"
     scm_branch: "{{ awx_project_branch }}"
     credential: "{{ awx_project_credential | default(omit, true) }}"
     scm_update_on_launch: true

@@ -1,7 +1,7 @@
 ---
 - name: Check that awx_project_url is set
   ansible.builtin.assert:
-    that: awx_project_url | length > 0
+    that: awx_project_url is truthy
     fail_msg: >-
       awx_project_url is empty, expected the URL of the Git repository from which AWX gets the playbooks:
       -e awx_project_url=https://…
@@ -22,7 +22,7 @@
     job_tags: "{{ item.tags | default('') }}"
     credentials: >-
       {{ [__awx_aws_credential, __awx_machine_credential]
-         + ([awx_name ~ ' database'] if lambdafs_ndb_password | length > 0 else []) }}
+         + ([awx_name ~ ' database'] if lambdafs_ndb_password is truthy else []) }}
     become_enabled: false
     allow_simultaneous: false
     ask_variables_on_launch: true

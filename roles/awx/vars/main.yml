@@ -6,7 +6,7 @@ __awx_settings: >-
       'lambdafs_region': lambdafs_region,
       'lambdafs_state_store': 'parameter_store',
       'lambdafs_ssh_private_key_file': '',
-      'lambdafs_ssh_public_key': lookup('ansible.builtin.file', lambdafs_ssh_public_key_file)}
+      'lambdafs_ssh_public_key': lookup('ansible.builtin.file', __lambdafs_ssh_public_key_file)}
      | combine(awx_settings) }}
 
 # Variables of the inventory sync. Newer AWX versions also set the last one, to a path without the checkout
@@ -23,9 +23,9 @@ __awx_environment: "{{ (awx_name ~ ' environment') if awx_execution_environment 
 __awx_has_backups: "{{ awx_settings.backup_location | default('') is match('s3://') }}"
 __awx_schedules:
   - name: verify
-    times: "{{ awx_nightly_verify }}"
+    times: "{{ awx_nightly_verify | lambdafs.cluster._or_empty }}"
   - name: backup
-    times: "{{ awx_nightly_backup if __awx_has_backups else '' }}"
+    times: "{{ awx_nightly_backup | lambdafs.cluster._or_empty if __awx_has_backups else '' }}"
 
 # Surveys prompt for the settings that change often. All others are in awx_settings
 __awx_templates:

@@ -29,7 +29,7 @@
   block:
     - name: Query the invokers
       kubernetes.core.k8s_info:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         namespace: "{{ lambdafs_openwhisk_namespace }}"
         kind: StatefulSet
         name: "{{ __backup_invoker }}"
@@ -37,7 +37,7 @@
 
     - name: Scale the invokers to zero
       kubernetes.core.k8s:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         namespace: "{{ lambdafs_openwhisk_namespace }}"
         state: patched
         api_version: apps/v1
@@ -53,7 +53,7 @@
 
     - name: Wait until the invoker pods have terminated
       kubernetes.core.k8s_info:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         namespace: "{{ lambdafs_openwhisk_namespace }}"
         kind: Pod
         label_selectors: ["name={{ __backup_invoker }}"]
@@ -65,7 +65,7 @@
 
     - name: Delete the action pods that the invokers left behind
       kubernetes.core.k8s:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         namespace: "{{ lambdafs_openwhisk_namespace }}"
         state: absent
         kind: Pod

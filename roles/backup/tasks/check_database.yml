@@ -36,9 +36,9 @@
 
 - name: Check that the NameNodes of λFS can be blocked
   ansible.builtin.assert:
-    that: lambdafs_kubeconfig is file
+    that: __lambdafs_kubeconfig is file
     fail_msg: >-
-      {{ lambdafs_kubeconfig }} is missing, expected it to keep NameNodes from starting during the restore: write it with
+      {{ __lambdafs_kubeconfig }} is missing, expected it to keep NameNodes from starting during the restore: write it with
       site.yml --tags eks, or add -e lambdafs_eks=false if the deployment has no EKS cluster. Nothing was changed.
     quiet: true
   when: lambdafs_eks | bool and not __backup_is_drill

@@ -4,7 +4,7 @@
   lambdafs.cluster.backup_info:
     query: "{{ ansible_run_tags | intersect(['list', 'verify']) | first }}"
     store: "{{ __backup_source_store }}"
-    name: "{{ backup_name }}"
+    name: "{{ backup_name | lambdafs.cluster._or_empty }}"
   register: __backup_inspected
 
 - name: Report the backups

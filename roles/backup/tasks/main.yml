@@ -17,7 +17,7 @@
 
 - name: Write the backup
   vars:
-    __backup_new_name: "{{ backup_name }}"
+    __backup_new_name: "{{ backup_name | lambdafs.cluster._or_empty }}"
     __backup_new_prefix: ""
     __backup_required_secrets: "{{ __backup_generated_secrets }}"
     __backup_saves_ndb: "{{ __backup_has_ndb }}"

@@ -3,7 +3,7 @@
   lambdafs.cluster.backup_info:
     query: open
     store: "{{ __backup_source_store }}"
-    name: "{{ backup_name }}"
+    name: "{{ backup_name | lambdafs.cluster._or_empty }}"
     data_nodes: "{{ __backup_data_nodes }}"
   register: _backup_source
 

@@ -46,7 +46,7 @@
 
     - name: Write the missing secrets and configurations
       ansible.builtin.copy:
-        content: "{{ __backup_secrets[item | relpath(lambdafs_state_dir)] }}"
+        content: "{{ __backup_secrets[item | relpath(__lambdafs_state_dir)] }}"
         dest: "{{ item }}"
         mode: "0600"
       loop: "{{ __backup_missing_files }}"

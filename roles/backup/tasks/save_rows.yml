@@ -67,7 +67,7 @@
       delegate_to: "{{ item.host }}"
       loop: "{{ __backup_writing_nodes }}"
       loop_control: *by_host
-      when: backup_location is match('\s*s3://')
+      when: __backup_location is match('\s*s3://')
 
     # After a failure the next backup removes them, once it has aborted what may still be running
     - name: Remove the parts from the data nodes

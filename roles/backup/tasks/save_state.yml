@@ -1,14 +1,14 @@
 ---
 - name: Find the files of the state directory
   ansible.builtin.find:
-    paths: "{{ lambdafs_state_dir }}"
+    paths: "{{ __lambdafs_state_dir }}"
     recurse: true
     hidden: true
   register: __backup_state_files
 
 - name: Read the deployment's secrets and configurations
   ansible.builtin.slurp:
-    src: "{{ lambdafs_state_dir }}/{{ item }}"
+    src: "{{ __lambdafs_state_dir }}/{{ item }}"
   loop: "{{ __backup_state_names }}"
   register: __backup_state
   no_log: true
@@ -21,13 +21,13 @@
     mode: "0600"
   no_log: true
   diff: false
-  when: backup_passphrase | length == 0
+  when: backup_passphrase is falsy
 
 - name: Save the passphrase to the shared state before it is used
   ansible.builtin.import_role:
     name: lambdafs.cluster.state
     tasks_from: save.yml
-  when: backup_passphrase | length == 0
+  when: backup_passphrase is falsy
 
 - name: List the roles to find their settings by prefix
   ansible.builtin.find:

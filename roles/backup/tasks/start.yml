@@ -5,7 +5,7 @@
     store: "{{ __backup_own_store }}"
     name: "{{ __backup_new_name }}"
     prefix: "{{ __backup_new_prefix }}"
-    state_dir: "{{ lambdafs_state_dir }}"
+    state_dir: "{{ __lambdafs_state_dir }}"
     generated: "{{ __backup_required_secrets }}"
     keep: "{{ backup_keep }}"
     keep_days: "{{ backup_keep_days }}"

@@ -4,7 +4,7 @@
   block:
     - name: Query the stopped invokers
       kubernetes.core.k8s_info:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         namespace: "{{ lambdafs_openwhisk_namespace }}"
         kind: StatefulSet
         name: "{{ __backup_invoker }}"
@@ -12,7 +12,7 @@
 
     - name: Scale the invokers back to their previous replica count
       kubernetes.core.k8s:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         namespace: "{{ lambdafs_openwhisk_namespace }}"
         state: patched
         api_version: apps/v1

@@ -1,9 +1,12 @@
 ---
+# Paths on the control node. Tasks read these instead of the settings
+__backup_location: "{{ backup_location | lambdafs.cluster._local_source(playbook_dir) }}"
+
 # Backups are written under the deployment's own name; backup_cluster only selects what is read
 __backup_own_store:
-  location: "{{ backup_location }}"
+  location: "{{ __backup_location }}"
   cluster: "{{ lambdafs_cluster_name }}"
-  staging_dir: "{{ backup_staging_dir }}"
+  staging_dir: "{{ backup_staging_dir | lambdafs.cluster._local_path }}"
   region: "{{ lambdafs_region }}"
   origin: "{{ _state_deployment.origin | default('') }}"
 __backup_source_store: "{{ __backup_own_store | combine({'cluster': backup_cluster}) }}"
@@ -30,7 +33,7 @@ __backup_znodes_file: /run/lambdafs-znodes-{{ __backup_run }}.gz
 __backup_invoker: "{{ lambdafs_openwhisk_release }}-invoker"
 
 # Settings and secrets
-__backup_passphrase_file: "{{ lambdafs_state_dir }}/backup_passphrase"
+__backup_passphrase_file: "{{ __lambdafs_state_dir }}/backup_passphrase"
 __backup_passphrase: >-
   {{ backup_passphrase or (lookup('ansible.builtin.file', __backup_passphrase_file)
                            if __backup_passphrase_file is file else '') }}
@@ -41,21 +44,21 @@ __backup_passphrase_problem: >-
 __backup_drivers: "{{ groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([]) }}"
 # For each file of the state directory, whether it is in use; a secret that a setting supplies has no file
 __backup_generated_secrets:
-  backup_passphrase: "{{ backup_passphrase | length == 0 }}"
-  ndb_password: "{{ __backup_has_ndb and lambdafs_ndb_password | length == 0 }}"
+  backup_passphrase: "{{ backup_passphrase is falsy }}"
+  ndb_password: "{{ __backup_has_ndb and lambdafs_ndb_password is falsy }}"
   vm_ssh_key: "{{ __backup_drivers | map('extract', hostvars) | selectattr('driver_vm_ssh_key', 'undefined') | length > 0 }}"
 __backup_setting_prefixes: "{{ ['lambdafs'] + __backup_roles.files | map(attribute='path') | map('basename') }}"
 __backup_setting_names: >-
   {{ hostvars['localhost'] | select('match', '(' ~ __backup_setting_prefixes | join('|') ~ ')_') | sort }}
 __backup_settings: "{{ dict(__backup_setting_names | zip(query('ansible.builtin.vars', *__backup_setting_names))) }}"
 __backup_state_names: >-
-  {{ __backup_state_files.files | map(attribute='path') | map('relpath', lambdafs_state_dir) | sort
+  {{ __backup_state_files.files | map(attribute='path') | map('relpath', __lambdafs_state_dir) | sort
      | lambdafs.cluster.shared_state | difference([__backup_passphrase_file | basename]) }}
 __backup_state_contents: >-
   {{ dict(__backup_state.results | map(attribute='item')
           | zip(__backup_state.results | map(attribute='content') | map('b64decode'))) }}
 __backup_missing_files: >-
-  {{ (__backup_secrets or []) | map('regex_replace', '^', lambdafs_state_dir ~ '/') | reject('exists') }}
+  {{ (__backup_secrets or []) | map('regex_replace', '^', __lambdafs_state_dir ~ '/') | reject('exists') }}
 
 # Restore and drill
 __backup_is_drill: "{{ 'drill' in ansible_run_tags }}"
@@ -75,14 +78,14 @@ __backup_phase: >-
      else 'blocked' if __backup_is_blocked | default(false) else 'live' }}
 # The variables that select the safety backup, of this run or of the interrupted one
 __backup_rollback_hint: >-
-  {{ {'backup_name': __backup_started.new.name, 'backup_location': backup_location, 'backup_cluster': lambdafs_cluster_name}
+  {{ {'backup_name': __backup_started.new.name, 'backup_location': __backup_location, 'backup_cluster': lambdafs_cluster_name}
      if __backup_encrypted.summary is defined
      else __backup_recorded if __backup_recorded.backup_name | default('') is match('before-restore-') else {} }}
 __backup_recorded: "{{ __backup_target.note | default('{}', true) | from_json }}"
 # The variables that finish this restore if it is interrupted, which the marker in NDB holds
 __backup_note: >-
   {{ __backup_rollback_hint
-     or {'backup_name': _backup_source.name, 'backup_location': backup_location, 'backup_cluster': backup_cluster} }}
+     or {'backup_name': _backup_source.name, 'backup_location': __backup_location, 'backup_cluster': backup_cluster} }}
 __backup_command: >-
   {{ 'restore' | lambdafs.cluster._playbook_command(__backup_note | combine({'confirm_restore': lambdafs_cluster_name})) }}
 # Each command has a line of its own, which Ansible does not wrap

@@ -12,7 +12,7 @@
       benchmark_paths_file is {{ __benchmark_paths_file }}, which does not exist, expected a file on the control node;
       correct it
     quiet: true
-  when: benchmark_paths_file | length > 0
+  when: benchmark_paths_file is truthy
 
 - name: Check that the results can be written and fetched
   lambdafs.cluster._vm_check:

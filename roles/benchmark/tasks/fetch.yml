@@ -58,10 +58,10 @@
   delegate_to: localhost
   vars:
     __benchmark_facts:
-      benchmark: "{{ benchmark_name }}"
+      benchmark: "{{ benchmark_name | lambdafs.cluster._or_empty }}"
       labels: "{{ benchmark_labels }}"
       system: "{{ benchmark_system }}"
-      caveat: "{{ benchmark_caveat }}"
+      caveat: "{{ benchmark_caveat | lambdafs.cluster._or_empty }}"
       cluster: "{{ lambdafs_cluster_name }}"
       region: "{{ lambdafs_region }}"
       outcome: "{{ __benchmark_outcome }}"

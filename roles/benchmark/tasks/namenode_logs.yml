@@ -2,7 +2,7 @@
 # A measurement is valid without these logs, so a failure is only reported
 - name: Fetch the logs of λFS's NameNodes
   lambdafs.cluster._openwhisk_namenode_logs:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     release: "{{ lambdafs_openwhisk_release }}"
     path: "{{ __benchmark_results }}/namenodes"

@@ -5,7 +5,7 @@ __benchmark_class: com.gmail.benrcarver.distributed.InteractiveTest
 __benchmark_address: "{{ private_ip_address | default(ansible_host) }}"
 __benchmark_jar: "{{ benchmark_dir }}/{{ benchmark_jar }}"
 __benchmark_installed: "{{ benchmark_jar | basename not in __benchmark_compared.differing | map('basename') }}"
-__benchmark_paths_file: "{{ benchmark_paths_file | expanduser | realpath }}"
+__benchmark_paths_file: "{{ benchmark_paths_file | lambdafs.cluster._local_path }}"
 __benchmark_key: "/home/{{ lambdafs_ssh_user }}/.ssh/id_rsa"
 # λFS's clients ignore the address; HopsFS's have that of a NameNode
 __benchmark_namenode: >-
@@ -75,7 +75,8 @@ __benchmark_settings:
   workload_percentages: "{{ benchmark_workload_percentages }}"
   workload_extra: "{{ benchmark_workload_extra }}"
   workload_kill_interval: "{{ benchmark_workload_kill_interval }}"
-__benchmark_problems: "{{ benchmark_name | lambdafs.cluster.benchmark_problems(benchmark_system, __benchmark_settings) }}"
+__benchmark_problems: >-
+  {{ benchmark_name | lambdafs.cluster._or_empty | lambdafs.cluster.benchmark_problems(benchmark_system, __benchmark_settings) }}
 
 _benchmark_client: "{{ __benchmark_builds.results[0] }}"
 __benchmark_vm_facts:
@@ -85,7 +86,7 @@ __benchmark_vm_facts:
 __benchmark_run_dir: /var/tmp/lambdafs-benchmark
 __benchmark_hosts: "{{ [inventory_hostname] + benchmark_followers }}"
 __benchmark_units: [lambdafs-benchmark-leader, lambdafs-benchmark-follower]
-__benchmark_results: "{{ benchmark_results_dir }}/{{ __benchmark_begin }}-{{ benchmark_name }}"
+__benchmark_results: "{{ benchmark_results_dir | lambdafs.cluster._local_path }}/{{ __benchmark_begin }}-{{ benchmark_name }}"
 # The utility has buffers of 1 GB: one of the leader's own, two for each follower there, and three in a follower
 __benchmark_heap: >-
   {{ benchmark_heap_gib | int + (1 + 2 * benchmark_followers | length if benchmark_followers else 0) }}
@@ -112,7 +113,7 @@ __benchmark_leader_argv: >-
   {{ __benchmark_program + ['-y', benchmark_dir ~ '/config.yaml']
      + (['-m'] if benchmark_followers else ['-n']) }}
 __benchmark_plan: >-
-  {{ benchmark_name | lambdafs.cluster.benchmark_plan(benchmark_system, __benchmark_settings)
+  {{ benchmark_name | lambdafs.cluster._or_empty | lambdafs.cluster.benchmark_plan(benchmark_system, __benchmark_settings)
      | combine({'argv': __benchmark_leader_argv, 'directory': benchmark_dir, 'port': benchmark_port | int,
                 'hdfs_site': benchmark_conf_dir ~ '/hdfs-site.xml', 'ca_file': benchmark_openwhisk_ca,
                 'followers': benchmark_followers | length, 'follower_seconds': benchmark_follower_timeout | int}) }}

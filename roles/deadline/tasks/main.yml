@@ -6,7 +6,7 @@
     project: "{{ lambdafs_project }}"
     eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
     operation: plan
-    stop_after: "{{ lambdafs_stop_after }}"
+    stop_after: "{{ lambdafs_stop_after | lambdafs.cluster._or_empty }}"
     datanode_type: "{{ lambdafs_ndb_datanode_instance_type if lambdafs_ndb_datanode_count | int > 0 else '' }}"
     tags: "{{ __lambdafs_tags }}"
     timeout: "{{ lambdafs_instance_timeout }}"

@@ -8,7 +8,7 @@
     fail_msg: "{{ __driver_vm_problems | join('\n') }}"
     quiet: true
   vars:
-    __driver_vm_problems: "{{ __driver_vm_given | lambdafs.cluster._driver_problems }}"
+    __driver_vm_problems: "{{ __lambdafs_blank_problems or __driver_vm_given | lambdafs.cluster._driver_problems }}"
     __driver_vm_given:
       system: "{{ driver_vm_system }}"
       install_method: "{{ driver_vm_install_method }}"

@@ -2,6 +2,6 @@
 # Runs on the control node
 - name: Check whether the deployment's SSH key pair exists
   ansible.builtin.stat:
-    path: "{{ driver_vm_ssh_key }}"
+    path: "{{ __driver_vm_ssh_key }}"
     get_checksum: false
   register: _driver_vm_key_stat

@@ -1,7 +1,7 @@
 ---
 # The driver gets the token of a service account that can only read OpenWhisk's namespace, so it needs no AWS credentials
 - name: Give the driver access to OpenWhisk's namespace
-  when: lambdafs_eks | bool and lambdafs_kubeconfig is exists
+  when: lambdafs_eks | bool and __lambdafs_kubeconfig is exists
   vars:
     __driver_vm_account: &account
       name: "{{ lambdafs_openwhisk_release }}-driver"
@@ -18,7 +18,7 @@
       failed_when: false # a missing kubectl is downloaded below
 
     - name: Install kubectl from the Kubernetes releases
-      when: __driver_vm_kubectl_version.rc != 0 and driver_vm_kubectl | length == 0
+      when: __driver_vm_kubectl_version.rc != 0 and driver_vm_kubectl is falsy
       block:
         - name: Read the driver's architecture
           ansible.builtin.command:
@@ -46,7 +46,7 @@
 
     - name: Create the driver's service account and its token
       kubernetes.core.k8s:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         definition: "{{ lookup('ansible.builtin.template', 'service_account.yml.j2') }}"
       delegate_to: localhost
       connection: local
@@ -56,7 +56,7 @@
 
     - name: Read the token of the service account
       kubernetes.core.k8s_info:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         kind: Secret
         <<: *account
       register: __driver_vm_token_secret

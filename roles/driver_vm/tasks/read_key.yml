@@ -2,8 +2,8 @@
 # Runs on the control node
 - name: Read the deployment's SSH public key
   ansible.builtin.command:
-    argv: [ssh-keygen, -y, -f, "{{ driver_vm_ssh_key }}"]
+    argv: [ssh-keygen, -y, -f, "{{ __driver_vm_ssh_key }}"]
   register: __driver_vm_public_key
   changed_when: false
   check_mode: false
-  when: driver_vm_ssh_key is exists
+  when: __driver_vm_ssh_key is exists

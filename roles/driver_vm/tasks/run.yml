@@ -13,13 +13,13 @@
   block:
     - name: Create the directory for the deployment's SSH key
       ansible.builtin.file:
-        path: "{{ driver_vm_ssh_key | dirname }}"
+        path: "{{ __driver_vm_ssh_key | dirname }}"
         state: directory
         mode: "0700"
 
     - name: Generate the SSH key pair
       ansible.builtin.import_tasks: create_key.yml
-      when: driver_vm_ssh_key is not exists
+      when: __driver_vm_ssh_key is not exists
 
     - name: Read the SSH public key
       ansible.builtin.import_tasks: read_key.yml
@@ -70,7 +70,7 @@
         # As upstream does. Anyone with access to the driver then has access to everything that this key opens
         - name: Copy the operator's private SSH key to the driver
           ansible.builtin.copy:
-            src: "{{ lambdafs_ssh_private_key_file }}"
+            src: "{{ __lambdafs_ssh_private_key_file }}"
             dest: "{{ driver_vm_home }}/.ssh/id_rsa"
             owner: "{{ lambdafs_ssh_user }}"
             group: "{{ lambdafs_ssh_user }}"

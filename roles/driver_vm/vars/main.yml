@@ -1,4 +1,7 @@
 ---
+# Paths on the control node. Tasks read these instead of the settings
+__driver_vm_ssh_key: "{{ driver_vm_ssh_key | lambdafs.cluster._local_path }}"
+
 # Paths on the host. They are defined after inspect.yml, and other roles use them too
 driver_vm_hadoop_home: "{{ _driver_vm_found.hadoop_home }}"
 driver_vm_conf_dir: "{{ driver_vm_hadoop_home }}/etc/hadoop"
@@ -11,12 +14,12 @@ driver_vm_home: "/home/{{ lambdafs_ssh_user }}"
 driver_vm_ssh_identity: "{{ driver_vm_home }}/.ssh/id_lambdafs"
 __driver_vm_old_identity: "{{ driver_vm_ssh_identity }}.earlier"
 # The old public key, which hosts still accept during a rotation
-__driver_vm_old_key_file: "{{ driver_vm_ssh_key }}.earlier"
+__driver_vm_old_key_file: "{{ __driver_vm_ssh_key }}.earlier"
 __driver_vm_old_key: >-
   {{ lookup('ansible.builtin.file', __driver_vm_old_key_file) if __driver_vm_old_key_file is file else '' }}
 _driver_vm_key_renewing: >-
-  {{ __driver_vm_old_key is match('ssh-') and (driver_vm_ssh_key ~ '.pub') is file
-     and __driver_vm_old_key.split()[1] not in lookup('ansible.builtin.file', driver_vm_ssh_key ~ '.pub') }}
+  {{ __driver_vm_old_key is match('ssh-') and (__driver_vm_ssh_key ~ '.pub') is file
+     and __driver_vm_old_key.split()[1] not in lookup('ansible.builtin.file', __driver_vm_ssh_key ~ '.pub') }}
 
 # Symlinks to the unpacked archives, whose directories are named after their checksums
 __driver_vm_links:
@@ -26,16 +29,22 @@ __driver_vm_links:
   benchmark: "{{ driver_vm_archive_dir }}/lambdafs-benchmark"
   helm: "{{ driver_vm_archive_dir }}/helm-lambdafs"
 # Each component comes from its own setting, from the bundle that bundle.yml has read, or from the deployment's record
-__driver_vm_location: "{{ lambdafs_software | default('', true) | trim }}"
+__driver_vm_location: "{{ lambdafs_software | lambdafs.cluster._local_source }}"
 __driver_vm_has_bundle: "{{ __driver_vm_location not in ['', 'none'] }}"
 # One template instead of twelve: most tasks read this several times
 __driver_vm_sources: >-
-  {{ {'lambdafs': {'source': driver_vm_lambdafs_archive, 'checksum': driver_vm_lambdafs_archive_checksum},
-      'hopsfs': {'source': driver_vm_hopsfs_archive, 'checksum': driver_vm_hopsfs_archive_checksum},
-      'jdk': {'source': driver_vm_jdk_archive, 'checksum': driver_vm_jdk_archive_checksum},
-      'ndb_client': {'source': driver_vm_ndb_client_archive, 'checksum': driver_vm_ndb_client_archive_checksum},
-      'benchmark': {'source': driver_vm_benchmark_archive, 'checksum': driver_vm_benchmark_archive_checksum},
-      'basic_test': {'source': driver_vm_basic_test_archive, 'checksum': driver_vm_basic_test_archive_checksum}} }}
+  {{ {'lambdafs': {'source': driver_vm_lambdafs_archive | lambdafs.cluster._local_source(playbook_dir),
+                   'checksum': driver_vm_lambdafs_archive_checksum | lambdafs.cluster._or_empty},
+      'hopsfs': {'source': driver_vm_hopsfs_archive | lambdafs.cluster._local_source(playbook_dir),
+                 'checksum': driver_vm_hopsfs_archive_checksum | lambdafs.cluster._or_empty},
+      'jdk': {'source': driver_vm_jdk_archive | lambdafs.cluster._local_source(playbook_dir),
+              'checksum': driver_vm_jdk_archive_checksum | lambdafs.cluster._or_empty},
+      'ndb_client': {'source': driver_vm_ndb_client_archive | lambdafs.cluster._local_source(playbook_dir),
+                     'checksum': driver_vm_ndb_client_archive_checksum | lambdafs.cluster._or_empty},
+      'benchmark': {'source': driver_vm_benchmark_archive | lambdafs.cluster._local_source(playbook_dir),
+                    'checksum': driver_vm_benchmark_archive_checksum | lambdafs.cluster._or_empty},
+      'basic_test': {'source': driver_vm_basic_test_archive | lambdafs.cluster._local_source(playbook_dir),
+                     'checksum': driver_vm_basic_test_archive_checksum | lambdafs.cluster._or_empty}} }}
 __driver_vm_given_bundle: "{{ __driver_vm_bundle if __driver_vm_has_bundle else {} if __driver_vm_location else none }}"
 __driver_vm_selection: >-
   {{ __driver_vm_sources
@@ -61,11 +70,15 @@ __driver_vm_installation:
   links: "{{ __driver_vm_links }}"
   runs_benchmarks: "{{ inventory_hostname in driver_vm_drivers + driver_vm_clients }}"
   has_tools: "{{ __driver_vm_is_operator_host }}"
-  helm: {source: "{{ driver_vm_helm }}", checksum: "{{ driver_vm_helm_checksum }}"}
-  kubectl: {source: "{{ driver_vm_kubectl }}", checksum: "{{ driver_vm_kubectl_checksum }}"}
+  helm:
+    source: "{{ driver_vm_helm | lambdafs.cluster._local_source(playbook_dir) }}"
+    checksum: "{{ driver_vm_helm_checksum | lambdafs.cluster._or_empty }}"
+  kubectl:
+    source: "{{ driver_vm_kubectl | lambdafs.cluster._local_source(playbook_dir) }}"
+    checksum: "{{ driver_vm_kubectl_checksum | lambdafs.cluster._or_empty }}"
   basic_test_jar: "{{ driver_vm_basic_test_jar }}"
   preinstalled_home: "{{ driver_vm_preinstalled_homes[driver_vm_system] }}"
-  jdk_home: "{{ driver_vm_jdk_home }}"
+  jdk_home: "{{ driver_vm_jdk_home | lambdafs.cluster._or_empty }}"
   keep: "{{ __driver_vm_keep }}"
 # The modules' clients for ZooKeeper and MySQL. Debian and Ubuntu use the same package names
 __driver_vm_packages: "{{ ['python3-kazoo', 'python3-pymysql'] if __driver_vm_is_driver else [] }}"
@@ -77,7 +90,7 @@ __driver_vm_query:
   preinstalled_home: "{{ driver_vm_preinstalled_homes[driver_vm_system] }}"
   archive_home: "{{ __driver_vm_links.hadoop }}"
   jdk: "{{ driver_vm_jdk }}"
-  jdk_preinstalled_home: "{{ driver_vm_jdk_home }}"
+  jdk_preinstalled_home: "{{ driver_vm_jdk_home | lambdafs.cluster._or_empty }}"
   jdk_archive_home: "{{ __driver_vm_links.jdk if _driver_vm_software.jdk.source else '' }}"
   jdk_package: "{{ driver_vm_jdk_package }}"
   links: "{{ _driver_vm_plan.links }}"
@@ -127,7 +140,7 @@ _driver_vm_facts:
   ndb_sql_host: "{{ hostvars[driver_vm_ndb_sql_hosts | first].private_ip_address }}"
   ndb_sql_port: "{{ driver_vm_ndb_sql_port }}"
   ndb_user: "{{ driver_vm_ndb_user }}"
-  ndb_password: "{{ driver_vm_ndb_password }}"
+  ndb_password: "{{ driver_vm_ndb_password | lambdafs.cluster._or_empty }}"
   ndb_database: "{{ driver_vm_database }}"
   conf_dir: "{{ driver_vm_conf_dir }}"
   random_http_percent: "{{ lambdafs_random_http_percent }}"
@@ -183,12 +196,13 @@ __driver_vm_ssh_config:
   text: "{{ lookup('ansible.builtin.template', 'ssh_config.j2') }}"
   marker: "# {mark} lambdafs.cluster"
   mode: "0600"
-__driver_vm_known_hosts_file: "{{ lambdafs_state_dir }}/known_hosts"
+__driver_vm_known_hosts_file: "{{ __lambdafs_state_dir }}/known_hosts"
 __driver_vm_ssh:
   user: "{{ lambdafs_ssh_user }}"
   home: "{{ driver_vm_home }}"
   identity: "{{ driver_vm_ssh_identity }}"
-  private_key: "{{ lookup('ansible.builtin.file', driver_vm_ssh_key, rstrip=false) if driver_vm_ssh_key is exists else none }}"
+  private_key: >-
+    {{ lookup('ansible.builtin.file', __driver_vm_ssh_key, rstrip=false) if __driver_vm_ssh_key is exists else none }}
   known_hosts: >-
     {{ lookup('ansible.builtin.file', __driver_vm_known_hosts_file) if __driver_vm_known_hosts_file is exists else '' }}
   ids: "{{ __driver_vm_peers | map('extract', hostvars, 'instance_id') }}"

@@ -10,7 +10,7 @@ eks_openwhisk_values: {}
 eks_openwhisk_timeout: 1800
 
 # Container images
-eks_openwhisk_image_check: "{{ eks_openwhisk_chart_git | length > 0 }}"
+eks_openwhisk_image_check: "{{ eks_openwhisk_chart_git is truthy }}"
 eks_openwhisk_image_check_timeout: 30
 eks_openwhisk_image_registry: ""
 eks_openwhisk_image_digests: {}

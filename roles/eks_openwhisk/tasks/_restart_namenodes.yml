@@ -5,7 +5,7 @@
 
 - name: Mark the running NameNodes as outdated
   kubernetes.core.k8s:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     state: patched
     kind: Secret
     namespace: "{{ lambdafs_openwhisk_namespace }}"

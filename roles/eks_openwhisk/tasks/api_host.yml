@@ -1,7 +1,7 @@
 ---
 - name: Wait for the load balancer's host name
   kubernetes.core.k8s_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     kind: Service
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     name: "{{ __eks_openwhisk_service }}"

@@ -3,11 +3,11 @@
   lambdafs.cluster._isolated:
     module: ansible.builtin.git
     arguments:
-      repo: "{{ eks_openwhisk_chart_git }}"
+      repo: "{{ __eks_openwhisk_chart_git }}"
       version: "{{ eks_openwhisk_chart_git_version }}"
       dest: "{{ __eks_openwhisk_checkout }}"
   register: _eks_openwhisk_git
-  when: eks_openwhisk_chart_git | length > 0
+  when: __eks_openwhisk_chart_git | length > 0
 
 - name: List the load balancer's subnets, and the addresses that a public one must admit
   lambdafs.cluster.aws_deployment_info:

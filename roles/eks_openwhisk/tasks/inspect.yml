@@ -2,13 +2,13 @@
 - name: Check that the kubeconfig of the EKS cluster exists
   ansible.builtin.assert:
     that: __eks_openwhisk_has_cluster
-    fail_msg: "{{ lambdafs_kubeconfig }} is missing, expected the file that the eks stage writes; run that stage first"
+    fail_msg: "{{ __lambdafs_kubeconfig }} is missing, expected the file that the eks stage writes; run that stage first"
     quiet: true
   when: not ansible_check_mode
 
 - name: Read the credentials of the installed OpenWhisk release
   kubernetes.core.k8s_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     kind: Secret
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     label_selectors: ["release={{ lambdafs_openwhisk_release }}"]

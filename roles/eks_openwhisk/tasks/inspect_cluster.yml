@@ -1,7 +1,7 @@
 ---
 - name: Inspect OpenWhisk's Kubernetes objects and database
   lambdafs.cluster._openwhisk_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     release: "{{ lambdafs_openwhisk_release }}"
     node_group: "{{ __eks_openwhisk_invoker_group }}"

@@ -15,7 +15,7 @@
         - --uninstalled
         - --uninstalling
         - --output=json
-        - --kubeconfig={{ lambdafs_kubeconfig | expanduser }}
+        - --kubeconfig={{ __lambdafs_kubeconfig }}
         - --namespace={{ lambdafs_openwhisk_namespace }}
         - --selector=name={{ lambdafs_openwhisk_release }}
   register: _eks_openwhisk_listed_releases

@@ -14,7 +14,7 @@
 
 - name: Read the version of the NameNode configuration Secret
   kubernetes.core.k8s_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     kind: Secret
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     name: "{{ __eks_openwhisk_configuration }}"

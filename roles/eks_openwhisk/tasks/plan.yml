@@ -17,7 +17,7 @@
         - values
         - "{{ lambdafs_openwhisk_release }}"
         - --output=json
-        - --kubeconfig={{ lambdafs_kubeconfig | expanduser }}
+        - --kubeconfig={{ __lambdafs_kubeconfig }}
         - --namespace={{ lambdafs_openwhisk_namespace }}
   register: _eks_openwhisk_release_values
   check_mode: false
@@ -27,7 +27,7 @@
 
 - name: List the Kubernetes nodes
   kubernetes.core.k8s_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     kind: Node
   register: __eks_openwhisk_nodes
   when: __eks_openwhisk_has_cluster

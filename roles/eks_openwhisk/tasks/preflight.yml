@@ -15,16 +15,19 @@
     fail_msg: "{{ __eks_openwhisk_problems | join('; ') }}"
     quiet: true
   vars:
-    __eks_openwhisk_problems: "{{ __eks_openwhisk_given | lambdafs.cluster._openwhisk_settings_problems }}"
+    __eks_openwhisk_problems: >-
+      {{ __lambdafs_blank_problems or __eks_openwhisk_given | lambdafs.cluster._openwhisk_settings_problems }}
     __eks_openwhisk_given:
       helm: "{{ __eks_openwhisk_helm.stdout | default('') }}"
       values: "{{ eks_openwhisk_values }}"
-      keys: ["{{ eks_openwhisk_auth_system }}", "{{ eks_openwhisk_auth_guest }}"]
-      tls_files: ["{{ eks_openwhisk_tls_certificate_file }}", "{{ eks_openwhisk_tls_key_file }}"]
+      keys:
+        - "{{ eks_openwhisk_auth_system | lambdafs.cluster._or_empty }}"
+        - "{{ eks_openwhisk_auth_guest | lambdafs.cluster._or_empty }}"
+      tls_files: ["{{ __eks_openwhisk_tls_certificate_file }}", "{{ __eks_openwhisk_tls_key_file }}"]
       memory_mb: ["{{ eks_openwhisk_namenode_memory_mb | int }}", "{{ eks_openwhisk_memory_limits_mb.max | int }}"]
       concurrency: ["{{ eks_openwhisk_namenode_concurrency | int }}", "{{ eks_openwhisk_concurrency_limits.max | int }}"]
-      jar: "{{ eks_openwhisk_namenode_jar }}"
-      checksum: "{{ eks_openwhisk_namenode_jar_checksum }}"
+      jar: "{{ eks_openwhisk_namenode_jar | lambdafs.cluster._or_empty }}"
+      checksum: "{{ eks_openwhisk_namenode_jar_checksum | lambdafs.cluster._or_empty }}"
       invoker: "{{ __eks_openwhisk_values.invoker }}"
       scheduler: "{{ __eks_openwhisk_values.scheduler.enabled }}"
       secret: "{{ __eks_openwhisk_configuration }}"
@@ -47,15 +50,15 @@
 - name: Check that every container image can be pulled
   lambdafs.cluster.openwhisk_images_info:
     release: "{{ lambdafs_openwhisk_release }}"
-    chart: "{{ eks_openwhisk_chart }}"
-    git: "{{ eks_openwhisk_chart_git }}"
+    chart: "{{ __eks_openwhisk_given_chart }}"
+    git: "{{ __eks_openwhisk_chart_git }}"
     git_version: "{{ eks_openwhisk_chart_git_version }}"
-    repository: "{{ eks_openwhisk_chart_repository }}"
-    version: "{{ eks_openwhisk_chart_version }}"
-    checksum: "{{ eks_openwhisk_chart_checksum }}"
+    repository: "{{ eks_openwhisk_chart_repository | lambdafs.cluster._or_empty }}"
+    version: "{{ eks_openwhisk_chart_version | lambdafs.cluster._or_empty }}"
+    checksum: "{{ eks_openwhisk_chart_checksum | lambdafs.cluster._or_empty }}"
     json_files: "{{ __eks_openwhisk_json_files }}"
     values: "{{ __eks_openwhisk_values }}"
-    image_registry: "{{ eks_openwhisk_image_registry }}"
+    image_registry: "{{ eks_openwhisk_image_registry | lambdafs.cluster._or_empty }}"
     image_digests: "{{ eks_openwhisk_image_digests }}"
     kinds: ["{{ eks_openwhisk_namenode_kind }}", "nodejs:default"]
     kubernetes_version: "{{ lambdafs_eks_version }}"

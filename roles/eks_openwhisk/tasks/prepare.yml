@@ -1,7 +1,7 @@
 ---
 - name: Label the invoker nodes
   kubernetes.core.k8s:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     state: patched
     kind: Node
     name: "{{ item }}"
@@ -13,7 +13,7 @@
 
 - name: Create the OpenWhisk namespace
   kubernetes.core.k8s:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     state: present
     api_version: v1
     kind: Namespace
@@ -22,7 +22,7 @@
 
 - name: Create the TLS Secret so that the chart does not generate one
   kubernetes.core.k8s:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     state: present
     definition:
       apiVersion: v1
@@ -39,7 +39,7 @@
 # Every action's pod mounts this Secret and cannot start without it. The role file_system fills it in
 - name: Create an empty NameNode configuration Secret
   kubernetes.core.k8s:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     state: present
     definition:
       apiVersion: v1

@@ -2,7 +2,7 @@
 # Runs on the control node before the EKS cluster is deleted, so that Kubernetes removes its load balancers and volumes
 - name: Uninstall the OpenWhisk Helm release
   lambdafs.cluster.helm_release:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     release: "{{ lambdafs_openwhisk_release }}"
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     state: absent
@@ -11,7 +11,7 @@
 
 - name: Delete the OpenWhisk namespace and its PersistentVolumeClaims
   kubernetes.core.k8s:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     state: absent
     api_version: v1
     kind: Namespace
@@ -22,7 +22,7 @@
 
 - name: List the Kubernetes nodes that run the EBS CSI driver
   kubernetes.core.k8s_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     kind: Node
   register: __eks_openwhisk_driver_nodes
   when: __eks_openwhisk_has_cluster
@@ -30,7 +30,7 @@
 # Without nodes, teardown deletes the volumes through EC2
 - name: Wait for Kubernetes to delete OpenWhisk's PersistentVolumes
   kubernetes.core.k8s_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     kind: PersistentVolume
   register: __eks_openwhisk_volumes
   retries: "{{ (eks_openwhisk_timeout | int / 5) | round(0, 'ceil') | int }}"

@@ -2,7 +2,7 @@
 # An invoker reads its Kubernetes token only at startup, and EKS rejects the token after 90 days
 - name: List the OpenWhisk pods that may need a restart
   kubernetes.core.k8s_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     kind: Pod
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     label_selectors: ["name in ({{ __eks_openwhisk_restarting | join(', ') }})"]

@@ -11,7 +11,7 @@
 
     - name: Read the OpenWhisk API key
       kubernetes.core.k8s_info:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         kind: Secret
         namespace: "{{ lambdafs_openwhisk_namespace }}"
         name: "{{ lambdafs_openwhisk_release }}-whisk.auth"
@@ -20,7 +20,7 @@
 
     - name: Read the Service of the OpenWhisk API
       kubernetes.core.k8s_info:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         kind: Service
         namespace: "{{ lambdafs_openwhisk_namespace }}"
         name: "{{ __eks_openwhisk_service }}"
@@ -28,7 +28,7 @@
 
     - name: List the Kubernetes nodes to detect a stopped deployment
       kubernetes.core.k8s_info:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         kind: Node
       register: _eks_openwhisk_status_nodes
 

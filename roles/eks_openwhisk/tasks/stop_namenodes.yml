@@ -2,7 +2,7 @@
 # OpenWhisk keeps the containers of an updated or deleted action, and λFS's clients stay connected to them
 - name: Stop outdated NameNodes
   lambdafs.cluster._openwhisk_stop_namenodes:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     release: "{{ lambdafs_openwhisk_release }}"
     prefix: "{{ eks_openwhisk_namenode_prefix }}"

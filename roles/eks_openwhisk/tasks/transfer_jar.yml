@@ -8,11 +8,13 @@
   when: __eks_openwhisk_jar.is_remembered
 
 - name: Reject a path that names two different jars
-  when: __eks_openwhisk_jar.upload | length > 0 and eks_openwhisk_namenode_jar is not match('file://|$')
+  when:
+    - __eks_openwhisk_jar.upload | length > 0
+    - eks_openwhisk_namenode_jar | lambdafs.cluster._or_empty is not match('file://|$')
   block:
     - name: Check for a jar at the same path on the driver
       lambdafs.cluster.namenode_jar_info:
-        path: "{{ eks_openwhisk_namenode_jar }}"
+        path: "{{ eks_openwhisk_namenode_jar | lambdafs.cluster._or_empty }}"
       register: __eks_openwhisk_namesake
 
     - name: Check that the path of the NameNode jar is unambiguous

@@ -5,7 +5,7 @@
     path: "{{ __lambdafs_iam_path }}"
     prefix: "{{ __eks_openwhisk_iam_prefix }}"
     certificate_file: "{{ __eks_openwhisk_certificate_path }}"
-    chain_file: "{{ eks_openwhisk_tls_chain_file or omit }}"
+    chain_file: "{{ __eks_openwhisk_tls_chain_file or omit }}"
     key_file: "{{ __eks_openwhisk_key_path }}"
     tags: "{{ __lambdafs_tags }}"
   register: __eks_openwhisk_iam

@@ -37,7 +37,7 @@
 
 - name: List OpenWhisk's PersistentVolumeClaims
   kubernetes.core.k8s_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     kind: PersistentVolumeClaim
     namespace: "{{ lambdafs_openwhisk_namespace }}"
   register: __eks_openwhisk_claims

@@ -1,5 +1,14 @@
 ---
-__eks_openwhisk_dir: "{{ lambdafs_state_dir }}/openwhisk"
+# Paths on the control node. Tasks read these instead of the settings
+__eks_openwhisk_chart_git: "{{ eks_openwhisk_chart_git | lambdafs.cluster._local_source(playbook_dir) }}"
+__eks_openwhisk_given_chart: >-
+  {{ eks_openwhisk_chart if eks_openwhisk_chart_git or eks_openwhisk_chart_repository
+     else eks_openwhisk_chart | lambdafs.cluster._local_source(playbook_dir) }}
+__eks_openwhisk_tls_certificate_file: "{{ eks_openwhisk_tls_certificate_file | lambdafs.cluster._local_path }}"
+__eks_openwhisk_tls_chain_file: "{{ eks_openwhisk_tls_chain_file | lambdafs.cluster._local_path }}"
+__eks_openwhisk_tls_key_file: "{{ eks_openwhisk_tls_key_file | lambdafs.cluster._local_path }}"
+
+__eks_openwhisk_dir: "{{ __lambdafs_state_dir }}/openwhisk"
 __eks_openwhisk_keys_file: "{{ __eks_openwhisk_dir }}/keys.json"
 __eks_openwhisk_checkout: "{{ __eks_openwhisk_dir }}/chart"
 __eks_openwhisk_namespace: "whisk.system"
@@ -7,9 +16,9 @@ __eks_openwhisk_namespace: "whisk.system"
 __eks_openwhisk_client_connection: "{{ 'local' if eks_openwhisk_client == 'localhost' else 'ssh' }}"
 
 # The certificate is the user's own or self-signed. The drivers get a copy
-_eks_openwhisk_own_certificate: "{{ eks_openwhisk_tls_certificate_file | length > 0 }}"
-__eks_openwhisk_key_path: "{{ eks_openwhisk_tls_key_file or __eks_openwhisk_dir ~ '/tls.key' }}"
-__eks_openwhisk_certificate_path: "{{ eks_openwhisk_tls_certificate_file or __eks_openwhisk_dir ~ '/tls.crt' }}"
+_eks_openwhisk_own_certificate: "{{ __eks_openwhisk_tls_certificate_file | length > 0 }}"
+__eks_openwhisk_key_path: "{{ __eks_openwhisk_tls_key_file or __eks_openwhisk_dir ~ '/tls.key' }}"
+__eks_openwhisk_certificate_path: "{{ __eks_openwhisk_tls_certificate_file or __eks_openwhisk_dir ~ '/tls.crt' }}"
 __eks_openwhisk_new_tls_key: false
 # Whether the self-signed certificate exists and is current, so that the tasks that generate it can be skipped
 __eks_openwhisk_certificate_is_current: >-
@@ -58,7 +67,7 @@ __eks_openwhisk_iam_prefix: "{{ lambdafs_cluster_name }}-{{ lambdafs_region }}-o
 __eks_openwhisk_settings:
   release: "{{ lambdafs_openwhisk_release }}"
   namespace: "{{ lambdafs_openwhisk_namespace }}"
-  api_host_name: "{{ eks_openwhisk_api_host }}"
+  api_host_name: "{{ eks_openwhisk_api_host | lambdafs.cluster._or_empty }}"
   ingress_type: "{{ eks_openwhisk_ingress_type }}"
   internal: "{{ eks_openwhisk_internal | bool }}"
   source_cidrs: "{{ [] if eks_openwhisk_internal | bool else __eks_openwhisk_sources }}"
@@ -88,12 +97,12 @@ __eks_openwhisk_settings:
   scheduler: "{{ eks_openwhisk_scheduler | bool }}"
   event_providers: "{{ eks_openwhisk_event_providers | bool }}"
   persistence: "{{ eks_openwhisk_persistence | bool }}"
-  storage_class: "{{ eks_openwhisk_storage_class }}"
+  storage_class: "{{ eks_openwhisk_storage_class | lambdafs.cluster._or_empty }}"
   volume_sizes_mib: "{{ eks_openwhisk_volume_sizes_mib }}"
   affinity: "{{ eks_openwhisk_affinity | bool }}"
   core_label: "{{ eks_openwhisk_core_label }}"
   invoker_label: "{{ eks_openwhisk_invoker_label }}"
-  image_registry: "{{ eks_openwhisk_image_registry }}"
+  image_registry: "{{ eks_openwhisk_image_registry | lambdafs.cluster._or_empty }}"
   image_digests: "{{ __eks_openwhisk_image_digests }}"
   images_pinned: >-
     {{ eks_openwhisk_runtimes
@@ -101,7 +110,7 @@ __eks_openwhisk_settings:
 # The configured digests, and those that the preflight checks resolved for the NameNodes' images
 __eks_openwhisk_image_digests: >-
   {{ (eks_openwhisk_runtimes
-      | lambdafs.cluster._openwhisk_image_digests(eks_openwhisk_image_registry,
+      | lambdafs.cluster._openwhisk_image_digests(eks_openwhisk_image_registry | lambdafs.cluster._or_empty,
                                                   (__eks_openwhisk_images | default({})).images | default([]),
                                                   (__eks_openwhisk_cluster | default({})).runtime_images | default([]))
       if eks_openwhisk_image_check | bool else {})
@@ -139,10 +148,11 @@ __eks_openwhisk_json_files:
     content:
       runtimes: "{{ eks_openwhisk_runtimes }}"
 __eks_openwhisk_chart_path: >-
-  {{ __eks_openwhisk_checkout ~ '/' ~ eks_openwhisk_chart if eks_openwhisk_chart_git else eks_openwhisk_chart }}
+  {{ __eks_openwhisk_checkout ~ '/' ~ __eks_openwhisk_given_chart if __eks_openwhisk_chart_git
+     else __eks_openwhisk_given_chart }}
 
 # The state of the cluster, as read by inspect.yml and inspect_cluster.yml
-__eks_openwhisk_has_cluster: "{{ lambdafs_kubeconfig is file }}"
+__eks_openwhisk_has_cluster: "{{ __lambdafs_kubeconfig is file }}"
 __eks_openwhisk_live: >-
   {{ __eks_openwhisk_secrets.resources | default([]) | selectattr('metadata.name', 'search', '-(whisk|db)[.]auth$')
      | map(attribute='data', default={}) | combine }}
@@ -204,16 +214,16 @@ _eks_openwhisk_found_host: >-
 __eks_openwhisk_invoker_group: invoker-nodes
 __eks_openwhisk_chain: >-
   {{ lookup('ansible.builtin.file', __eks_openwhisk_certificate_path, rstrip=false)
-     ~ (lookup('ansible.builtin.file', eks_openwhisk_tls_chain_file, rstrip=false) if eks_openwhisk_tls_chain_file else '') }}
+     ~ (lookup('ansible.builtin.file', __eks_openwhisk_tls_chain_file, rstrip=false) if __eks_openwhisk_tls_chain_file else '') }}
 
 # The NameNode deployments
 __eks_openwhisk_responds: "{{ (__eks_openwhisk_api.status | default(0)) == 200 }}"
-_eks_openwhisk_jar_is_url: "{{ eks_openwhisk_namenode_jar is match('https?://') }}"
+_eks_openwhisk_jar_is_url: "{{ eks_openwhisk_namenode_jar | lambdafs.cluster._or_empty is match('https?://') }}"
 __eks_openwhisk_jar_settings:
-  jar: "{{ eks_openwhisk_namenode_jar }}"
-  checksum: "{{ eks_openwhisk_namenode_jar_checksum }}"
+  jar: "{{ eks_openwhisk_namenode_jar | lambdafs.cluster._or_empty }}"
+  checksum: "{{ eks_openwhisk_namenode_jar_checksum | lambdafs.cluster._or_empty }}"
   main_class: "{{ eks_openwhisk_namenode_main }}"
-  software: "{{ lambdafs_software }}"
+  software: "{{ lambdafs_software | lambdafs.cluster._local_source }}"
   is_remote: "{{ eks_openwhisk_client != 'localhost' }}"
 __eks_openwhisk_zookeeper: "{{ hostvars[__lambdafs_zookeeper_staying | first] }}"
 __eks_openwhisk_wanted: >-

@@ -12,6 +12,6 @@
 - name: Check the experiment's file
   lambdafs.cluster.experiment_info:
     file: "{{ __experiment_path }}"
-    folder: "{{ experiment_dir }}"
+    folder: "{{ __experiment_dir }}"
     deployment: {}
   register: __experiment_file_check

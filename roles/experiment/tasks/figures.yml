@@ -31,7 +31,7 @@
 - name: Count the remaining runs
   lambdafs.cluster.experiment_info:
     file: "{{ __experiment.file }}"
-    folder: "{{ experiment_dir }}"
+    folder: "{{ __experiment_dir }}"
     deployment: "{{ __experiment_deployment }}"
     builds: "{{ __experiment_builds }}"
   register: __experiment_end

@@ -39,7 +39,7 @@
 
 - name: Identify the image of λFS's NameNodes
   lambdafs.cluster._openwhisk_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     release: "{{ lambdafs_openwhisk_release }}"
     timeout: 60

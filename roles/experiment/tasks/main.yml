@@ -6,10 +6,10 @@
 - name: Read the experiment and its stored results
   lambdafs.cluster.experiment_info:
     file: "{{ __experiment_path }}"
-    folder: "{{ experiment_dir }}"
+    folder: "{{ __experiment_dir }}"
     deployment: "{{ __experiment_deployment }}"
     builds: "{{ __experiment_builds }}"
-    build_label: "{{ experiment_build | string }}"
+    build_label: "{{ experiment_build | lambdafs.cluster._or_empty | string }}"
     write_only_deployments: "{{ lambdafs_write_only_deployments }}"
     clients:
       lambdafs: "{{ __experiment_groups_found.client_lambdafs }}"

@@ -7,7 +7,7 @@
 - name: Find the paths that the preparation created
   lambdafs.cluster.experiment_info:
     file: "{{ hostvars['localhost'].__experiment.file }}"
-    folder: "{{ experiment_dir }}"
+    folder: "{{ __experiment_dir }}"
     deployment: "{{ __experiment_deployment }}"
     builds: "{{ __experiment_builds }}"
   register: __experiment_prepared

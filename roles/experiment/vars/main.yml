@@ -1,8 +1,10 @@
 ---
+# Paths on the control node. Tasks read these instead of the settings
+__experiment_dir: "{{ experiment_dir | lambdafs.cluster._local_path }}"
+__experiment_given: "{{ experiment_file | lambdafs.cluster._local_path }}"
+__experiment_included: "{{ role_path }}/files/{{ experiment_file }}.yml"
 __experiment_path: >-
-  {{ experiment_file if experiment_file is file
-     else (role_path ~ '/files/' ~ experiment_file ~ '.yml') if (role_path ~ '/files/' ~ experiment_file ~ '.yml') is file
-     else experiment_file }}
+  {{ __experiment_included if __experiment_given is not file and __experiment_included is file else __experiment_given }}
 
 # Results of another deployment are not mixed with those of this one
 __experiment_deployment: "{{ __experiment_sizing | combine({'single_zone': true} if lambdafs_single_zone | bool else {}) }}"
@@ -32,7 +34,7 @@ __experiment_namenodes:
   deployments: "{{ hostvars['localhost']._eks_openwhisk_jars.deployments | default([]) }}"
   images: "{{ __experiment_openwhisk.runtime_images | default([]) }}"
   files: >-
-    {{ _driver_vm_facts | lambdafs.cluster._hadoop_files('namenode', lambdafs_state_dir ~ '/namenode',
+    {{ _driver_vm_facts | lambdafs.cluster._hadoop_files('namenode', __lambdafs_state_dir ~ '/namenode',
                                                           file_system_namenode_properties | default({})) }}
 __experiment_scratch_file: "{{ hostvars['localhost'].__experiment.folder }}/scratch-directories.txt"
 
@@ -49,11 +51,11 @@ __experiment_group_limits:
   namenode_hopsfs: "{{ lambdafs_hopsfs_namenode_max_count | int }}"
 
 # The original sizes of the groups; the file outlives an interrupted experiment
-__experiment_groups_file: "{{ experiment_dir }}/groups.json"
+__experiment_groups_file: "{{ __experiment_dir }}/groups.json"
 # The same for other control nodes, as JSON
 __experiment_recorded_groups: "{{ _state_unfinished.experiment.groups | default('') }}"
 # Exists while OpenWhisk's release may have the settings of an experiment
-__experiment_release_marker: "{{ experiment_dir }}/openwhisk-changed"
+__experiment_release_marker: "{{ __experiment_dir }}/openwhisk-changed"
 __experiment_groups_found:
   client_lambdafs: "{{ groups['client_lambdafs'] | default([]) | length }}"
   client_hopsfs: "{{ groups['client_hopsfs'] | default([]) | length }}"
@@ -84,7 +86,7 @@ __experiment_cost: >-
 
 _experiment_wanted: "{{ __experiment.plan.systems | dict2items | selectattr('value.sizes') | map(attribute='key') }}"
 __experiment_other_result_dirs: >-
-  {{ [experiment_dir ~ '/'] | product(experiment_beside | lambdafs.cluster.as_list) | map('join') }}
+  {{ [__experiment_dir ~ '/'] | product(experiment_beside | lambdafs.cluster.as_list) | map('join') }}
 
 __experiment_max_deployments: "{{ ([0] + __experiment.definition.namenode_deployments) | max }}"
 __experiment_namenode_limits: "{{ __experiment.definition.axis.eks_openwhisk_concurrent_invocations | default([]) }}"

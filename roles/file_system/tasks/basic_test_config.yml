@@ -2,7 +2,7 @@
 # The basic test has no option for its configuration: after the class path, it reads a path that is hard-coded in its jar
 - name: Inspect the basic test's configuration file
   ansible.builtin.stat:
-    path: "{{ file_system_basic_test_config }}"
+    path: "{{ file_system_basic_test_config | lambdafs.cluster._or_empty }}"
     get_checksum: false
     get_mime: false
     get_attributes: false

@@ -1,7 +1,7 @@
 ---
 - name: Create the basic test's configuration directory
   ansible.builtin.file:
-    path: "{{ file_system_basic_test_config | dirname }}"
+    path: "{{ file_system_basic_test_config | lambdafs.cluster._or_empty | dirname }}"
     state: directory
     mode: "0755"
   when: not __file_system_test_config.stat.exists
@@ -9,7 +9,7 @@
 - name: Link the basic test's configuration to the driver's hdfs-site.xml
   ansible.builtin.file:
     src: "{{ driver_vm_conf_dir }}/hdfs-site.xml"
-    dest: "{{ file_system_basic_test_config }}"
+    dest: "{{ file_system_basic_test_config | lambdafs.cluster._or_empty }}"
     state: link
     force: "{{ ansible_check_mode }}"
   when: not __file_system_test_config.stat.exists or __file_system_test_config.stat.islnk
@@ -17,7 +17,7 @@
 # A file from the AMI may predate the deployment. Its other properties are kept
 - name: Write the driver's properties to the basic test's existing configuration
   lambdafs.cluster.hadoop_config:
-    path: "{{ file_system_basic_test_config }}"
+    path: "{{ file_system_basic_test_config | lambdafs.cluster._or_empty }}"
     format: xml
     properties: >-
       {{ _driver_vm_facts | combine({'extra': driver_vm_properties.hdfs_site | default({})})

@@ -13,7 +13,8 @@
     fail_msg: "{{ __file_system_problems | join('\n') }}"
     quiet: true
   vars:
-    __file_system_problems: "{{ file_system_confirm_format | lambdafs.cluster._format_problems(lambdafs_cluster_name) }}"
+    __file_system_problems: >-
+      {{ file_system_confirm_format | lambdafs.cluster._or_empty | lambdafs.cluster._format_problems(lambdafs_cluster_name) }}
   tags: [driver, configure]
 
 - name: Format the file system unless it is already formatted
@@ -38,6 +39,6 @@
       tags: [driver, configure]
   when:
     - driver_vm_system == 'lambdafs' and __file_system_is_first
-    - file_system_basic_test != 'never' and file_system_basic_test_config | length > 0
+    - file_system_basic_test != 'never' and file_system_basic_test_config is truthy
     - file_system_basic_test_config != driver_vm_conf_dir ~ '/hdfs-site.xml'
   tags: [driver, configure]

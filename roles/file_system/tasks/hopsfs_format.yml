@@ -4,7 +4,7 @@
     hadoop_home: "{{ driver_vm_hadoop_home }}"
     conf_dir: "{{ driver_vm_conf_dir }}"
     database: "{{ driver_vm_database }}"
-    reformat: "{{ file_system_confirm_format | length > 0 and not (_file_system_formatted | default(false)) }}"
+    reformat: "{{ file_system_confirm_format is truthy and not (_file_system_formatted | default(false)) }}"
     shared_with: "{{ __file_system_shared_with }}"
     environment: "{{ _driver_vm_environment }}"
     ignored_errors: "{{ file_system_format_ignored_errors }}"

@@ -6,7 +6,7 @@
     state: directory
     mode: "0700"
   loop:
-    - "{{ lambdafs_state_dir }}"
+    - "{{ __lambdafs_state_dir }}"
     - "{{ __file_system_dir }}"
   tags: [driver, configure, namenodes]
 
@@ -19,16 +19,16 @@
 
 - name: Check whether the OpenWhisk namespace exists
   kubernetes.core.k8s_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     kind: Namespace
     name: "{{ lambdafs_openwhisk_namespace }}"
   register: __file_system_namespace
-  when: lambdafs_kubeconfig is file
+  when: __lambdafs_kubeconfig is file
   tags: [driver, configure, namenodes]
 
 - name: Store the NameNode configuration in a Kubernetes Secret
   kubernetes.core.k8s:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     state: present
     definition:
       apiVersion: v1
@@ -47,6 +47,6 @@
   no_log: true
   diff: false
   when:
-    - lambdafs_kubeconfig is file and __file_system_namespace.resources | length > 0
+    - __lambdafs_kubeconfig is file and __file_system_namespace.resources | length > 0
     - not ansible_check_mode or (__file_system_dir ~ '/ndb-config.properties') is exists
   tags: [driver, configure, namenodes]

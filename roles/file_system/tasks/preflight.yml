@@ -7,6 +7,7 @@
     quiet: true
   vars:
     __file_system_problems: >-
-      {{ file_system_confirm_format | lambdafs.cluster._format_problems(
+      {{ __lambdafs_blank_problems
+         or file_system_confirm_format | lambdafs.cluster._or_empty | lambdafs.cluster._format_problems(
            lambdafs_cluster_name, lambdafs_ndb_database if __file_system_shares else '', file_system_basic_test_files | int) }}
   tags: [driver, preflight]

@@ -1,6 +1,6 @@
 ---
 # Configuration of the serverless NameNodes
-__file_system_dir: "{{ lambdafs_state_dir }}/namenode"
+__file_system_dir: "{{ __lambdafs_state_dir }}/namenode"
 __file_system_secret: "{{ lambdafs_openwhisk_release }}-namenode-config"
 __file_system_api_host: "{{ hostvars['localhost'].lambdafs_openwhisk_api_host | default('') }}"
 __file_system_facts:

@@ -4,7 +4,7 @@
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
-    directory: "{{ lambdafs_state_dir }}"
+    directory: "{{ __lambdafs_state_dir }}"
     offline: true
     profile: "" # no credentials are used, so a profile beside access keys is no conflict
 
@@ -19,7 +19,7 @@
 - name: Write the operator's policy and the permissions boundary
   lambdafs.cluster.vm_files:
     files:
-      - path: "{{ lambdafs_state_dir }}"
+      - path: "{{ __lambdafs_state_dir }}"
         state: directory
         mode: "0700"
       - path: "{{ __iam_policy_dir }}"
@@ -43,7 +43,7 @@
         --policy-document {{ ('file://' ~ __iam_policy_dir ~ '/operator-policy.json') | quote }}
 
 - name: Generate the policies of the deadline
-  when: lambdafs_stop_after | lambdafs.cluster._deadline_seconds is truthy
+  when: lambdafs_stop_after | lambdafs.cluster._or_empty | lambdafs.cluster._deadline_seconds is truthy
   block:
     - name: Write the deadline's policy and permissions boundary
       lambdafs.cluster.vm_files:

@@ -5,7 +5,7 @@
     programs: "{{ ndb_common_programs }}"
     preinstalled_bin_dir: "{{ ndb_common_preinstalled_bin_dir }}"
     preinstalled_base_dir: "{{ ndb_common_preinstalled_base_dir }}"
-    archive_home: "{{ __ndb_common_archive_home if ndb_common_archive | length > 0 else '' }}"
+    archive_home: "{{ __ndb_common_archive_home if __ndb_common_archive | length > 0 else '' }}"
     user: "{{ ndb_common_user }}"
     keyring: "{{ __ndb_common_keyring }}"
     units: "{{ _ndb_common_units | default({}) }}"

@@ -29,7 +29,7 @@
     name: lambdafs.cluster.software_archive
     rolespec_validate: false
   vars:
-    _software_archive_source: "{{ ndb_common_archive }}"
+    _software_archive_source: "{{ __ndb_common_archive }}"
     _software_archive_checksum: sha256:{{ ndb_common_archive_checksum }}
     _software_archive_setting: ndb_common_archive
     _software_archive_top_dir: "{{ _ndb_common_archive_name }}"

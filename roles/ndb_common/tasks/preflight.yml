@@ -6,9 +6,10 @@
     quiet: true
   vars:
     __ndb_common_problems: >-
-      {{ _ndb_common_nodes | lambdafs.cluster.ndb_problems(ndb_common_replicas | int, ndb_common_shared_arbitrator | bool)
+      {{ __lambdafs_blank_problems
+         or _ndb_common_nodes | lambdafs.cluster.ndb_problems(ndb_common_replicas | int, ndb_common_shared_arbitrator | bool)
          + ndb_common_install_method | lambdafs.cluster._ndb_install_problems(
-             ndb_common_archive, ndb_common_archive_checksum, ndb_common_apt_key_fingerprint) }}
+             __ndb_common_archive, ndb_common_archive_checksum | lambdafs.cluster._or_empty, ndb_common_apt_key_fingerprint) }}
   run_once: true
 
 - name: Gather NDB host state

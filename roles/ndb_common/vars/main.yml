@@ -1,4 +1,7 @@
 ---
+# Paths on the control node. Tasks read these instead of the settings
+__ndb_common_archive: "{{ ndb_common_archive | lambdafs.cluster._local_source(playbook_dir) }}"
+
 # The cluster according to the inventory. It needs no facts, so --limit works
 _ndb_common_nodes: >-
   {{ {'mgmd': ndb_common_mgmd_hosts, 'datanode': ndb_common_datanode_hosts, 'sql': ndb_common_sql_hosts}
@@ -17,7 +20,7 @@ _ndb_common_owner_group: >-
   {{ 'root' if ansible_check_mode and not _ndb_common_server.user_exists else ndb_common_group }}
 
 # The archive unpacks into a directory of the same name
-_ndb_common_archive_name: "{{ ndb_common_archive | basename | regex_replace('\\.tar\\.gz$', '') }}"
+_ndb_common_archive_name: "{{ __ndb_common_archive | basename | regex_replace('\\.tar\\.gz$', '') }}"
 __ndb_common_archive_home: "{{ ndb_common_archive_dir }}/{{ _ndb_common_archive_name }}"
 
 # The package that provides each binary
@@ -35,7 +38,7 @@ __ndb_common_key_is_valid: >-
   {{ _ndb_common_server.apt_key | length == 0
      or _ndb_common_server.apt_key is search(__ndb_common_valid_key, multiline=true) }}
 __ndb_common_wanted_version: >-
-  {{ ndb_common_package_version | string or _ndb_common_server.package_version
+  {{ ndb_common_package_version | lambdafs.cluster._or_empty | string or _ndb_common_server.package_version
      or (ndb_common_mgmd_hosts + ndb_common_datanode_hosts) | map('extract', hostvars)
         | map(attribute='_ndb_common_server.package_version', default='') | select | first | default('') }}
 __ndb_common_is_pinned: >-

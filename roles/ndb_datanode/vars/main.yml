@@ -28,7 +28,7 @@ __ndb_datanode_disk:
   node_id: "{{ __ndb_datanode_id }}"
   data_dir: "{{ ndb_common_datanode_data_dir }}"
   known_file: "{{ ndb_datanode_known_file }}"
-  device: "{{ ndb_datanode_data_device }}"
+  device: "{{ ndb_datanode_data_device | lambdafs.cluster._or_empty }}"
   label: "{{ __ndb_datanode_label }}"
 # With nofail, a missing volume stops the data node from starting, but the host still boots
 __ndb_datanode_mount:

@@ -3,7 +3,7 @@
 - name: Save a copy of config.ini on the control node
   lambdafs.cluster.vm_files:
     files:
-      - path: "{{ lambdafs_state_dir }}"
+      - path: "{{ __lambdafs_state_dir }}"
         state: directory
         mode: "0700"
       - path: "{{ __ndb_mgmd_saved_config_file }}"

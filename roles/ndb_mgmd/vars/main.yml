@@ -60,7 +60,7 @@ __ndb_mgmd_memory_mb: >-
 __ndb_mgmd_cpus: "{{ ndb_mgmd_datanode_cpus | int or (__ndb_mgmd_vms | map(attribute='cpus') | min) }}"
 
 # The control node's copy of the configuration, written by tasks/save_config.yml
-__ndb_mgmd_saved_config_file: "{{ lambdafs_state_dir }}/ndb_config.ini"
+__ndb_mgmd_saved_config_file: "{{ __lambdafs_state_dir }}/ndb_config.ini"
 __ndb_mgmd_content: "{{ __ndb_mgmd_configuration.content | default('') }}"
 __ndb_mgmd_saved_config: >-
   {{ lookup('ansible.builtin.file', __ndb_mgmd_saved_config_file, rstrip=false) if __ndb_mgmd_saved_config_file is file else '' }}
@@ -75,13 +75,13 @@ __ndb_mgmd_version: >-
 
 # Data node parameters; the module computes the empty ones
 __ndb_mgmd_parameters:
-  DataMemory: "{{ ndb_mgmd_data_memory }}"
-  SharedGlobalMemory: "{{ ndb_mgmd_shared_global_memory }}"
-  TransactionMemory: "{{ ndb_mgmd_transaction_memory }}"
-  RedoBuffer: "{{ ndb_mgmd_redo_buffer }}"
-  DiskPageBufferMemory: "{{ ndb_mgmd_disk_page_buffer_memory }}"
-  LongMessageBuffer: "{{ ndb_mgmd_long_message_buffer }}"
-  TotalSendBufferMemory: "{{ ndb_mgmd_total_send_buffer_memory }}"
+  DataMemory: "{{ ndb_mgmd_data_memory | lambdafs.cluster._or_empty }}"
+  SharedGlobalMemory: "{{ ndb_mgmd_shared_global_memory | lambdafs.cluster._or_empty }}"
+  TransactionMemory: "{{ ndb_mgmd_transaction_memory | lambdafs.cluster._or_empty }}"
+  RedoBuffer: "{{ ndb_mgmd_redo_buffer | lambdafs.cluster._or_empty }}"
+  DiskPageBufferMemory: "{{ ndb_mgmd_disk_page_buffer_memory | lambdafs.cluster._or_empty }}"
+  LongMessageBuffer: "{{ ndb_mgmd_long_message_buffer | lambdafs.cluster._or_empty }}"
+  TotalSendBufferMemory: "{{ ndb_mgmd_total_send_buffer_memory | lambdafs.cluster._or_empty }}"
   LockPagesInMainMemory: "{{ ndb_mgmd_lock_pages_in_main_memory }}"
   NumCPUs: "{{ ndb_mgmd_num_cpus | int or '' }}"
   AutomaticThreadConfig: >-
@@ -89,7 +89,7 @@ __ndb_mgmd_parameters:
   MaxNoOfExecutionThreads: "{{ ndb_mgmd_max_execution_threads | int or '' }}"
   NoOfFragmentLogParts: "{{ ndb_mgmd_fragment_log_parts }}"
   NoOfFragmentLogFiles: "{{ ndb_mgmd_fragment_log_files }}"
-  FragmentLogFileSize: "{{ ndb_mgmd_fragment_log_file_size }}"
+  FragmentLogFileSize: "{{ ndb_mgmd_fragment_log_file_size | lambdafs.cluster._or_empty }}"
   MaxNoOfTables: "{{ ndb_mgmd_max_tables | int or '' }}"
   MaxNoOfOrderedIndexes: "{{ ndb_mgmd_max_ordered_indexes | int or '' }}"
   MaxNoOfUniqueHashIndexes: "{{ ndb_mgmd_max_unique_hash_indexes | int or '' }}"

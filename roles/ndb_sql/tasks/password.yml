@@ -14,7 +14,7 @@
     that: __ndb_sql_existing_units.results | map(attribute='stat.exists', default=true) | select | length == 0
     fail_msg: >-
       The database of {{ lambdafs_cluster_name }} is already set up, but {{ __lambdafs_ndb_password_file }} is missing and
-      lambdafs_ndb_password is empty; expected its password. Copy {{ lambdafs_state_dir }} from the control node that created
+      lambdafs_ndb_password is empty; expected its password. Copy {{ __lambdafs_state_dir }} from the control node that created
       the deployment, set lambdafs_state_store to parameter_store if that node does, or get the state from a backup with
       playbooks/restore.yml --tags state. To replace the password instead, add
       -e confirm_new_password={{ lambdafs_cluster_name }}.
@@ -23,7 +23,7 @@
 
 - name: Create the state directory
   ansible.builtin.file:
-    path: "{{ lambdafs_state_dir }}"
+    path: "{{ __lambdafs_state_dir }}"
     state: directory
     mode: "0700"
 

@@ -45,7 +45,9 @@ __ndb_sql_steps: "{{ __ndb_sql_plan.steps }}"
 __ndb_sql_staging: "{{ ndb_sql_data_dir | dirname }}/.{{ ndb_sql_data_dir | basename }}"
 
 __ndb_sql_tls_settings: >-
-  {{ {'ssl_ca': ndb_sql_tls_ca, 'ssl_cert': ndb_sql_tls_certificate, 'ssl_key': ndb_sql_tls_key}
+  {{ {'ssl_ca': ndb_sql_tls_ca | lambdafs.cluster._or_empty,
+      'ssl_cert': ndb_sql_tls_certificate | lambdafs.cluster._or_empty,
+      'ssl_key': ndb_sql_tls_key | lambdafs.cluster._or_empty}
      | dict2items | selectattr('value') | items2dict }}
 # The role depends on these, so ndb_sql_extra_settings must not override them
 __ndb_sql_fixed_settings:

@@ -50,7 +50,7 @@
         offers_file: "{{ __lambdafs_offers_file }}"
         tiers: "{{ _preflight_tiers }}"
         availability_zones: "{{ __lambdafs_availability_zones }}"
-        ubuntu_release: "{{ preflight_ubuntu_release }}"
+        ubuntu_release: "{{ preflight_ubuntu_release | lambdafs.cluster._or_empty }}"
         key_name: "{{ lambdafs_key_name }}"
         public_key: "{{ __lambdafs_ssh_public_key }}"
         elastic_ips: "{{ lambdafs_nat_gateway | bool | ternary(1, 0) }}"
@@ -97,4 +97,5 @@
       ansible.builtin.debug:
         msg: >-
           {{ __preflight_paid | lambdafs.cluster.aws_planned_costs(lambdafs_region, aws_prices_found)
-             | lambdafs.cluster.cost_lines + [lambdafs_stop_after | lambdafs.cluster._deadline_estimate] }}
+             | lambdafs.cluster.cost_lines
+             + [lambdafs_stop_after | lambdafs.cluster._or_empty | lambdafs.cluster._deadline_estimate] }}

@@ -19,14 +19,14 @@ __renew_found:
     setting: eks_openwhisk_tls_certificate_file
   ndb_password:
     exists: "{{ __renew_account.exists }}"
-    user_supplied: "{{ lambdafs_ndb_password | length > 0 }}"
+    user_supplied: "{{ lambdafs_ndb_password is truthy }}"
     interrupted: "{{ __renew_account.old_valid | default(false) or not __renew_account.is_current | default(true) }}"
     due: "{{ __renew_account.age_days | default(0) >= renew_password_days | int }}"
     state: NDB password of the file systems is {{ __renew_account.age_days | default(0) }} days old
     setting: lambdafs_ndb_password
   ssh_key:
     exists: "{{ _driver_vm_key_stat.stat.exists }}"
-    user_supplied: "{{ driver_vm_ssh_key | dirname != lambdafs_state_dir }}"
+    user_supplied: "{{ driver_vm_ssh_key | lambdafs.cluster._local_path | dirname != __lambdafs_state_dir }}"
     interrupted: "{{ _driver_vm_key_renewing }}"
     due: false
     state: SSH key pair of drivers and clients does not expire

@@ -1,7 +1,7 @@
 ---
 - name: Check that software_export_dir is a local directory
   ansible.builtin.assert:
-    that: software_export_dir | length > 0 and '://' not in software_export_dir
+    that: software_export_dir is truthy and '://' not in software_export_dir | lambdafs.cluster._local_source
     fail_msg: >-
       software_export_dir is {{ 'a URL' if software_export_dir else 'empty' }}, expected a directory on the control node:
       add -e software_export_dir=DIRECTORY

@@ -23,7 +23,7 @@
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
-    path: "{{ lambdafs_state_dir }}/known_hosts"
+    path: "{{ __lambdafs_state_dir }}/known_hosts"
     instances: "{{ _ssh_access_instances | default(omit) }}"
     timeout: "{{ lambdafs_host_keys_timeout if _ssh_access_needs_all_keys | default(true) else 0 }}"
   register: _ssh_access_host_keys

@@ -4,6 +4,6 @@
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
-    directory: "{{ lambdafs_state_dir }}"
+    directory: "{{ __lambdafs_state_dir }}"
     earlier: "{{ _state_deployment | default({}) }}"
     claim: true

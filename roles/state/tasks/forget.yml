@@ -2,7 +2,7 @@
 - name: Delete the deployment's state from the shared store
   lambdafs.cluster.deployment_state:
     state: absent
-    directory: "{{ lambdafs_state_dir }}"
+    directory: "{{ __lambdafs_state_dir }}"
     store: "{{ lambdafs_state_store }}"
     path: "{{ __state_path }}"
     region: "{{ lambdafs_region }}"

@@ -4,7 +4,7 @@
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
-    directory: "{{ lambdafs_state_dir }}"
+    directory: "{{ __lambdafs_state_dir }}"
     earlier: "{{ _state_deployment | default({}) }}"
   register: __state_identity
   # A run that changes nothing can still report what it reaches without AWS

@@ -7,7 +7,7 @@
 
 - name: Lock and synchronize the deployment's state
   lambdafs.cluster.deployment_state:
-    directory: "{{ lambdafs_state_dir }}"
+    directory: "{{ __lambdafs_state_dir }}"
     store: "{{ lambdafs_state_store }}"
     path: "{{ __state_path }}"
     region: "{{ lambdafs_region }}"

@@ -1,7 +1,7 @@
 ---
 - name: Save the state to the shared store
   lambdafs.cluster.deployment_state:
-    directory: "{{ lambdafs_state_dir }}"
+    directory: "{{ __lambdafs_state_dir }}"
     store: "{{ lambdafs_state_store }}"
     path: "{{ __state_path }}"
     region: "{{ lambdafs_region }}"

@@ -18,9 +18,11 @@ __state_evidence:
   scaling_groups: "{{ __state_listed.resources.auto_scaling_groups | default([]) }}"
   tiers: "{{ __lambdafs_vm_tiers }}"
   answers: "{{ dict(__state_marks.results | map(attribute='item') | zip(__state_marks.results)) }}"
-  state_dir: "{{ lambdafs_state_dir }}"
-  experiment_dir: "{{ experiment_dir | default(lambdafs_state_dir ~ '/experiments') }}"
+  state_dir: "{{ __lambdafs_state_dir }}"
+  experiment_dir: "{{ experiment_dir | default(__lambdafs_state_dir ~ '/experiments') | lambdafs.cluster._local_path }}"
 __state_setting_names: >-
   {{ query('ansible.builtin.varnames', '^lambdafs_(namenode_deployments|.+_(count|instance_type))$',
            '^(zookeeper|ndb_common)_archive(_checksum)?$', '^confirm_resize$') }}
-__state_settings: "{{ dict(__state_setting_names | zip(query('ansible.builtin.vars', *__state_setting_names))) }}"
+__state_settings: >-
+  {{ dict(__state_setting_names
+          | zip(query('ansible.builtin.vars', *__state_setting_names) | map('lambdafs.cluster._or_empty'))) }}

@@ -40,16 +40,16 @@
 - name: Write the JSON report
   ansible.builtin.include_tasks: write.yml
   vars:
-    __status_path: "{{ status_file }}"
+    __status_path: "{{ status_file | lambdafs.cluster._local_path }}"
     __status_content: "{{ __status_report | to_nice_json(ensure_ascii=false) }}"
   when: status_format == 'json' and not ansible_check_mode
 
 - name: Write the HTML status page
   ansible.builtin.include_tasks: write.yml
   vars:
-    __status_path: "{{ status_html }}"
+    __status_path: "{{ status_html | lambdafs.cluster._local_path }}"
     __status_content: "{{ __status_report | lambdafs.cluster.status_html(now(utc=true, fmt='%Y-%m-%d %H:%M UTC')) }}"
-  when: status_html | length > 0 and not ansible_check_mode
+  when: status_html is truthy and not ansible_check_mode
 
 # Last, so that the page is printed anyway: its AWS data is valid even if results from VMs are missing
 - name: Check that the inventory matches the deployment's instances

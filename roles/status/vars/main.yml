@@ -104,6 +104,5 @@ __status_text: >-
   }}
 __status_result_format: >-
   {{ lookup('ansible.builtin.config', 'result_format', plugin_type='callback', plugin_name='default') }}
-# Ansible would resolve a relative path against the playbook directory
-__status_target: "{{ __status_path | expandvars | expanduser | realpath }}"
+__status_target: "{{ __status_path | realpath }}"
 _status_report: "{{ __status_report }}"

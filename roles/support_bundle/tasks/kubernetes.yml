@@ -1,7 +1,7 @@
 ---
 - name: Collect Kubernetes' objects, events and logs
   lambdafs.cluster._openwhisk_diagnostics_info:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     release: "{{ lambdafs_openwhisk_release }}"
     max_bytes: "{{ __support_bundle_share }}"

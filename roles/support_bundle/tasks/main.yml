@@ -18,7 +18,7 @@
 - name: Remove the secrets and write the archive
   lambdafs.cluster._support_bundle:
     path: "{{ __support_bundle_path }}"
-    state_dir: "{{ lambdafs_state_dir }}"
+    state_dir: "{{ __lambdafs_state_dir }}"
     max_bytes: "{{ __support_bundle_bytes }}"
     registered: __support_bundle_found
     status: "{{ _status_report | default({}) }}"

@@ -6,8 +6,7 @@ __support_bundle_share: >-
      // (1 if inventory_hostname == 'localhost' else groups['all'] | length) }}
 # A module returns what it has before its task is abandoned
 __support_bundle_seconds: "{{ support_bundle_timeout | int * 0.6 }}"
-# Ansible would resolve a relative path against the playbook directory
-__support_bundle_directory: "{{ support_bundle_dir | expandvars | expanduser | realpath }}"
+__support_bundle_directory: "{{ support_bundle_dir | lambdafs.cluster._local_path }}"
 __support_bundle_collections: [lambdafs.cluster, amazon.aws, community.general, community.crypto, kubernetes.core]
 __support_bundle_tiers:
   zookeeper: "{{ 'zookeeper' in group_names }}"

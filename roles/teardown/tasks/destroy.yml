@@ -64,6 +64,6 @@
 
 - name: Delete the local state files
   ansible.builtin.file:
-    path: "{{ lambdafs_state_dir }}/{{ item }}"
+    path: "{{ __lambdafs_state_dir }}/{{ item }}"
     state: absent
   loop: "{{ teardown_state_files }}"

@@ -39,7 +39,7 @@
     apply:
       tags: [zookeeper, install]
   vars:
-    _software_archive_source: "{{ zookeeper_archive }}"
+    _software_archive_source: "{{ __zookeeper_archive }}"
     _software_archive_checksum: sha512:{{ zookeeper_archive_checksum }}
     _software_archive_setting: zookeeper_archive
     _software_archive_top_dir: "{{ __zookeeper_archive_name }}"

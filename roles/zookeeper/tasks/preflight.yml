@@ -6,12 +6,13 @@
     quiet: true
   vars:
     __zookeeper_problems: >-
-      {{ __zookeeper_servers | lambdafs.cluster.zookeeper_problems
+      {{ __lambdafs_blank_problems
+         or __zookeeper_servers | lambdafs.cluster.zookeeper_problems
          + __zookeeper_given | lambdafs.cluster._zookeeper_settings_problems }}
     __zookeeper_given:
       method: "{{ __zookeeper_method }}"
-      archive: "{{ zookeeper_archive }}"
-      checksum: "{{ zookeeper_archive_checksum }}"
+      archive: "{{ __zookeeper_archive }}"
+      checksum: "{{ zookeeper_archive_checksum | lambdafs.cluster._or_empty }}"
       extra_settings: "{{ zookeeper_extra_settings }}"
       fixed_settings: "{{ __zookeeper_fixed_settings }}"
       four_letter_words: "{{ zookeeper_four_letter_words }}"

@@ -1,4 +1,7 @@
 ---
+# Paths on the control node. Tasks read these instead of the settings
+__zookeeper_archive: "{{ zookeeper_archive | lambdafs.cluster._local_source(playbook_dir) }}"
+
 # The ensemble according to the inventory. It needs no facts, so --limit works
 __zookeeper_servers: >-
   {{ zookeeper_hosts | lambdafs.cluster.zookeeper_servers(
@@ -15,10 +18,10 @@ __zookeeper_owner: >-
 __zookeeper_owner_group: >-
   {{ 'root' if ansible_check_mode and not _zookeeper_server.user_exists else zookeeper_group }}
 
-__zookeeper_method: "{{ 'archive' if zookeeper_install_method == 'auto' and zookeeper_archive else zookeeper_install_method }}"
+__zookeeper_method: "{{ 'archive' if zookeeper_install_method == 'auto' and __zookeeper_archive else zookeeper_install_method }}"
 
 # The archive unpacks into a directory of the same name
-__zookeeper_archive_name: "{{ zookeeper_archive | basename | regex_replace('\\.tar\\.gz$', '') }}"
+__zookeeper_archive_name: "{{ __zookeeper_archive | basename | regex_replace('\\.tar\\.gz$', '') }}"
 __zookeeper_archive_home: "{{ zookeeper_archive_dir }}/{{ __zookeeper_archive_name }}"
 
 # Only missing packages are installed; none is upgraded

@@ -21,6 +21,7 @@ class Roles:
                 path = ROOT / "roles" / name / kind / "main.yml"
                 if path.exists():
                     self.variables |= self._loader.load_from_file(str(path), trusted_as_template=True)
+        self.variables["playbook_dir"] = str(ROOT / "playbooks")
         self.variables |= {"ansible_managed": "Ansible managed", "ansible_check_mode": False, **given}
 
     def value(self, expression: str) -> Any:
