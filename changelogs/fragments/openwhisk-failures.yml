@@ -11,3 +11,6 @@ bugfixes:
   - >-
     helm_release - an upgrade or rollback no longer times out on an old StatefulSet pod that is not ready, and a Pod
     whose specification changes is recreated.
+  - >-
+    eks_openwhisk - the credentials ``docker.registry`` in ``eks_openwhisk_values`` also reach the two DaemonSets, the pods of
+    actions and the image check. Without a ``name`` they are Docker Hub's, and the error for its pull limit names them.

@@ -8,6 +8,8 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
+
 CONFIGURATION = "namenode-config"
 """Name of the volume with a NameNode's configuration, and the end of its Secret's name."""
 FILES = {
@@ -30,6 +32,7 @@ def invoker_options(settings: Mapping[str, Any]) -> str:
         settings: the settings by their names in the role, without its prefix.
     """
     template = pod_template(settings["release"], pinned=settings.get("images_pinned", False))
+    template["spec"] |= Credentials.of(settings.get("docker_registry")).pod_fields(settings["release"])
     properties = {
         # As in λFS's fork of the invoker. The default client blocks a thread for each request
         "whisk.container-pool.akka-client": "true",

@@ -38,10 +38,10 @@
 # An invoker has no readiness probe, so it can crash after Helm has returned
 - name: Check that no OpenWhisk pod keeps crashing
   lambdafs.cluster._openwhisk_diagnosis:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     release: "{{ lambdafs_openwhisk_release }}"
-    log_dir: "{{ lambdafs_state_dir }}/support"
+    log_dir: "{{ __eks_openwhisk_log_dir }}"
     timeout: "{{ eks_openwhisk_probe_timeout }}"
   when:
     - _eks_openwhisk_release is changed or __eks_openwhisk_cluster.needs_recovery
@@ -52,7 +52,7 @@
   block:
     - name: Restart nginx if its certificate changed
       kubernetes.core.k8s:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         state: patched
         api_version: apps/v1
         kind: Deployment

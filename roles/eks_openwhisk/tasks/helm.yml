@@ -1,7 +1,7 @@
 ---
 - name: Install or upgrade the OpenWhisk Helm release
   lambdafs.cluster.helm_release:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     release: "{{ lambdafs_openwhisk_release }}"
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     chart: "{{ __eks_openwhisk_chart_path }}"
@@ -24,7 +24,7 @@
     first_values: "{{ __eks_openwhisk_first_values }}"
     initialized: "{{ omit if __eks_openwhisk_database == 'unknown' else __eks_openwhisk_database == 'initialized' }}"
     timeout: "{{ eks_openwhisk_timeout }}"
-    log_dir: "{{ lambdafs_state_dir }}/support"
+    log_dir: "{{ __eks_openwhisk_log_dir }}"
   register: _eks_openwhisk_release
   check_mode: "{{ ansible_check_mode or __eks_openwhisk_preview }}"
   changed_when: _eks_openwhisk_release is changed and not __eks_openwhisk_preview

@@ -60,6 +60,7 @@
     values: "{{ __eks_openwhisk_values }}"
     image_registry: "{{ eks_openwhisk_image_registry | lambdafs.cluster._or_empty }}"
     image_digests: "{{ eks_openwhisk_image_digests }}"
+    registry_password: "{{ __eks_openwhisk_registry_password or omit }}"
     kinds: ["{{ eks_openwhisk_namenode_kind }}", "nodejs:default"]
     kubernetes_version: "{{ lambdafs_eks_version }}"
     timeout: "{{ eks_openwhisk_image_check_timeout }}"

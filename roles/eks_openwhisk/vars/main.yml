@@ -9,6 +9,7 @@ __eks_openwhisk_tls_chain_file: "{{ eks_openwhisk_tls_chain_file | lambdafs.clus
 __eks_openwhisk_tls_key_file: "{{ eks_openwhisk_tls_key_file | lambdafs.cluster._local_path }}"
 
 __eks_openwhisk_dir: "{{ __lambdafs_state_dir }}/openwhisk"
+__eks_openwhisk_log_dir: "{{ __lambdafs_state_dir }}/support"
 __eks_openwhisk_keys_file: "{{ __eks_openwhisk_dir }}/keys.json"
 __eks_openwhisk_checkout: "{{ __eks_openwhisk_dir }}/chart"
 __eks_openwhisk_namespace: "whisk.system"
@@ -104,20 +105,26 @@ __eks_openwhisk_settings:
   invoker_label: "{{ eks_openwhisk_invoker_label }}"
   image_registry: "{{ eks_openwhisk_image_registry | lambdafs.cluster._or_empty }}"
   image_digests: "{{ __eks_openwhisk_image_digests }}"
+  docker_registry: "{{ __eks_openwhisk_docker_registry }}"
   images_pinned: >-
     {{ eks_openwhisk_runtimes
       | lambdafs.cluster._openwhisk_is_pinned(eks_openwhisk_namenode_kind, __eks_openwhisk_image_digests) }}
+__eks_openwhisk_docker_registry: "{{ eks_openwhisk_values.docker.registry | default({}) }}"
+# It moves from the values, which modules log, to the secret values
+__eks_openwhisk_registry_password: "{{ __eks_openwhisk_docker_registry.password | default('', true) | string }}"
 # The configured digests, and those that the preflight checks resolved for the NameNodes' images
 __eks_openwhisk_image_digests: >-
   {{ (eks_openwhisk_runtimes
       | lambdafs.cluster._openwhisk_image_digests(eks_openwhisk_image_registry | lambdafs.cluster._or_empty,
                                                   (__eks_openwhisk_images | default({})).images | default([]),
-                                                  (__eks_openwhisk_cluster | default({})).runtime_images | default([]))
+                                                  (__eks_openwhisk_cluster | default({})).runtime_images | default([]),
+                                                  __eks_openwhisk_docker_registry)
       if eks_openwhisk_image_check | bool else {})
      | combine(eks_openwhisk_image_digests) }}
 __eks_openwhisk_values: >-
   {{ __eks_openwhisk_settings | lambdafs.cluster.openwhisk_values(eks_openwhisk_values)
-     | combine({'db': {'wipeAndInit': false}}, recursive=true) }}
+     | combine({'db': {'wipeAndInit': false}},
+               {'docker': {'registry': {'password': ''}}} if __eks_openwhisk_registry_password else {}, recursive=true) }}
 __eks_openwhisk_sources: >-
   {{ (__eks_openwhisk_callers | default({})).resources | default({})
      | lambdafs.cluster._source_ranges(eks_openwhisk_source_cidrs | lambdafs.cluster.as_list) }}
@@ -127,7 +134,11 @@ __eks_openwhisk_log_keeper: >-
   {{ __eks_openwhisk_settings
      | lambdafs.cluster._openwhisk_log_keeper(lookup('ansible.builtin.file', 'keep_logs.sh'), eks_openwhisk_kept_logs_mb | int,
                                               eks_openwhisk_values.busybox | default({})) }}
-__eks_openwhisk_secret_values:
+__eks_openwhisk_secret_values: >-
+  {{ __eks_openwhisk_key_values
+     | combine({'docker': {'registry': {'password': __eks_openwhisk_registry_password}}}
+               if __eks_openwhisk_registry_password else {}) }}
+__eks_openwhisk_key_values:
   whisk:
     auth:
       system: "{{ __eks_openwhisk_keys.system }}"

@@ -9,6 +9,7 @@ from typing import Any
 import jsonschema
 import pytest
 import yaml
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_keeper import log_keeper
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_checks import mounts_secret
 
 from tests.repository import ROOT
@@ -140,6 +141,29 @@ def test_the_namenode_image_is_pinned_to_its_digest(given, resolved, installed, 
     assert container["image"].endswith(f"@{expected}" if expected else IMAGE)
     assert container.get("imagePullPolicy") == ("IfNotPresent" if expected else None)
     assert ("IfNotPresent" if expected else "Always") in found.value("__eks_openwhisk_values.invoker.options")
+
+
+@pytest.mark.parametrize("mirror", ["", "mirror.example/"])
+def test_the_registry_credentials_reach_every_pod(mirror: str) -> None:
+    found = role(
+        eks_openwhisk_values={"docker": {"registry": {"name": mirror, "username": "me", "password": 123456}}},
+        __eks_openwhisk_images={"images": [{"image": mirror + IMAGE, "digest": "sha256:new"}]},
+        __eks_openwhisk_keys={"system": "a", "guest": "b", "database": "c"},
+    )
+    name = "owdev-private-registry.auth"
+    for daemons, image in (
+        (found.value("__eks_openwhisk_puller"), f"{IMAGE}@sha256:new"),
+        (log_keeper(found.value("__eks_openwhisk_settings"), "", 1, {}), "busybox:latest"),
+    ):
+        pod = daemons["spec"]["template"]
+        assert pod["spec"]["imagePullSecrets"] == [{"name": name}]
+        assert pod["spec"]["containers"][0]["image"] == mirror + image
+        assert pod["metadata"]["labels"]["release"] == "owdev"
+        assert list(daemons["spec"]["selector"]["matchLabels"]) == ["name"], "the released selector is immutable"
+    values = found.value("__eks_openwhisk_values")
+    assert name in values["invoker"]["options"]
+    assert "123456" not in str(values)
+    assert found.value("__eks_openwhisk_secret_values.docker.registry") == {"password": "123456"}
 
 
 def test_etcd_leases_last_as_long_as_openwhisks_default() -> None:
