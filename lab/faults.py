@@ -7,6 +7,8 @@ from moto.ssm.models import ssm_backends
 
 SHORTAGES = "/lab/shortages"
 """Each TYPE:ZONE for which EC2 has no capacity."""
+LISTING_DELAY = "/lab/listing-delay"
+"""The seconds until EC2 finds a new instance by its ID. Filters take twice as long."""
 CONDITIONAL_ACTIONS = "/lab/conditional-actions"
 """Actions that a service control policy allows only under a condition, which real requests meet."""
 

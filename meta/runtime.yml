@@ -8,7 +8,6 @@ action_groups:
     - _deployment_identity
     - _deployment_operation
     - _deployment_software
-    - _ec2_launch
     - _ec2_volumes
     - aws_deployment_info
     - aws_deployment_teardown

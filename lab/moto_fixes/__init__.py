@@ -17,6 +17,7 @@ _AREAS = (
     "identities",
     "images",
     "instances",
+    "late_listing",
     "launches",
     "load_balancers",
     "managed_policies",

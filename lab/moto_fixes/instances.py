@@ -178,6 +178,7 @@ def apply() -> None:
     def init(self: Instance, *args: Any, **kwargs: Any) -> None:
         original_init(self, *args, **kwargs)
         set_state(self, "pending")
+        self.lab_created = utcnow()  # type: ignore[attr-defined]
         self._placement.zone = self.nics[0].subnet.availability_zone
 
     replace(Instance, "__init__", init)

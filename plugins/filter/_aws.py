@@ -13,7 +13,7 @@ author: lambdafs.cluster developers (@lambdafs)
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._shortage import start_shortage
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._shortage import launch_shortage, start_shortage
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import components
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._tier_plan import tier_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._power_plan import (
@@ -58,6 +58,7 @@ class FilterModule:
             "_remembered_settings": still_valid,
             "_security_group_plan": security_group_plan,
             "_node_stop_plan": node_stop_plan,
+            "_launch_shortage": launch_shortage,
             "_start_shortage": start_shortage,
             "_still_running": still_running,
             "_tag_drift": tag_drift,

@@ -11,6 +11,8 @@ version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.
   - A volume that EC2 cannot modify yet, because of its earlier modifications, is returned and is no failure.
+  - M(amazon.aws.ec2_vol) fails for such a volume, and amazon.aws has no module that reads the progress of a
+    modification, from which this one computes when to retry.
 options:
   volumes:
     description: The planned modifications, each with C(id), C(name), C(changes) and C(present).

@@ -1,4 +1,4 @@
-"""Capacity shortages and an organization's policies, against the lab's API without VMs."""
+"""Capacity shortages, late listings and an organization's policies, against the lab's API without VMs."""
 
 from __future__ import annotations
 
@@ -19,6 +19,12 @@ pytestmark = pytest.mark.e2e
 SCARCE, ZONES = "r5.4xlarge", ("us-east-1b", "us-east-1c")
 PROVISION = {"playbook": "tests/e2e/account_lifecycle.yml", "options": ("--tags", "provision")}
 IN_ZONES = f"lambdafs_availability_zones={','.join(ZONES)}"
+ONE_VM = (
+    "lambdafs_eks=false",
+    "lambdafs_nat_gateway=false",
+    "lambdafs_zookeeper_count=1",
+    *(f"lambdafs_{tier}_count=0" for tier in ("ndb_mgmd", "ndb_datanode", "driver_lambdafs", "driver_hopsfs")),
+)
 SHORT_DRAIN = "lambdafs_instance_timeout=50"
 
 
@@ -33,6 +39,20 @@ def shortage(client, *zones):
     return fault(client, faults.SHORTAGES, *(f"{SCARCE}:{zone}" for zone in zones))
 
 
+@pytest.fixture
+def short_backoff(environment, tmp_path):
+    """amazon.aws pauses for random times between its retries, minutes in all. It draws the shortest ones."""
+    (tmp_path / "sitecustomize.py").write_text("import random\nrandom.uniform = min\n", encoding="ascii")
+    environment["PYTHONPATH"] = str(tmp_path)
+
+
+def test_a_vm_that_ec2_lists_late_is_awaited(run, client, account):
+    with fault(client, faults.LISTING_DELAY, "12"):
+        run(*ONE_VM, **PROVISION).succeeded()
+        assert list(running(account).values()) == ["ZooKeeperVM"]
+
+
+@pytest.mark.usefixtures("short_backoff")
 def test_a_launch_a_start_and_a_group_name_the_zone_and_the_setting(run, client, account):
     settings = (IN_ZONES, "lambdafs_eks=false", f"lambdafs_ndb_mgmd_instance_type={SCARCE}")
     with shortage(client, *ZONES), fault(client, faults.CONDITIONAL_ACTIONS, "ec2:RunInstances"):

@@ -34,6 +34,12 @@ def reported_shortage(text: str, tags: Mapping[str, str]) -> str:
     return shortage(found[1], found[2], tags) if found else ""
 
 
+def launch_shortage(wanted: Mapping[str, Any], subnets: Iterable[Mapping[str, Any]]) -> str:
+    """The message for a planned instance that EC2 did not launch."""
+    zones = {one["id"]: one["availability_zone"] for one in subnets}
+    return shortage(wanted["instance_type"], zones[wanted["subnet_id"]], wanted["tags"])
+
+
 def start_shortage(instances: Iterable[Mapping[str, Any]]) -> str:
     """The message for instances, as amazon.aws lists them, that are still stopped after a shortage."""
     lines = {shortage(one["instance_type"], one["placement"]["availability_zone"], one["tags"]) for one in instances}

@@ -42,14 +42,49 @@
   changed_when: true
   when: __aws_compute_security_group_id == __aws_compute_placeholder_id
 
+# The module retries a capacity shortage for minutes, so the first VM that is not launched ends the loop
 - name: Create the missing VMs
-  lambdafs.cluster._ec2_launch:
+  amazon.aws.ec2_instance:
     region: "{{ lambdafs_region }}"
-    instances: "{{ _aws_compute_plan.create }}"
+    state: present
+    wait: false
+    name: "{{ item.name }}"
+    filters:
+      tag:Cluster: "{{ lambdafs_cluster_name }}"
+      tag:Project: "{{ lambdafs_project }}"
+      tag:Component: "{{ item.tags.Component }}"
+      tag:Index: "{{ item.tags.Index }}"
+      instance-state-name: [pending, running, stopping, stopped]
+    image_id: "{{ item.image_id }}"
+    instance_type: "{{ item.instance_type }}"
     key_name: "{{ lambdafs_key_name }}"
-    security_group_id: "{{ __aws_compute_security_group_id }}"
-    tags: "{{ __lambdafs_tags }}"
-  when: _aws_compute_plan.create | length > 0 and __aws_compute_security_group_id != __aws_compute_placeholder_id
+    vpc_subnet_id: "{{ item.subnet_id }}"
+    network_interfaces:
+      - device_index: 0
+        subnet_id: "{{ item.subnet_id }}"
+        private_ip_address: "{{ item.private_ip_address or omit }}"
+        assign_public_ip: true
+        groups: ["{{ __aws_compute_security_group_id }}"]
+        delete_on_termination: true
+    volumes: "{{ item.volumes }}"
+    metadata_options:
+      http_endpoint: enabled
+      http_tokens: required
+    tags: "{{ __lambdafs_tags | combine(item.tags) }}"
+    aws_config:
+      retries: {max_attempts: 2} # the module has retries of its own
+  loop: "{{ _aws_compute_plan.create }}"
+  loop_control:
+    label: "{{ item.name }}: {{ item.instance_type }} of {{ item.image_id }}"
+    break_when: __aws_compute_launched is failed or 'error' in __aws_compute_launched
+  register: __aws_compute_launched
+  failed_when: __aws_compute_launched is failed and __aws_compute_launched.error.code | default('') != 'InsufficientInstanceCapacity'
+  when: __aws_compute_security_group_id != __aws_compute_placeholder_id
+
+- name: Fail for lack of capacity for a new VM
+  ansible.builtin.fail:
+    msg: "{{ __aws_compute_unlaunched | first | lambdafs.cluster._launch_shortage(__lambdafs_listed.subnets) }}"
+  when: __aws_compute_unlaunched | length > 0
 
 - name: Change the instance type of stopped VMs
   amazon.aws.ec2_instance:

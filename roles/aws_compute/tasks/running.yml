@@ -9,6 +9,7 @@
   register: __aws_compute_instances
   until: >-
     __aws_compute_instances.instances | selectattr('state.name', 'in', ['pending', 'stopped', 'stopping']) | length == 0
+    and __aws_compute_unlisted | length == 0
   retries: "{{ (lambdafs_instance_timeout | int) // 2 }}"
   delay: 2
   when: not ansible_check_mode and not __aws_compute_all_running

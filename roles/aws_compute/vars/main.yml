@@ -47,6 +47,11 @@ __aws_compute_all_running: >-
   {{ __aws_compute_names
      | difference(__lambdafs_listed.instances | selectattr('state', 'eq', 'running') | map(attribute='name'))
      | length == 0 }}
+__aws_compute_unlaunched: "{{ __aws_compute_launched.results | selectattr('error', 'defined') | map(attribute='item') }}"
+# EC2 is eventually consistent: a listing may lack a new VM, even after another one had it
+__aws_compute_unlisted: >-
+  {{ __aws_compute_launched.results | default([]) | map(attribute='instance_ids', default=[]) | flatten
+     | difference(__aws_compute_instances.instances | map(attribute='instance_id')) }}
 __aws_compute_missing: >-
   {{ __aws_compute_names | difference(__aws_compute_instances.instances | selectattr('state.name', 'eq', 'running')
                                       | map(attribute='tags.Name')) }}
