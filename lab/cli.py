@@ -81,8 +81,13 @@ def chosen(arguments: argparse.Namespace) -> settings.LabSettings:
     subnet = getattr(arguments, "subnet", None) or os.environ.get("LAMBDAFS_LAB_SUBNET")
     port = getattr(arguments, "port", None) or _environment_port()
     vm = os.environ.get("LAMBDAFS_LAB_VM")
+    nodes = os.environ.get("LAMBDAFS_LAB_NODES")
     checked = settings.validated(
-        name, subnet or settings.DEFAULT_SUBNET, port or settings.DEFAULT_PORT, vm or settings.DEFAULT_VM
+        name,
+        subnet or settings.DEFAULT_SUBNET,
+        port or settings.DEFAULT_PORT,
+        vm or settings.DEFAULT_VM,
+        nodes or settings.EMULATED,
     )
     known = settings.load(name)
     if known is None:
@@ -92,6 +97,7 @@ def chosen(arguments: argparse.Namespace) -> settings.LabSettings:
         checked.subnet if subnet else known.subnet,
         checked.port if port else known.port,
         checked.vm if vm else known.vm,
+        checked.nodes if nodes else known.nodes,
     )
 
 

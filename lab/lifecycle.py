@@ -32,6 +32,7 @@ from lab.errors import LabError
 from lab.files import exclusive, write_atomically
 from lab.hadoop import archives, own_builds
 from lab.kubernetes import addresses, control_plane, packages
+from lab.node import containers, software
 from lab.report import Report
 from lab.settings import CHECKOUT, LabFiles, LabSettings, load, save, state_root
 
@@ -58,13 +59,17 @@ def up(lab: LabSettings, report: Report) -> None:
     preconditions.check_subnet(lab, network.bridge(lab.name))
     if process.recorded(lab.files.pid) is None:
         preconditions.check_port(lab.port)
+        if lab.has_real_nodes:
+            containers.check_memory()
     with exclusive(lab.files.state_dir) as lock:
         _reject_other_settings(lab)
         _write_files(lab)
         image_name = image.ensure(lab.vm, report)
         kubernetes = packages.ensure(report)
         zookeeper_distribution.ensure(report)
-        chart_repository.write(lab.files)
+        chart_repository.write(lab)
+        if lab.has_real_nodes:
+            software.ensure(lab.files, report)
         report("packaging the fake Hadoop")
         archives.write(lab.files.hadoop_archives)
         if _is_serving(lab):
@@ -92,9 +97,9 @@ def down(name: str, purge: bool, report: Report) -> None:
     with exclusive(files.state_dir):
         report("stopping the API server")
         process.end(files.pid)
-        _stop_clusters(name, files)
         containers_conf.write(files.containers_conf)
         os.environ["CONTAINERS_CONF"] = str(files.containers_conf)
+        _stop_clusters(name, files)
         report("removing containers and network")
         network.remove(name)
         if purge:
@@ -107,7 +112,8 @@ def down(name: str, purge: bool, report: Report) -> None:
 
 
 def _stop_clusters(name: str, files: LabFiles) -> None:
-    """Stop the EKS processes that a crashed server left running."""
+    """Remove the real nodes, and stop the EKS processes that a crashed server left running."""
+    containers.remove_all(name)
     process.end_marked(control_plane.MARKER, str(files.clusters))
     addresses.release(name, *addresses.held(name))
     names.write(name, {})
@@ -119,8 +125,8 @@ def _reject_other_settings(lab: LabSettings) -> None:
     known = load(lab.name)
     if known is not None and known != lab and process.recorded(lab.files.pid):
         raise LabError(
-            f"lab {lab.name} runs with subnet {known.subnet}, port {known.port} and VMs of {known.vm}, "
-            f"but you requested {lab.subnet}, {lab.port} and {lab.vm}; "
+            f"lab {lab.name} runs with subnet {known.subnet}, port {known.port}, VMs of {known.vm} and {known.nodes} "
+            f"nodes, but you requested {lab.subnet}, {lab.port}, {lab.vm} and {lab.nodes}; "
             f"run `python -m lab --name {lab.name} down` first, or choose another --name"
         )
 

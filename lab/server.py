@@ -69,6 +69,7 @@ def serve(lab: settings.LabSettings, image: str, kubernetes: Path) -> None:
     from lab.gateway import Gateway, only_s3
     from lab.kubernetes import addresses
     from lab.kubernetes.clusters import Clusters
+    from lab.node import mirror
     from lab.permissions import PolicyEnforcer
     from lab.price_list import PriceList
     from lab.reconciler import Reconciler
@@ -111,6 +112,9 @@ def serve(lab: settings.LabSettings, image: str, kubernetes: Path) -> None:
     _ = get_backend("ec2")[DEFAULT_ACCOUNT_ID][settings.REGION]
     threading.Thread(target=server.serve_forever, name="http", daemon=True).start()
     threading.Thread(target=s3.serve_forever, name="s3", daemon=True).start()
+    if lab.has_real_nodes:
+        images = mirror.Mirror((lab.s3_address, mirror.PORT), lab.files.images)
+        threading.Thread(target=images.serve_forever, name="images", daemon=True).start()
     reconciler.start()
     clusters.start()
     _log.info("lab %s serves the AWS API at %s", lab.name, lab.endpoint)

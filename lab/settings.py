@@ -20,6 +20,8 @@ REGION = "us-east-1"
 SUITES = {"debian12": "bookworm", "debian13": "trixie"}
 """What VMs may run. The second stands for Ubuntu 24.04 and newer too: Python 3.13, time64 names, needrestart."""
 DEFAULT_VM = "debian12"
+EMULATED, REAL = "emulated", "real"
+"""The kinds of Kubernetes nodes."""
 _NAME = re.compile(r"[a-z][a-z0-9-]{0,30}")
 
 
@@ -35,14 +37,25 @@ def cache_root() -> Path:
     return Path(base) / "lambdafs-lab"
 
 
+def path_variable(name: str) -> Path | None:
+    """The absolute path in an environment variable, or None if it is blank."""
+    text = os.environ.get(name, "").strip()
+    return Path(text).expanduser().absolute() if text else None
+
+
 @dataclass(frozen=True)
 class LabSettings:
-    """Name, IPv4 subnet (CIDR) and loopback TCP port of one lab, and what its VMs run (a key of `SUITES`)."""
+    """Name, IPv4 subnet (CIDR) and loopback TCP port of one lab, its VMs (a key of `SUITES`) and its kind of nodes."""
 
     name: str
     subnet: str
     port: int
     vm: str = DEFAULT_VM
+    nodes: str = EMULATED
+
+    @property
+    def has_real_nodes(self) -> bool:
+        return self.nodes == REAL
 
     @property
     def network(self) -> ipaddress.IPv4Network:
@@ -102,6 +115,11 @@ class LabFiles:
         return self.state_dir / "kubernetes"
 
     @property
+    def images(self) -> Path:
+        """Directory of the OCI archives that real nodes pull from."""
+        return self.state_dir / "images"
+
+    @property
     def namenode_jar(self) -> Path:
         return self.state_dir / "namenode.jar"
 
@@ -132,7 +150,7 @@ class LabFiles:
         return self.state_dir / "id_ed25519.pub"
 
 
-def validated(name: str, subnet: str, port: int, vm: str = DEFAULT_VM) -> LabSettings:
+def validated(name: str, subnet: str, port: int, vm: str = DEFAULT_VM, nodes: str = EMULATED) -> LabSettings:
     """Validate user-supplied values.
 
     Raises:
@@ -158,7 +176,9 @@ def validated(name: str, subnet: str, port: int, vm: str = DEFAULT_VM) -> LabSet
         raise LabError(f"lab port {port}: expected 1024 to 65535; change --port")
     if vm not in SUITES:
         raise LabError(f"LAMBDAFS_LAB_VM is {vm!r}, expected one of {', '.join(SUITES)}; change or unset it")
-    return LabSettings(name, str(network), port, vm)
+    if nodes not in (EMULATED, REAL):
+        raise LabError(f"LAMBDAFS_LAB_NODES is {nodes!r}, expected {EMULATED} or {REAL}; change or unset it")
+    return LabSettings(name, str(network), port, vm, nodes)
 
 
 def load(name: str) -> LabSettings | None:

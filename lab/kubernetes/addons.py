@@ -10,6 +10,7 @@ from lab.kubernetes.volumes import ACCOUNT, ROLE_ANNOTATION
 from lab.moto_fixes import eks_store
 from lab.moto_fixes.eks_addons import CATALOGUE
 from lab.moto_fixes.eks_store import Addon, Cluster, now
+from lab.node.software import IDLE_IMAGE
 
 NAMESPACE = "kube-system"
 PATIENCE_SECONDS = 20.0
@@ -121,15 +122,16 @@ def accounts_of(addon: Addon) -> list[Object]:
 def workload(addon: Addon, kind: str, name: str, replicas: int) -> Object:
     """The DaemonSet or Deployment of an add-on."""
     labels = {"app.kubernetes.io/name": addon.name, "k8s-app": name}
+    version = {"app.kubernetes.io/version": addon.shown["addonVersion"]}
     account = ACCOUNT if name == "ebs-csi-controller" else next(iter(CATALOGUE[addon.name]["accounts"]), "default")
     pod: Object = {
         "serviceAccountName": account if name != "ebs-csi-node" else "default",
-        "containers": [{"name": name, "image": f"eks/{name}:{addon.shown['addonVersion']}"}],
+        "containers": [{"name": name, "image": IDLE_IMAGE}],
         "priorityClassName": "system-cluster-critical",
     }
     spec: Object = {
         "selector": {"matchLabels": labels},
-        "template": {"metadata": {"labels": labels}, "spec": pod},
+        "template": {"metadata": {"labels": labels | version}, "spec": pod},
     }
     if kind == "DaemonSet":
         pod["tolerations"] = [{"operator": "Exists"}]

@@ -25,6 +25,7 @@ from lab.kubernetes.reconciler import Reconciler
 from lab.kubernetes.timing import CHANGE_SECONDS, CREATION_SECONDS
 from lab.moto_fixes import eks_store
 from lab.moto_fixes.eks_store import Cluster, now
+from lab.node import software
 from lab.settings import LabSettings
 
 TICK_SECONDS = 0.5
@@ -209,4 +210,5 @@ class Clusters(threading.Thread):
             service_range=cluster.shown["kubernetesNetworkConfig"]["serviceIpv4Cidr"],
             authenticator=f"{self._settings.endpoint}{WEBHOOK_PATH}{cluster.key}",
             issuer=cluster.shown["identity"]["oidc"]["issuer"],
+            scheduler=software.programs() / "kube-scheduler" if self._settings.has_real_nodes else None,
         )

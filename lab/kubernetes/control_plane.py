@@ -1,4 +1,4 @@
-"""The processes of one cluster's control plane: etcd, kube-apiserver, kube-controller-manager."""
+"""The processes of one cluster's control plane: etcd, kube-apiserver, kube-controller-manager, kube-scheduler."""
 
 from __future__ import annotations
 
@@ -57,6 +57,7 @@ class ControlPlane:
         address: private IPv4 address at which the API is served.
         authenticator: URL of the webhook that knows who a token's bearer is.
         issuer: issuer of service accounts' tokens.
+        scheduler: path of kube-scheduler, which only real nodes need.
         children: the processes by the name of their program.
     """
 
@@ -67,6 +68,7 @@ class ControlPlane:
     service_range: str
     authenticator: str
     issuer: str
+    scheduler: Path | None = None
     children: dict[str, subprocess.Popen[bytes]] = field(default_factory=dict)
 
     @property
@@ -104,6 +106,8 @@ class ControlPlane:
         self._run("kube-apiserver")
         self._await(stopped, api.is_healthy)
         self._run("kube-controller-manager")
+        if self.scheduler:
+            self._run("kube-scheduler")
         self._await(stopped, api.is_populated)
 
     def _await(self, stopped: Callable[[float], bool], condition: Callable[[], bool]) -> None:
@@ -141,9 +145,10 @@ class ControlPlane:
 
     def _run(self, program: str) -> None:
         options = OPTIONS[program](self)
+        path = self.scheduler if program == "kube-scheduler" else self.programs / program
         with (self.directory / f"{program}.log").open("ab") as log:
             self.children[program] = subprocess.Popen(
-                [str(self.programs / program), *(f"--{name}={value}" for name, value in options.items())],
+                [str(path), *(f"--{name}={value}" for name, value in options.items())],
                 cwd=self.directory,
                 env=self.environment(),
                 stdin=subprocess.DEVNULL,
@@ -208,7 +213,8 @@ def api_server_options(plane: ControlPlane) -> dict[str, str]:
         "authentication-token-webhook-version": "v1",
         "authentication-token-webhook-cache-ttl": "1s",
         "allow-privileged": "true",
-        "endpoint-reconciler-type": "none",
+        # Only real pods connect to the Service `kubernetes`
+        "endpoint-reconciler-type": "lease" if plane.scheduler else "none",
         "profiling": "false",
     }
 
@@ -232,10 +238,15 @@ def controller_manager_options(plane: ControlPlane) -> dict[str, str]:
     }
 
 
+def _scheduler_options(plane: ControlPlane) -> dict[str, str]:
+    return {"kubeconfig": str(plane.kubeconfig), "leader-elect": "false", "secure-port": "0"}
+
+
 OPTIONS = {
     "etcd": etcd_options,
     "kube-apiserver": api_server_options,
     "kube-controller-manager": controller_manager_options,
+    "kube-scheduler": _scheduler_options,
 }
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import threading
 
+from lab.errors import LabError
 from lab.kubernetes import nodes
 from lab.kubernetes.api import Api, Object, path_of
 from lab.kubernetes.kubelets import Kubelets
@@ -12,6 +13,7 @@ from lab.kubernetes.packages import VERSION
 from lab.kubernetes.timing import CHANGE_SECONDS
 from lab.moto_fixes import eks_access, eks_store, node_instances
 from lab.moto_fixes.eks_store import now
+from lab.node.containers import Containers
 
 _NODES = "api/v1/nodes"
 _PODS = "api/v1/pods"
@@ -27,7 +29,9 @@ class NodeGroups:
         lock: guards moto's data.
     """
 
-    def __init__(self, cluster: eks_store.Cluster, api: Api, lock: threading.RLock, kubelets: Kubelets) -> None:
+    def __init__(
+        self, cluster: eks_store.Cluster, api: Api, lock: threading.RLock, kubelets: Kubelets | Containers
+    ) -> None:
         self._kubelets = kubelets
         self._cluster = cluster
         self._api = api
@@ -42,7 +46,13 @@ class NodeGroups:
         for name, item in current.items():
             if name not in wanted and nodes.GROUP_LABEL in (item["metadata"].get("labels") or {}):
                 self._remove(name)
-        self._kubelets.update({name: node.address for name, node in wanted.items()})
+        try:
+            self._kubelets.update({name: node.address for name, node in wanted.items()})
+        except LabError as error:
+            with self._lock:
+                for name in {node.group for node in wanted.values() if node.name not in current}:
+                    node_instances.set_unhealthy(self._cluster.node_groups[name], _NEVER_JOINED[0], str(error))
+            raise
         for name, node in wanted.items():
             if name not in current:
                 self._join(node)

@@ -52,12 +52,13 @@ HELM_4 = Package(
     "3ffe57d53a8e727ac8c896efad0c2cd334bda2aa9d79332a0b63beccbbff693b",
     ("helm",),
 )
+SERVER = Package(
+    f"kubernetes-server-{VERSION}-h6950dcc_0.conda",
+    "631a0431adb3dde7c9599b4dc0f8b8b2c53d2c7bb3b1dc558f66adef0024c907",
+    ("kube-apiserver", "kube-controller-manager"),
+)
 PACKAGES = (
-    Package(
-        f"kubernetes-server-{VERSION}-h6950dcc_0.conda",
-        "631a0431adb3dde7c9599b4dc0f8b8b2c53d2c7bb3b1dc558f66adef0024c907",
-        ("kube-apiserver", "kube-controller-manager"),
-    ),
+    SERVER,
     KUBECTL,
     # Helm 3, because earlier versions of the collection run against the lab too
     Package(

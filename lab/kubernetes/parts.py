@@ -16,6 +16,8 @@ from lab.kubernetes.pods import Pods
 from lab.kubernetes.reconciler import Part
 from lab.kubernetes.volumes import Volumes
 from lab.moto_fixes.eks_store import Cluster
+from lab.node.containers import Containers
+from lab.node.dns import Dns
 from lab.settings import LabSettings
 
 
@@ -28,12 +30,13 @@ def parts_of(
     publish: Callable[[str, Mapping[str, str]], None],
 ) -> list[Part]:
     """The parts of one cluster's reconciler, in the order in which they run."""
+    is_real = settings.has_real_nodes
     return [
         plane,
-        NodeGroups(cluster, api, lock, Kubelets(plane, api)),
+        NodeGroups(cluster, api, lock, Containers(settings, plane) if is_real else Kubelets(plane, api)),
         Access(cluster, api),
         Addons(cluster, api, lock),
-        Volumes(cluster, api, plane.directory / "volumes", lock),
-        Pods(settings.name, plane, api, lock),
+        Volumes(cluster, api, plane.directory / "volumes", lock, is_real),
+        Dns(plane, api) if is_real else Pods(settings.name, plane, api, lock),
         LoadBalancers(cluster, plane, api, lock, publish),
     ]

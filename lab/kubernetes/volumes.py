@@ -29,6 +29,7 @@ SELECTED_NODE = "volume.kubernetes.io/selected-node"
 PERMISSION = "ec2:CreateVolume"
 GIBIBYTE = 2.0**30
 _ZONE_KEY = "topology.kubernetes.io/zone"
+_VOLUME_ID = "lab/volume-id"
 _CLAIMS = "api/v1/persistentvolumeclaims"
 _VOLUMES = "api/v1/persistentvolumes"
 _CLASSES = "apis/storage.k8s.io/v1/storageclasses"
@@ -56,9 +57,11 @@ class Volumes:
     Args:
         directory: where the content of volumes is stored, one directory each.
         lock: guards moto's data.
+        is_local: whether a real kubelet mounts the volumes. It has no CSI driver, so they are local directories.
     """
 
-    def __init__(self, cluster: Cluster, api: Api, directory: Path, lock: threading.RLock) -> None:
+    def __init__(self, cluster: Cluster, api: Api, directory: Path, lock: threading.RLock, is_local: bool) -> None:
+        self._is_local = is_local
         self._cluster = cluster
         self._api = api
         self._directory = directory
@@ -76,7 +79,7 @@ class Volumes:
             volume
             for volume in self._api.list_all(path_of(_VOLUMES))
             if volume["status"].get("phase") == "Released"
-            and (volume["spec"].get("csi") or {}).get("driver") == DRIVER
+            and _VOLUME_ID in (volume["metadata"].get("annotations") or {})
             and volume["spec"].get("persistentVolumeReclaimPolicy") == "Delete"
         ]
         if not claims and not released:
@@ -140,7 +143,13 @@ class Volumes:
                     **extra_tags(self._cluster.addons[ADDON].shown["configurationValues"]),
                 }
             )
-        self._api.create(path_of(_VOLUMES), _volume(claim, storage_class, name, created.id, zone, size))
+        volume = _volume(claim, storage_class, name, created.id, zone, size)
+        if self._is_local:
+            # Like a new ext4 file system
+            (self._directory / name / "lost+found").mkdir(parents=True, exist_ok=True, mode=0o700)
+            (self._directory / name).chmod(0o755)
+            volume["spec"] |= {"csi": None, "local": {"path": str(self._directory / name)}}
+        self._api.create(path_of(_VOLUMES), volume)
         self._events.record(claim, "ProvisioningSucceeded", f"Successfully provisioned volume {name}", is_warning=False)
 
     def _remove(self, volume: Object) -> None:
@@ -148,7 +157,7 @@ class Volumes:
         name = volume["metadata"]["name"]
         with self._lock:
             ec2 = ec2_backends[self._cluster.account][self._cluster.region]
-            volume_id = volume["spec"]["csi"]["volumeHandle"]
+            volume_id = volume["metadata"]["annotations"][_VOLUME_ID]
             if volume_id in ec2.volumes:
                 ec2.delete_volume(volume_id)
         shutil.rmtree(self._directory / name, ignore_errors=True)
@@ -196,7 +205,7 @@ def _volume(claim: Object, storage_class: Object, name: str, volume_id: str, zon
     return {
         "apiVersion": "v1",
         "kind": "PersistentVolume",
-        "metadata": {"name": name, "annotations": {"pv.kubernetes.io/provisioned-by": DRIVER}},
+        "metadata": {"name": name, "annotations": {"pv.kubernetes.io/provisioned-by": DRIVER, _VOLUME_ID: volume_id}},
         "spec": {
             "capacity": {"storage": f"{size}Gi"},
             "accessModes": claim["spec"]["accessModes"],
