@@ -22,7 +22,7 @@
           ansible.builtin.file:
             path: "{{ lambdafs_state_dir }}"
             state: directory
-            mode: "0700"
+            mode: "{{ omit if lambdafs_state_dir | expanduser is directory else '0700' }}"
 
         - name: Add the SSH host key to known_hosts
           ansible.builtin.known_hosts:

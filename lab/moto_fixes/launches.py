@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from moto.ec2.exceptions import EC2ClientError
 from moto.ec2.models.instances import Instance, InstanceBackend, Reservation
 from moto.ec2.utils import convert_tag_spec
 
@@ -61,9 +62,13 @@ def apply() -> None:
     original_interfaces = Instance.prep_nics
 
     def run_instances(self: Any, image_id: str, *args: Any, **kwargs: Any) -> Reservation:
+        key_name = kwargs.get("key_name")
         if kwargs.get("launch_template"):
             version = self._get_template_from_args(kwargs["launch_template"])
             kwargs.update(from_template(version.data, kwargs))
+            key_name = key_name or version.data.get("KeyName")
+        if key_name and key_name not in self.key_pairs:
+            raise EC2ClientError("InvalidKeyPair.NotFound", f"The key pair '{key_name}' does not exist")
         if not kwargs.get("subnet_id") and not kwargs.get("nics"):
             kwargs["subnet_id"] = default_subnet(self.get_default_subnets(), kwargs.get("placement"))
         if image_id in self.amis:

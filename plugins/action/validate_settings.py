@@ -14,6 +14,8 @@ from ansible.errors import AnsibleError
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.plugins.action import ActionBase
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import is_optional, or_empty
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import kubeconfig_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.rules import (
     SETTINGS_PREFIX,
     is_misread,
@@ -48,6 +50,7 @@ SETTINGS_ROLE = "settings"
 FOREIGN_PREFIXES = {"awx"}
 # Parsers for values that were given as strings; the roles use the same ones
 TEXT_READERS = {"dict": as_dict, "list": as_list}
+_KUBECONFIG = ("lambdafs_kubeconfig", "lambdafs_state_dir", "lambdafs_region", "lambdafs_eks_cluster_name")
 
 # Argument specs by option name
 Options = dict[str, dict[str, Any]]
@@ -88,6 +91,8 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             if role != SETTINGS_ROLE:
                 problems += _literal_problems(options, variables)
         problems += settings_problems(settings)
+        if settings.get("lambdafs_eks") and settings.keys() >= set(_KUBECONFIG):
+            problems += kubeconfig_problems(*(settings[name] for name in _KUBECONFIG))
         if {"lambdafs_ssh_private_key_file", "lambdafs_ssh_public_key_file"} <= settings.keys():
             text = settings.get("lambdafs_ssh_public_key") or ""
             private = read_private_key(settings["lambdafs_ssh_private_key_file"])
@@ -132,6 +137,8 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             outcome = ArgumentSpecValidator({name: spec}).validate({name: value})
             if outcome.error_messages or is_misread(value, spec.get("type", "str"), written=False):
                 problems.append(value_problem(name, value, spec))
+            elif spec.get("type") == "path":
+                settings[name] = local_path(value)
             else:
                 settings[name] = outcome.validated_parameters[name]
         return settings, problems

@@ -14,6 +14,10 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import or_empty
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import (
+    kubeconfig_problems,
+    output_problems,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path, local_source
 
 
@@ -22,7 +26,9 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {
+            "_kubeconfig_problems": kubeconfig_problems,
             "_local_path": local_path,
             "_local_source": local_source,
             "_or_empty": or_empty,
+            "_output_problems": output_problems,
         }

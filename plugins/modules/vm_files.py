@@ -38,6 +38,11 @@ options:
         description: Whether to hide the content in diffs, results and logs.
         type: bool
         default: false
+      force:
+        description: Whether to update an existing path. If V(false), it keeps its content, owner and mode.
+        type: bool
+        default: true
+        version_added: 0.5.0
       owner:
         description: Owner of the path. Defaults to the user that runs the module.
         type: str
@@ -90,6 +95,7 @@ def main() -> None:
                     "state": {"type": "str", "choices": ["directory", "file"], "default": "file"},
                     "content": {"type": "str", "default": "", "no_log": NO_LOG},
                     "secret": {"type": "bool", "default": False, "no_log": False},
+                    "force": {"type": "bool", "default": True},
                     "owner": {"type": "str"},
                     "group": {"type": "str"},
                     "mode": {"type": "raw", "required": True},

@@ -13,6 +13,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import read_role_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import session
 
 from lab import podman
@@ -38,10 +39,28 @@ MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 51, 371, 70
 COMPOSED = ("instance_id", "lambdafs_cluster", "lambdafs_component", "lambdafs_index", "private_ip_address")
 
 
+def use_tildes_and_blanks(site):
+    """Leave every optional setting blank, and name paths relative to a home directory of the test."""
+    home = site.state_root
+    site.environment["HOME"] = str(home)
+    with (site.checkout / "group_vars" / "all.yml").open("a", encoding="utf-8") as settings:
+        for options in read_role_options(site.checkout / "roles").values():
+            settings.writelines(f"{name}:\n" for name, spec in options.items() if spec.get("default") == "")
+    # The lab's inventory overrides these in the other file
+    (home / "mine.yml").write_text(
+        f"lambdafs_state_dir: ~/{site.state.relative_to(home)}\n"
+        f"lambdafs_ssh_private_key_file: ~/{site.key.relative_to(home)}\n"
+        "lambdafs_ssh_public_key:\nlambdafs_vpc_id:\nlambdafs_zookeeper_ami:\n",
+        encoding="utf-8",
+    )
+    site.settings += (f"@{home}/mine.yml",)
+
+
 @pytest.fixture(scope="module")
 def empty_site(tmp_path_factory):
     root = tmp_path_factory.mktemp("life")
-    with running_site("life", root, *COMPLETE, f"backup_location={root}/backups", BASHRC="umask 077") as site:
+    with running_site("life", root, *COMPLETE, "backup_location=~/backups", BASHRC="umask 077") as site:
+        use_tildes_and_blanks(site)
         yield site, account_summary(site)
 
 

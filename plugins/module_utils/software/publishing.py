@@ -33,11 +33,16 @@ def plan(directory: Path, archives: Mapping[str, str]) -> Plan:
     """Compare a directory with the checksums of new archives. Other entries of its checksum file stay.
 
     Raises:
-        BundleError: the directory has a checksum file that cannot be parsed.
+        BundleError: the directory has a checksum file that cannot be parsed, or an unlisted file would be replaced.
     """
     listing = directory / CHECKSUMS
     before = parse_checksums(listing.read_bytes(), str(listing)) if listing.exists() else {}
     outdated = [name for name in sorted(archives) if not _has(directory / name, archives[name])]
+    if foreign := [name for name in outdated if name not in before and (directory / name).exists()]:
+        raise BundleError(
+            f"{directory} has {', '.join(foreign)} without an entry in {CHECKSUMS}, expected to replace only files of "
+            "a bundle: set another software_export_dir"
+        )
     return Plan(before, {**before, **archives}, outdated)
 
 

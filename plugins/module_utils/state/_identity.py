@@ -10,6 +10,7 @@ from collections.abc import Collection
 from dataclasses import asdict, dataclass, fields
 from pathlib import Path
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import is_foreign
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.sync import IDENTITY_FILE
 
@@ -17,6 +18,8 @@ FALLBACK_REGION = "us-east-1"
 """The region of a deployment if nothing selects one."""
 # Files that only a deployment creates, unlike caches, results and the passphrase of backups
 _STATE_FILES = ("known_hosts", "kubeconfig", "namenode", "ndb_config.ini", "ndb_password", "openwhisk", "vm_ssh_key")
+# Those that no other program has
+_PROOFS = (".synced.json", "eks_token", "ndb_config.ini", "ndb_password", "openwhisk/keys.json", "vm_ssh_key")
 _INSTANCE_ID = re.compile(r"\bi-[0-9a-f]{8,17}\b")
 # Where a directory without a record names a region, the most reliable first. Any preflight rewrites the cache
 _REGION_HINTS = (
@@ -107,7 +110,7 @@ def check_unrecorded(directory: Path, wanted: Identity, instances: Collection[st
         instances: the IDs of its instances, or None if it has no resources at all.
 
     Raises:
-        IdentityError: the directory holds the state of a deployment that was not found.
+        IdentityError: the directory holds the state of a deployment that was not found, or files of someone else.
     """
     files = [name for name in _STATE_FILES if _has_content(directory / name)]
     pinned = set(_INSTANCE_ID.findall(_text(directory / "known_hosts")))
@@ -125,6 +128,21 @@ def check_unrecorded(directory: Path, wanted: Identity, instances: Collection[st
             "lambdafs_region, the credentials or lambdafs_state_dir. If this is its directory and all instances were "
             "replaced from another control node, delete known_hosts in it."
         )
+    if not pinned and (foreign := _foreign_files(directory)):
+        raise IdentityError(
+            f"The state directory {directory} has {', '.join(foreign)}, which no deployment wrote; expected a "
+            "directory whose files the playbooks may replace and delete: set lambdafs_state_dir to a new directory."
+        )
+
+
+def _foreign_files(directory: Path) -> list[str]:
+    """What the playbooks would replace or delete in a directory that no deployment has used, such as ~/.ssh."""
+    if any((directory / name).exists() for name in _PROOFS):
+        return []
+    return [
+        *(name for name in ("known_hosts", "namenode", "openwhisk") if _has_content(directory / name)),
+        *(name for name in ("kubeconfig", "offers.json", "prices.json", "ssh_config") if is_foreign(directory / name)),
+    ]
 
 
 def _last_seen(directory: Path, wanted: Identity) -> str:

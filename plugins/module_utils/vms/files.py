@@ -19,8 +19,8 @@ def ensure(module: AnsibleModule, wanted: Mapping[str, Any]) -> list[dict[str, A
 
     Args:
         module: for check mode and its temporary directory.
-        wanted: path, state (file or directory), content, secret, owner, group and mode, as the module `vm_files` takes
-            them.
+        wanted: path, state (file or directory), content, secret, force, owner, group and mode, as the module `vm_files`
+            takes them.
 
     Returns:
         The diffs; empty if nothing changed.
@@ -33,6 +33,8 @@ def ensure(module: AnsibleModule, wanted: Mapping[str, Any]) -> list[dict[str, A
     if path.exists() and path.is_dir() is not is_directory:
         found = "not a directory" if is_directory else "a directory"
         raise ValueError(f"{path} is {found}, expected a {wanted['state']}: move it away")
+    if path.exists() and not wanted.get("force", True):
+        return []
     headers = {"before_header": str(path), "after_header": str(path)}
     differences: list[dict[str, Any]] = []
     if is_directory and not path.exists():

@@ -16,6 +16,7 @@
       - path: "{{ __lambdafs_kubeconfig | dirname }}"
         state: directory
         mode: "0700"
+        force: false
       - path: "{{ __aws_eks_token_helper }}"
         content: "{{ lookup('ansible.builtin.template', 'eks_token.sh.j2') }}"
         mode: "0700"

@@ -22,12 +22,12 @@
     boundary: "/{{ lambdafs_project }}/{{ __lambdafs_role_boundary }}"
   register: __aws_eks_found_roles
 
-- name: Check the ownership and version of an existing EKS cluster, and the ownership of its IAM roles
+- name: Check the ownership and version of an existing EKS cluster, and the ownership of its IAM roles and kubeconfig
   ansible.builtin.assert:
     that: __aws_eks_problems | length == 0
     fail_msg: "{{ __aws_eks_problems | join('\n') }}"
     quiet: true
   vars:
     __aws_eks_problems: >-
-      {{ [__aws_eks_plan.problem] | select
+      {{ [__aws_eks_plan.problem] | select + __lambdafs_kubeconfig_problems
          + __aws_eks_found_roles.roles | lambdafs.cluster._eks_role_ownership_problems(__lambdafs_iam_path) }}

@@ -41,7 +41,7 @@
       ansible.builtin.file:
         path: "{{ item }}"
         state: directory
-        mode: "0700"
+        mode: "{{ omit if item is directory else '0700' }}"
       loop: "{{ __backup_missing_files | map('dirname') | unique }}"
 
     - name: Write the missing secrets and configurations

@@ -15,7 +15,7 @@
       ansible.builtin.file:
         path: "{{ __driver_vm_ssh_key | dirname }}"
         state: directory
-        mode: "0700"
+        mode: "{{ omit if __driver_vm_ssh_key | dirname is directory else '0700' }}"
 
     - name: Generate the SSH key pair
       ansible.builtin.import_tasks: create_key.yml

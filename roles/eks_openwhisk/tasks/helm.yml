@@ -5,9 +5,9 @@
     release: "{{ lambdafs_openwhisk_release }}"
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     chart: "{{ __eks_openwhisk_chart_path }}"
-    repository: "{{ eks_openwhisk_chart_repository }}"
-    version: "{{ eks_openwhisk_chart_version }}"
-    checksum: "{{ eks_openwhisk_chart_checksum }}"
+    repository: "{{ eks_openwhisk_chart_repository | lambdafs.cluster._or_empty }}"
+    version: "{{ eks_openwhisk_chart_version | lambdafs.cluster._or_empty }}"
+    checksum: "{{ eks_openwhisk_chart_checksum | lambdafs.cluster._or_empty }}"
     origin: "{{ _eks_openwhisk_git.after | default('') }}"
     json_files: "{{ __eks_openwhisk_json_files }}"
     objects: >-
@@ -17,7 +17,7 @@
     skip_templates: >-
       {{ [] if eks_openwhisk_event_providers | bool else ['install-packages-job.yaml', 'install-packages-cm.yaml'] }}
     recreate_services: "{{ [__eks_openwhisk_service] if __eks_openwhisk_must_recreate else [] }}"
-    image_registry: "{{ eks_openwhisk_image_registry }}"
+    image_registry: "{{ eks_openwhisk_image_registry | lambdafs.cluster._or_empty }}"
     image_digests: "{{ __eks_openwhisk_image_digests }}"
     values: "{{ __eks_openwhisk_values }}"
     secret_values: "{{ __eks_openwhisk_secret_values }}"

@@ -3,7 +3,7 @@
   block:
     - name: Restart the OpenWhisk pods that do not recover by themselves
       lambdafs.cluster._openwhisk_recover:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         namespace: "{{ lambdafs_openwhisk_namespace }}"
         release: "{{ lambdafs_openwhisk_release }}"
         # An invoker stores its health check action only at startup

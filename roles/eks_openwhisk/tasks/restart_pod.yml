@@ -1,7 +1,7 @@
 ---
 - name: Delete the OpenWhisk pod (an invoker's NameNodes stop with it)
   kubernetes.core.k8s:
-    kubeconfig: "{{ lambdafs_kubeconfig }}"
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
     state: absent
     api_version: v1
     kind: Pod
@@ -12,7 +12,7 @@
   block:
     - name: Wait for the replacement pod to become ready
       kubernetes.core.k8s_info:
-        kubeconfig: "{{ lambdafs_kubeconfig }}"
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
         kind: Pod
         namespace: "{{ lambdafs_openwhisk_namespace }}"
         name: "{{ __eks_openwhisk_old_pod }}"

@@ -15,3 +15,13 @@
     folder: "{{ __experiment_dir }}"
     deployment: {}
   register: __experiment_file_check
+
+- name: Check that the results replace no other files
+  ansible.builtin.assert:
+    that: __experiment_foreign | length == 0
+    fail_msg: "{{ __experiment_foreign | join('\n') }}"
+    quiet: true
+  vars:
+    __experiment_foreign: >-
+      {{ __experiment_file_check.folder | lambdafs.cluster._output_problems('experiment_dir', 'experiment')
+         + __experiment_groups_file | lambdafs.cluster._output_problems('experiment_dir') }}

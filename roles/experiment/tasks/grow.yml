@@ -14,7 +14,7 @@
     _state_started:
       experiment: [groups, settings]
     _state_note:
-      experiment_file: "{{ experiment_file }}"
+      experiment_file: "{{ experiment_file | lambdafs.cluster._or_empty }}"
       groups: "{{ __experiment_groups | to_json }}"
 
 # They may have warm or stale caches, older properties than the results will record, or those of an interrupted experiment

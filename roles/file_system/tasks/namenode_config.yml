@@ -4,7 +4,7 @@
   ansible.builtin.file:
     path: "{{ item }}"
     state: directory
-    mode: "0700"
+    mode: "{{ omit if item == __lambdafs_state_dir and item is directory else '0700' }}"
   loop:
     - "{{ __lambdafs_state_dir }}"
     - "{{ __file_system_dir }}"

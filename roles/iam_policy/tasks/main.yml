@@ -22,9 +22,11 @@
       - path: "{{ __lambdafs_state_dir }}"
         state: directory
         mode: "0700"
+        force: false
       - path: "{{ __iam_policy_dir }}"
         state: directory
         mode: "0700"
+        force: false
       - path: "{{ __iam_policy_dir }}/operator-policy.json"
         content: "{{ __iam_policy_files.managed | to_nice_json(indent=2, sort_keys=false) }}\n"
         mode: "0644"

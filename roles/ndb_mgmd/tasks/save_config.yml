@@ -6,6 +6,7 @@
       - path: "{{ __lambdafs_state_dir }}"
         state: directory
         mode: "0700"
+        force: false
       - path: "{{ __ndb_mgmd_saved_config_file }}"
         content: "{{ __ndb_mgmd_content }}"
         mode: "0600"

@@ -25,7 +25,7 @@
   ansible.builtin.file:
     path: "{{ __lambdafs_state_dir }}"
     state: directory
-    mode: "0700"
+    mode: "{{ omit if __lambdafs_state_dir is directory else '0700' }}"
 
 - name: Generate the database password if there is none
   ansible.builtin.copy:

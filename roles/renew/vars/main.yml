@@ -26,7 +26,7 @@ __renew_found:
     setting: lambdafs_ndb_password
   ssh_key:
     exists: "{{ _driver_vm_key_stat.stat.exists }}"
-    user_supplied: "{{ driver_vm_ssh_key | lambdafs.cluster._local_path | dirname != __lambdafs_state_dir }}"
+    user_supplied: "{{ driver_vm_ssh_key | lambdafs.cluster._local_path != __lambdafs_state_dir ~ '/vm_ssh_key' }}"
     interrupted: "{{ _driver_vm_key_renewing }}"
     due: false
     state: SSH key pair of drivers and clients does not expire

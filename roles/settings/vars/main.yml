@@ -5,6 +5,9 @@ __lambdafs_kubeconfig: "{{ lambdafs_kubeconfig | lambdafs.cluster._local_path }}
 __lambdafs_ssh_private_key_file: "{{ lambdafs_ssh_private_key_file | lambdafs.cluster._local_path }}"
 __lambdafs_ssh_public_key_file: "{{ lambdafs_ssh_public_key_file | lambdafs.cluster._local_path }}"
 
+__lambdafs_kubeconfig_problems: >-
+  {{ __lambdafs_kubeconfig
+     | lambdafs.cluster._kubeconfig_problems(__lambdafs_state_dir, lambdafs_region, lambdafs_eks_cluster_name) }}
 # For roles that run without the collection's playbooks, which check this first
 __lambdafs_blank_problems: "{{ query('lambdafs.cluster._blank_settings') }}"
 

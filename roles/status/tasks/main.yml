@@ -40,6 +40,8 @@
 - name: Write the JSON report
   ansible.builtin.include_tasks: write.yml
   vars:
+    __status_setting: status_file
+    __status_kind: status.json
     __status_path: "{{ status_file | lambdafs.cluster._local_path }}"
     __status_content: "{{ __status_report | to_nice_json(ensure_ascii=false) }}"
   when: status_format == 'json' and not ansible_check_mode
@@ -47,6 +49,8 @@
 - name: Write the HTML status page
   ansible.builtin.include_tasks: write.yml
   vars:
+    __status_setting: status_html
+    __status_kind: status.html
     __status_path: "{{ status_html | lambdafs.cluster._local_path }}"
     __status_content: "{{ __status_report | lambdafs.cluster.status_html(now(utc=true, fmt='%Y-%m-%d %H:%M UTC')) }}"
   when: status_html is truthy and not ansible_check_mode

@@ -7,6 +7,15 @@
       {{ __status_path }} is a directory, expected a file to write to: use a path such as {{ __status_target }}/status
     quiet: true
 
+- name: Check that the report replaces no other file
+  ansible.builtin.assert:
+    that: __status_foreign | length == 0
+    fail_msg: "{{ __status_foreign | join('\n') }}"
+    quiet: true
+  vars:
+    __status_foreign: >-
+      {{ __status_target | lambdafs.cluster._output_problems(__status_setting, __status_kind) }}
+
 - name: Create the report directory
   ansible.builtin.file:
     path: "{{ __status_target | dirname }}"

@@ -67,3 +67,4 @@
     path: "{{ __lambdafs_state_dir }}/{{ item }}"
     state: absent
   loop: "{{ teardown_state_files }}"
+  when: (__lambdafs_state_dir ~ '/' ~ item) | lambdafs.cluster._output_problems('lambdafs_state_dir') | length == 0

@@ -1,6 +1,13 @@
 ---
 - name: Remove OpenWhisk
   block:
+    # Any other kubeconfig would remove the release from another cluster
+    - name: Check that the kubeconfig belongs to this deployment
+      ansible.builtin.assert:
+        that: __lambdafs_kubeconfig_problems | length == 0
+        fail_msg: "{{ __lambdafs_kubeconfig_problems | join('\n') }}"
+        quiet: true
+
     - name: Remove the OpenWhisk release, its claims and its volumes
       ansible.builtin.include_role:
         name: lambdafs.cluster.eks_openwhisk

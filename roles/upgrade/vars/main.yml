@@ -19,5 +19,6 @@ __upgrade_tiers: >-
 __upgrade_archive_names: >-
   {{ query('ansible.builtin.varnames', '^(' ~ __upgrade_tiers | join('|') ~ ')(_common)?_archive(_checksum)?$') }}
 __upgrade_archives: >-
-  {{ dict(__upgrade_archive_names | zip(query('ansible.builtin.vars', *__upgrade_archive_names)))
+  {{ dict(__upgrade_archive_names
+          | zip(query('ansible.builtin.vars', *__upgrade_archive_names) | map('lambdafs.cluster._or_empty')))
      | lambdafs.cluster._public_settings }}

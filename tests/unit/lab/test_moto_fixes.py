@@ -56,6 +56,14 @@ def run(ec2: Any, **more: Any) -> dict[str, Any]:
     return created
 
 
+def test_a_launch_needs_its_key_pair(ec2: Any) -> None:
+    ec2.create_launch_template(LaunchTemplateName="clients", LaunchTemplateData={"KeyName": "work"})
+    assert code_of(lambda: run(ec2, KeyName="work")) == "InvalidKeyPair.NotFound"
+    assert code_of(lambda: run(ec2, LaunchTemplate={"LaunchTemplateName": "clients"})) == "InvalidKeyPair.NotFound"
+    ec2.create_key_pair(KeyName="work")
+    assert run(ec2, KeyName="work")["KeyName"] == "work"
+
+
 def test_an_instance_is_in_the_security_groups_of_its_interface(ec2: Any, subnet: dict[str, str]) -> None:
     group = ec2.create_security_group(VpcId=subnet["VpcId"], GroupName="own", Description="own")["GroupId"]
     run(ec2, NetworkInterfaces=[{"DeviceIndex": 0, "SubnetId": subnet["SubnetId"], "Groups": [group]}])

@@ -26,7 +26,14 @@ def write(folder: Path, path: str, *, succeeds: bool = True) -> str:
     play = folder.parent / "play" / "play.yml"
     play.parent.mkdir(exist_ok=True)
     play.write_text(PLAYBOOK, encoding="utf-8")
-    given = json.dumps({"__status_path": path, "__status_content": "λ"})
+    given = json.dumps(
+        {
+            "__status_path": path,
+            "__status_content": "λ",
+            "__status_setting": "status_html",
+            "__status_kind": "status.html",
+        }
+    )
     done = subprocess.run(
         ["ansible-playbook", "-i", "other,", play, "-e", given],
         cwd=folder,

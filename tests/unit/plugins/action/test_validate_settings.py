@@ -68,6 +68,20 @@ def test_settings_in_order(variables: dict[str, Any]) -> None:
     assert "failed" not in result
 
 
+def test_blank_settings_are_empty_or_named_once(variables: dict[str, Any]) -> None:
+    specs = validate_settings.read_role_options(ROOT / "roles").values()
+    optional = [name for options in specs for name, spec in options.items() if spec.get("default") == ""]
+    problems = run(variables | dict.fromkeys([*optional, "lambdafs_tags", "zookeeper_user"]))["problems"]
+    assert [line.split()[0] for line in problems] == ["lambdafs_tags", "zookeeper_user"]
+
+
+def test_the_kubeconfig_of_the_user_is_rejected(variables: dict[str, Any], tmp_path: Path) -> None:
+    (tmp_path / "config").write_text("clusters: [{name: production}]")
+    paths = {"lambdafs_kubeconfig": str(tmp_path / "config"), "lambdafs_state_dir": str(tmp_path / "state")}
+    (problem,) = run(variables | paths | {"lambdafs_eks": True, "lambdafs_eks_cluster_name": "ours"})["problems"]
+    assert "lambdafs_kubeconfig" in problem
+
+
 def encrypt(key: Path) -> None:
     subprocess.run(["ssh-keygen", "-q", "-p", "-a", "1", "-P", "", "-N", "secret", "-f", key], check=True)
 

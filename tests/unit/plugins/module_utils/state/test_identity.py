@@ -39,7 +39,7 @@ def test_each_part_must_match_and_both_values_are_reported(tmp_path, part):
 
 def test_caches_results_and_the_passphrase_belong_to_no_deployment(tmp_path):
     for name in ("backup_passphrase", "offers.json", "status.json"):
-        (tmp_path / name).write_text("{}")
+        (tmp_path / name).write_text('{"region": "us-east-1", "since": 0}')
     check_unrecorded(tmp_path, OURS, None)
     (tmp_path / "kubeconfig").write_text('args: [--region, "eu-west-1", eks, get-token]')
     with pytest.raises(IdentityError, match=r"us-east-1.*eu-west-1"):
@@ -51,3 +51,12 @@ def test_a_deployment_of_the_same_name_does_not_adopt_the_directory(tmp_path):
     check_unrecorded(tmp_path, OURS, [VM, OTHER_VM])
     with pytest.raises(IdentityError, match=VM):
         check_unrecorded(tmp_path, OURS, [OTHER_VM])
+
+
+@pytest.mark.parametrize("instances", [None, [VM]])
+@pytest.mark.parametrize("name", ["known_hosts", "kubeconfig", "openwhisk/README.md", "prices.json", "ssh_config"])
+def test_a_directory_with_files_of_the_user_is_not_adopted(tmp_path, name, instances):
+    (tmp_path / name).parent.mkdir(exist_ok=True)
+    (tmp_path / name).write_text("mine")
+    with pytest.raises(IdentityError, match="lambdafs_state_dir"):
+        check_unrecorded(tmp_path, OURS, instances)
