@@ -8,3 +8,7 @@ breaking_changes:
 bugfixes:
   - eks_openwhisk - liveness probes no longer kill Kafka, ZooKeeper, the controller or the scheduler on a busy node.
   - eks_openwhisk - with ten or more invokers, all of them run NameNodes.
+  - eks_openwhisk - without the scheduler, the controllers are restarted when the invokers' number or pool size changes.
+  - eks_openwhisk - preflight warns if an invoker gets more NameNode deployments than its pool holds.
+  - eks_openwhisk - a rolling restart no longer takes the last heartbeat of a deleted invoker for that of its successor.
+  - whisk_probe - prefers Node.js, whose image the nodes already have, in whatever order OpenWhisk lists its runtimes.

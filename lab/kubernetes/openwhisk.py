@@ -4,7 +4,8 @@ Most of these pods run nothing in the lab. This module records what each one fou
 consequences to the controller's process:
 
 - etcd keeps no data across a restart, and a controller, scheduler or invoker that is older does not register again.
-- An invoker that starts while CouchDB is down or empty stays unhealthy.
+- With the scheduler, an invoker that starts while CouchDB is down or empty stays unhealthy. Without it, the controller
+  stores the health check action at startup, and an invoker is healthy as soon as it can read that.
 - nginx resolves the controller's Service once.
 - An invoker's action pods are deleted with it.
 """
@@ -84,8 +85,12 @@ class OpenWhisk:
             has_database=volume is not None and couchdb.is_initialized(volume),
         )
         available = (set(ready) - {"couchdb"}) | ({"couchdb"} if now.has_database else set())
+        needs_database = {"couchdb", "scheduler"} & set(map(component_of, live)) == {"couchdb"}
         for pod in own:
             if _uid(pod) in self._starts or not _awaited(pod) <= available:
+                continue
+            # Without the scheduler, a controller exits until CouchDB responds
+            if component_of(pod) == "controller" and needs_database and volume is None:
                 continue
             if _initializes_database(pod):
                 if volume is None:
@@ -127,6 +132,7 @@ class OpenWhisk:
             return [(pod, self._starts[_uid(pod)]) for pod in started if component_of(pod) in components]
 
         uses_etcd = bool(of("scheduler"))
+        has_health_action = now.has_database and any(start.has_database for _, start in of("controller"))
         # The chart of earlier releases has no CouchDB pod, and its pods wait for nothing
         invokers = [
             Invoker(
@@ -135,7 +141,7 @@ class OpenWhisk:
                 namespace=pod["metadata"]["namespace"],
                 release=pod["metadata"]["labels"]["release"],
                 node=pod["spec"]["nodeName"],
-                is_healthy=start.has_database or not _awaited(pod),
+                is_healthy=(start.has_database if uses_etcd else has_health_action) or not _awaited(pod),
             )
             for pod, start in of("invoker")
             if not uses_etcd or start.etcd == now.etcd

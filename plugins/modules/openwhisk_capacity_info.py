@@ -11,6 +11,7 @@ short_description: Check that the NameNode deployments fit on the invoker nodes
 description:
   - Gets the CPU and memory of an instance type from EC2 and subtracts what the EKS node, its add-ons and an invoker
     need. Fails unless one NameNode of every deployment can run at the same time.
+  - Warns if OpenWhisk assigns more deployments to one invoker than its memory pool holds.
 author:
   - lambdafs.cluster developers (@lambdafs)
 options:
@@ -52,6 +53,21 @@ options:
     description: Memory of an invoker in MB.
     type: int
     default: 2048
+  pool_memory_mb:
+    description: Memory pool of an invoker in MB, if it is not the returned one.
+    type: int
+    default: 0
+    version_added: 0.5.0
+  prefix:
+    description: Name of the actions without the deployment number.
+    type: str
+    default: namenode
+    version_added: 0.5.0
+  scheduler:
+    description: Whether OpenWhisk's scheduler selects the invokers. Otherwise a hash of the action's name does.
+    type: bool
+    default: false
+    version_added: 0.5.0
   offers_file:
     description: >-
       Cache file of M(lambdafs.cluster.aws_preflight_info). EC2 is not queried for an instance type that is in the
@@ -103,6 +119,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.botocore import get_aws
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import recall
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import eviction_warning
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import (
     Nodes,
     Room,
@@ -122,6 +139,9 @@ ARGUMENT_SPEC = {
     "runtimes": {"type": "dict", "default": {}},
     "invokers": {"type": "int", "required": True},
     "invoker_memory_mb": {"type": "int", "default": 2048},
+    "pool_memory_mb": {"type": "int", "default": 0},
+    "prefix": {"type": "str", "default": "namenode"},
+    "scheduler": {"type": "bool", "default": False},
     "offers_file": {"type": "path"},
 }
 
@@ -167,10 +187,15 @@ def main() -> None:
     lacking = problem(nodes, pod, given["deployments"], cells * given["invokers"])
     if lacking:
         module.fail_json(msg=lacking)
+    pool = pool_memory_mb(nodes, pod, given["invokers"])
+    actions = [f"{given['prefix']}{number}" for number in range(given["deployments"])]
+    slots = (given["pool_memory_mb"] or pool) // pod.memory_mib - cells
+    if warning := eviction_warning(actions, given["invokers"], slots, given["scheduler"]):
+        module.warn(warning)
     module.exit_json(
         changed=False,
         namenodes=nodes.holds(pod),
-        pool_memory_mb=pool_memory_mb(nodes, pod, given["invokers"]),
+        pool_memory_mb=pool,
         namenode_size={"memory_mb": pod.memory_mib, "millicpus": pod.millicpus},
     )
 

@@ -127,6 +127,20 @@ def test_deployments_with_live_namenodes_are_pruned(site, platform):
     assert namenodes(platform) == set()
 
 
+def test_a_new_pool_size_restarts_the_controller_too(site, platform):
+    before = pod_ids(platform)
+    site.play(*OPENWHISK, "-e", "eks_openwhisk_pool_memory_mb=40512").succeeded()
+    assert restarted_since(platform, before) == {"owdev-controller", "owdev-invoker"}
+
+
+def test_the_scheduler_is_added_and_the_actions_are_kept(site, platform):
+    versions = platform.versions()
+    site.settings += ("eks_openwhisk_scheduler=true",)
+    site.play(*OPENWHISK).succeeded()
+    assert pods(platform, "name=owdev-scheduler")
+    assert platform.versions() == versions
+
+
 @pytest.mark.parametrize("tag", ["openwhisk", "eks"])
 def test_site_recovers_from_a_deleted_etcd_pod(site, platform, tag):
     before = delete_etcd(platform)
@@ -152,6 +166,14 @@ def test_an_invoker_that_started_before_couchdb_and_an_nginx_that_lost_its_servi
     before = pod_ids(platform)
     site.play(*OPENWHISK).succeeded()
     assert restarted_since(platform, before) == {"owdev-invoker", "owdev-nginx"}
+    assert platform.versions() == versions
+
+
+def test_the_scheduler_is_removed_and_the_actions_are_kept(site, platform):
+    versions = platform.versions()
+    site.settings += ("eks_openwhisk_scheduler=false",)
+    site.play(*OPENWHISK).succeeded()
+    assert not pods(platform, "name in (owdev-scheduler, owdev-etcd)")
     assert platform.versions() == versions
 
 

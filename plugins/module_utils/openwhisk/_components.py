@@ -19,6 +19,9 @@ ETCD, COUCHDB, CONTROLLER, SCHEDULER, NGINX, INVOKER = "etcd", "couchdb", "contr
 RESTART_ORDER = (CONTROLLER, SCHEDULER, NGINX, INVOKER)
 COMPONENTS = (ETCD, COUCHDB, *RESTART_ORDER)
 UP = "up"
+KNOWN_POOLS = "lambdafs.cluster/invoker-pools"
+"""An annotation of the controllers' StatefulSet: the pools that the running controllers know."""
+_POOL = "CONFIG_whisk_containerPool_userMemory"
 
 
 @dataclass(frozen=True)
@@ -28,6 +31,19 @@ class Components:
     workloads: Mapping[str, Object]
     pods: Mapping[str, Sequence[Object]]
     controller_service: Object | None
+
+    @property
+    def pools(self) -> str:
+        """The number and size of the invokers' memory pools."""
+        spec = self.workloads.get(INVOKER, {}).get("spec", {})
+        containers = spec.get("template", {}).get("spec", {}).get("containers", [])
+        variables = {entry["name"]: entry.get("value") for one in containers for entry in one.get("env", [])}
+        return f"{spec.get('replicas')} x {variables.get(_POOL)}"
+
+    @property
+    def known_pools(self) -> str:
+        """`pools` as last recorded, or an empty string."""
+        return str(self.workloads.get(CONTROLLER, {}).get("metadata", {}).get("annotations", {}).get(KNOWN_POOLS, ""))
 
     def of(self, component: str) -> Sequence[Object]:
         """The pods of a component."""
@@ -49,8 +65,11 @@ class Components:
         """The pods of a component in RESTART_ORDER that depend on something that was replaced after they started.
 
         The chart's etcd keeps no data across a restart, and its clients publish their keys only when a value changes.
-        nginx resolves the address of the controller's Service only at startup.
+        nginx resolves the address of the controller's Service only at startup. Without the scheduler, a controller
+        never forgets an invoker, or the size that its pool had at first.
         """
+        if component == CONTROLLER and SCHEDULER not in self.workloads and self.known_pools not in ("", self.pools):
+            return self.running(CONTROLLER)
         if component == NGINX:
             return self._older(NGINX, created(self.controller_service) if self.controller_service else 0)
         return self._older(component, self._last_start(ETCD))
@@ -70,10 +89,9 @@ class Components:
         return [pod for pod in self.running(INVOKER) if states[name_of(pod)] not in (UP, "")]
 
     def may_become_healthy(self, reported: Mapping[str, str]) -> bool:
-        """Whether an invoker may still be starting. One that started without CouchDB never retries."""
-        stuck = [
-            pod for pod in self.unhealthy_invokers(reported) if pod in self._older(INVOKER, self._last_start(COUCHDB))
-        ]
+        """Whether an invoker may still be starting. With the scheduler, one that found no CouchDB never retries."""
+        early = self._older(INVOKER, self._last_start(COUCHDB)) if SCHEDULER in self.workloads else []
+        stuck = [pod for pod in self.unhealthy_invokers(reported) if pod in early]
         return sum(state != UP for state in self.invoker_states(reported).values()) > len(stuck)
 
     def _last_start(self, component: str) -> float:

@@ -61,6 +61,11 @@ class Release:
             if error.status not in (_NOT_FOUND, _CONFLICT):
                 raise
 
+    def annotate(self, path: str, name: str, value: str) -> None:
+        """Set an annotation of an object."""
+        patch = {"metadata": {"annotations": {name: value}}}
+        self._request("PATCH", path, body=patch, content_type="application/merge-patch+json")
+
     def proxy(self, pod: Object, path: str, body: Object | None = None, cookie: str = "") -> tuple[Any, str]:
         """Send a GET, or a POST with a body, to a pod's first port. Return the JSON response and its cookie."""
         port = pod["spec"]["containers"][0]["ports"][0]["containerPort"]

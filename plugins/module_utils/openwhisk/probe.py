@@ -51,7 +51,8 @@ def chosen_kind(platform: Platform, kind: str | None, code: str | None) -> tuple
         ValueError: the platform offers no kind with built-in code, or not the requested kind.
     """
     offered = ", ".join(sorted(platform.kinds)) or "none"
-    fitting = [offer for offer in platform.kinds if offer.partition(":")[0] in _CODE]
+    # Node.js comes first, because the invokers' health check needs its image anyway
+    fitting = [offer for family in _CODE for offer in platform.kinds if offer.partition(":")[0] == family]
     wanted = kind or (fitting[0] if fitting else None)
     if wanted is None or (code is None and wanted.partition(":")[0] not in _CODE):
         raise ValueError(

@@ -44,6 +44,9 @@
     runtimes: "{{ eks_openwhisk_runtimes }}"
     invokers: "{{ eks_openwhisk_invoker_replicas }}"
     invoker_memory_mb: "{{ eks_openwhisk_invoker_heap_mb }}"
+    pool_memory_mb: "{{ eks_openwhisk_pool_memory_mb }}"
+    prefix: "{{ eks_openwhisk_namenode_prefix }}"
+    scheduler: "{{ __eks_openwhisk_values.scheduler.enabled }}"
     offers_file: "{{ __lambdafs_offers_file }}"
   register: _eks_openwhisk_capacity
 

@@ -27,6 +27,12 @@
       vars:
         __eks_openwhisk_failure: "pod {{ __eks_openwhisk_old_pod }} is not ready {{ eks_openwhisk_timeout }} s after its restart"
 
+# An invoker is ready before it has started, and another one could answer the test action
+- name: Wait until the last heartbeat of the old invoker has expired
+  ansible.builtin.wait_for:
+    timeout: 10
+  when: __eks_openwhisk_responds and eks_openwhisk_invoker_replicas | int > 1 and __eks_openwhisk_invoker in __eks_openwhisk_old_pod
+
 # During an installation, pods are restarted before the API's host name is known
 - name: Wait for the OpenWhisk API to respond
   ansible.builtin.import_tasks: wait_for_api.yml

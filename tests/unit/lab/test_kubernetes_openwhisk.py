@@ -114,3 +114,11 @@ def test_an_action_pod_ends_with_its_invoker(cluster: Cluster) -> None:
     del cluster.pods["action"]
     cluster.replace("kafka")
     assert not directory.exists()
+
+
+def test_without_the_scheduler_only_the_controller_needs_the_database_at_startup(tmp_path):
+    cluster = Cluster(tmp_path)
+    cluster.replace("etcd", "couchdb", "controller", "invoker", "nginx", "init-couchdb", "invoker")
+    assert cluster.invoke() == 400
+    cluster.replace("controller")
+    assert cluster.invoke() == 200

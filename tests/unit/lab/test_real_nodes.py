@@ -1,7 +1,6 @@
 """The images, names and preconditions of real nodes."""
 
 import hashlib
-import random
 import threading
 
 import pytest
@@ -47,7 +46,7 @@ def test_a_truncated_archive_is_rejected_by_name(tmp_path, monkeypatch):
     archives.write(archive, "a:1", LAYER, [])
     assert software.own_images() == tmp_path
     whole = archive.read_bytes().rstrip(b"\0")
-    for length in random.Random(1).sample(range(len(whole)), 50):
+    for length in range(0, len(whole), 257):
         archive.write_bytes(whole[:length])
         with pytest.raises(LabError, match=r"image\.tar"):
             software.own_images()

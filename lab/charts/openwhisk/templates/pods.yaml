@@ -38,7 +38,7 @@ spec:
               value: "{{ .Values.invoker.options }}"
             - name: RUNTIMES_MANIFEST
               value: {{ .Files.Get .Values.whisk.runtimes | quote }}
-            - name: USER_MEMORY
+            - name: CONFIG_whisk_containerPool_userMemory
               value: {{ .Values.whisk.containerPool.userMemory | quote }}
 ---
 apiVersion: apps/v1

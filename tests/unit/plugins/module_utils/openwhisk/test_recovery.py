@@ -6,7 +6,11 @@ from datetime import UTC, datetime
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import RESTART_ORDER, Components
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import (
+    KNOWN_POOLS,
+    RESTART_ORDER,
+    Components,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._database import state_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._inspection import inspect
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import KubernetesError, Release
@@ -47,6 +51,22 @@ def release(service: int = 0, **starts: int | None) -> Components:
 )
 def test_pods_that_are_older_than_what_they_depend_on_are_stale(components, expected):
     assert [name for name in RESTART_ORDER if components.stale(name)] == expected
+
+
+@pytest.mark.parametrize(
+    ("known", "scheduler", "is_stale"),
+    [("1 x 9m", None, False), ("", None, False), ("2 x 9m", None, True), ("1 x 5m", None, True), ("1 x 5m", 20, False)],
+)
+def test_a_controller_without_the_scheduler_is_stale_after_the_pools_changed(known, scheduler, is_stale):
+    components = release(scheduler=scheduler)
+    container = {"env": [{"name": "CONFIG_whisk_containerPool_userMemory", "value": "9m"}]}
+    components.workloads["invoker"]["spec"]["template"] = {"spec": {"containers": [container]}}
+    components.workloads["controller"]["metadata"] = {"annotations": {KNOWN_POOLS: known}}
+    assert bool(components.stale("controller")) is is_stale
+
+
+def test_without_the_scheduler_an_invoker_that_is_older_than_couchdb_is_awaited():
+    assert release(couchdb=30, scheduler=None).may_become_healthy({"invoker0/invoker": "unhealthy"})
 
 
 def test_a_restarted_container_of_etcd_counts_like_a_new_pod():
