@@ -33,7 +33,6 @@ def environment(lab: settings.LabSettings, inherited: dict[str, str]) -> dict[st
         "LAMBDAFS_LAB_ROLE_SECONDS": inherited.get("LAMBDAFS_LAB_ROLE_SECONDS", "3"),
         "MOTO_EC2_ENABLE_INSTANCE_TYPE_VALIDATION": "true",
         "MOTO_ENABLE_AMI_VALIDATION": "true",
-        "MOTO_ENABLE_KEYPAIR_VALIDATION": "true",
         "MOTO_PORT": str(lab.port),
         "PYTHONPATH": str(settings.CHECKOUT),
         "PYTHONUNBUFFERED": "1",
