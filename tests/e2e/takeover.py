@@ -28,7 +28,9 @@ def contents(site: Site) -> dict[str, Any]:
 
 
 def volumes(site: Site) -> set[str]:
-    return {claim["metadata"]["uid"] for claim in Platform(site).kubectl("get", "pvc")["items"]}
+    """The claims that hold data. etcd never mounted its own, which is removed with the scheduler."""
+    claims = [claim["metadata"] for claim in Platform(site).kubectl("get", "pvc")["items"]]
+    return {claim["uid"] for claim in claims if claim["name"] != "owdev-etcd-pvc"}
 
 
 def assert_serves_files(site: Site) -> None:
