@@ -16,7 +16,7 @@ import urllib.request
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from time import monotonic
+from time import monotonic, time
 from typing import Any
 
 from lab import podman
@@ -81,11 +81,11 @@ class Containers:
         }
         try:
             address = self._ready(invocation, conf, logs)
+            sent = time()
             try:
                 return _post(address, "run", {**parameters, **about}, invocation.timeout_ms / 1000)
             except (ActionFailed, OSError):
-                # As in OpenWhisk, the next invocation gets another container: λFS may never recover in this one
-                self._note(invocation).unlink(missing_ok=True)
+                self._discard(invocation, sent)
                 raise
         except (LabError, OSError) as error:
             raise ActionFailed(f"container of {invocation.name}: {error}") from error
@@ -114,6 +114,14 @@ class Containers:
             _initialise(name, wanted["address"], invocation)
             write_atomically(note, json.dumps(wanted))
             return wanted["address"]
+
+    def _discard(self, invocation: Invocation, sent: float) -> None:
+        """Remove the container in which an invocation failed, as OpenWhisk does, but not one that has replaced it."""
+        note = self._note(invocation)
+        with exclusive(note.parent):
+            if note.exists() and note.stat().st_mtime <= sent:
+                note.unlink()
+                self.stop(invocation.name)
 
     def _note(self, invocation: Invocation) -> Path:
         """The file that says which container has the action."""

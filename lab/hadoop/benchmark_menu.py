@@ -13,7 +13,6 @@ Plan = Sequence[Sequence[Operation]]
 
 # The fake runs a small version of each benchmark
 MAX_THREADS, MAX_OPERATIONS, MAX_TRIALS, MAX_DEPTH = 4, 8, 3, 3
-MAX_SECONDS = 120
 SHARES = {
     "interleaved.create.files.percentage": "create",
     "interleaved.delete.files.percentage": "delete",
@@ -105,8 +104,8 @@ def subtree(root: str, depth: int, width: int) -> Iterator[str]:
 
 def bursts(properties: dict[str, str]) -> list[int]:
     """Operations of each thread in each second of the Spotify workload: a Pareto variate for each interval."""
-    seconds = min(max(int(properties.get("interleaved.bm.duration", "0")) // 1000, 2), MAX_SECONDS)
-    interval = number(properties.get("interleaved.bm.iat.unit", "1"), MAX_SECONDS)
+    seconds = max(-(-int(properties.get("interleaved.bm.duration", "0")) // 1000), 2)
+    interval = number(properties.get("interleaved.bm.iat.unit", "1"), seconds)
     alpha = float(properties.get("interleaved.bm.iat.pareto.alpha", "2"))
     generator = random.Random(int(properties.get("benchmark.random.seed", "0")))  # noqa: S311
     rates = [min(round(2 * generator.paretovariate(alpha)), MAX_OPERATIONS) for _ in range(seconds)]

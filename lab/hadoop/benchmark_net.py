@@ -90,7 +90,7 @@ def follow(address: str, port: int) -> int:
             for line in stream:
                 message = json.loads(line)
                 threads = [[(str(name), str(path)) for name, path in work] for work in message["threads"]]
-                result = benchmark_work.run(Job(message["site"], threads, message["released"]))
+                result = benchmark_work.run(Job(**message | {"threads": threads}))
                 answer = {
                     "operations": result.operations,
                     "seconds": result.seconds,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import sys
 import threading
 import time
@@ -46,11 +47,15 @@ class Job:
         site: path of its hdfs-site.xml.
         threads: for each thread, operations and their paths, in order.
         released: for the Spotify workload, how many of its operations each thread runs in each second.
+        duration_ms: how long that workload runs.
+        has_limiter: whether its distribution has a rate limiter, which logs the load.
     """
 
     site: str
     threads: Sequence[Sequence[tuple[str, str]]]
     released: Sequence[int] = ()
+    duration_ms: int = 0
+    has_limiter: bool = False
 
     def message(self) -> dict[str, Any]:
         """The job as a message to a follower."""
@@ -116,33 +121,47 @@ def run(job: Job) -> Result:
 def _paced(file_system: FileSystem, job: Job) -> list[Result]:
     """The Spotify workload: each second begins with a log line about the previous one."""
     source = "workload.RandomlyGeneratedWorkload"
-    info(source, f"Executing randomly-generated workload {uuid.uuid4()} for duration {len(job.released) * 1000} ms.")
+    info(source, f"Executing randomly-generated workload {uuid.uuid4()} for duration {job.duration_ms} ms.")
     started, first = time.monotonic(), 0
     parts = [Result(0, 0.0)]
+    end = started + job.duration_ms / 1000
     for count in job.released:
+        if time.monotonic() >= end:
+            break
         threads = [work[first : first + count] for work in job.threads]
-        info("limiter.DistributionRateLimiter", f"Completed: {parts[-1].operations} Released: {sum(map(len, threads))}")
-        parts.append(_run_concurrently(file_system, threads))
+        if job.has_limiter:
+            load = f"Completed: {parts[-1].operations} Released: {sum(map(len, threads))}"
+            info("limiter.DistributionRateLimiter", load)
+        parts.append(_run_concurrently(file_system, threads, end))
         first += count
-        threading.Event().wait(max(1 - parts[-1].seconds, 0))
+        threading.Event().wait(min(1 - parts[-1].seconds, end - time.monotonic()))
+    elapsed_ms = round((time.monotonic() - started) * 1000)
+    if is_lambda(job.site) and elapsed_ms > 2 * job.duration_ms:
+        # λFS's branch still reports a throughput then, but no latencies
+        info(source, f"Timed-out waiting for workload after {2 * job.duration_ms} milliseconds.")
+        return [replace(part, records=()) for part in parts]
     ended = (
         "Randomly-generated workload ended after" if is_lambda(job.site) else "Finished randomly-generated workload in"
     )
-    info(source, f"{ended} {round((time.monotonic() - started) * 1000)} ms.")
+    info(source, f"{ended} {elapsed_ms} ms.")
     return parts
 
 
-def _run_concurrently(file_system: FileSystem, threads: Sequence[Sequence[tuple[str, str]]]) -> Result:
+def _run_concurrently(
+    file_system: FileSystem, threads: Sequence[Sequence[tuple[str, str]]], end: float = math.inf
+) -> Result:
     with ThreadPoolExecutor(max(len(threads), 1)) as pool:
-        return combine(list(pool.map(lambda work: _work(file_system, work), threads)))
+        return combine(list(pool.map(lambda work: _work(file_system, work, end), threads)))
 
 
-def _work(file_system: FileSystem, work: Sequence[tuple[str, str]]) -> Result:
-    """Run operations sequentially."""
+def _work(file_system: FileSystem, work: Sequence[tuple[str, str]], end: float) -> Result:
+    """Run operations sequentially, and start none after the monotonic time `end`."""
     errors: list[str] = []
     records: list[Record] = []
     started = time.monotonic()
     for name, path in work:
+        if time.monotonic() >= end:
+            break
         epoch_ms, start_time = time.time_ns() // 1_000_000, time.monotonic()
         try:
             _OPERATIONS[name](file_system, path)

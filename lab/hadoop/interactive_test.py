@@ -9,6 +9,7 @@ import time
 import uuid
 from collections.abc import Callable, Sequence
 from pathlib import Path
+from typing import Any
 
 from lab.hadoop import benchmark_menu as menu
 from lab.hadoop import benchmark_net, benchmark_work, log
@@ -190,7 +191,9 @@ class Commander:
         released = menu.bursts(properties)
         result = self._run(
             lambda mark: [menu.mixture(properties, sum(released), f"{mark}-{t}") for t in range(threads)],
-            released=released if properties.get("interleaved.bm.iat.distribution") in ("PARETO", "POISSON") else (),
+            released=released,
+            duration_ms=int(properties.get("interleaved.bm.duration", len(released) * 1000)),
+            has_limiter=properties.get("interleaved.bm.iat.distribution") in ("PARETO", "POISSON"),
         )
         self._write_records(result)
         # HopsFS's utility prints λFS's heading here, with its own values
@@ -211,22 +214,24 @@ class Commander:
     def _is_lambda(self) -> bool:
         return benchmark_work.is_lambda(self._site)
 
-    def _run(self, plan: Callable[[str], Plan], *, alone: bool = False, released: Sequence[int] = ()) -> Result:
+    def _run(self, plan: Callable[[str], Plan], *, alone: bool = False, **workload: Any) -> Result:
         """Run one trial.
 
         Args:
             plan: builds the operations of one client from its unique prefix.
             alone: whether followers have nothing to do.
-            released: see `Job`.
+            workload: the fields of `Job` for the Spotify workload, which the leader always runs too.
         """
         followers = self._leader.followers if self._leader and not alone else []
         if self._max_followers >= 0:
             followers = followers[: self._max_followers]
         self._trial += 1
         marks = [f"{uuid.uuid4().hex[:8]}-{self._trial}-{client}" for client in range(len(followers) + 1)]
-        jobs = [Job(self._site, plan(mark), released) for mark in marks]
-        own = [benchmark_work.run(jobs[0])] if self._runs_jobs or alone or not followers else []
+        jobs = [Job(self._site, plan(mark), **workload) for mark in marks]
+        own = [benchmark_work.run(jobs[0])] if self._runs_jobs or workload or alone or not followers else []
         others = self._leader.run(jobs[1:]) if self._leader else []
+        if others:
+            benchmark_work.info("distributed.Commander", f"Result queue contains {len(others)} distributed results.")
         result = benchmark_work.combine([*own, *others])
         self._latencies += result.latencies
         return result

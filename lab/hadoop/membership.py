@@ -29,14 +29,6 @@ def outstanding(members: Collection[str], acknowledged: Collection[str], leader:
     return sorted(set(members) - set(acknowledged) - {leader})
 
 
-def terminate_member(ensemble: Ensemble, deployment: int) -> None:
-    """End one NameNode of a deployment. It may be in another worker process, so this removes its znode."""
-    group = deployment_path(deployment, "permanent")
-    members = ensemble.call(group, ensemble.client.get_children_async)
-    if members:
-        ensemble.call(f"{group}/{min(members)}", ensemble.client.delete_async)
-
-
 class Membership:
     """One NameNode in one deployment.
 
@@ -50,7 +42,6 @@ class Membership:
         self._deployment = deployment
         self.namenode_id = namenode_id
         self._id = str(namenode_id)
-        self._session: object = None
         self._terminated = False
 
     def join(self, deployments: int) -> None:
@@ -69,12 +60,10 @@ class Membership:
         ChildrenWatch(client, deployment_path(self._deployment, "INV"), self._acknowledge)
 
     def stay(self) -> bool:
-        """Rejoin if the session was lost. Returns false if the NameNode was terminated, see `terminate_member`."""
+        """Rejoin if the session was lost. Returns false if the NameNode was killed."""
         path = f"{deployment_path(self._deployment, 'permanent')}/{self._id}"
-        if self._ensemble.call(path, self._ensemble.client.exists_async) is None:
-            self._terminated = self._terminated or self._session == self._ensemble.client.client_id
-            if not self._terminated:
-                self._rejoin()
+        if not self._terminated and self._ensemble.call(path, self._ensemble.client.exists_async) is None:
+            self._rejoin()
         return not self._terminated
 
     def kill(self) -> None:
@@ -154,7 +143,6 @@ class Membership:
         path = f"{deployment_path(self._deployment, 'permanent')}/{self._id}"
         self._need(deployment_path(self._deployment, "permanent"))
         self._ensemble.call(path, self._ensemble.client.create_async, b"", ephemeral=True)
-        self._session = self._ensemble.client.client_id
 
     def _need(self, path: str) -> None:
         """Fail, naming the path, where a znode is missing."""

@@ -18,8 +18,8 @@ from lab.hadoop.cache import IN_MEMORY, Cache
 from lab.hadoop.configuration import Configuration
 from lab.hadoop.database import Database
 from lab.hadoop.ensemble import Ensemble
-from lab.hadoop.errors import CONNECT, ILLEGAL, STORAGE, HadoopError
-from lab.hadoop.membership import Membership, terminate_member
+from lab.hadoop.errors import CONNECT, ILLEGAL, IO, STORAGE, HadoopError
+from lab.hadoop.membership import Membership
 from lab.hadoop.namespace import TABLES, Namespace
 
 CONNECT_SECONDS = 3.0
@@ -101,6 +101,7 @@ class NameNodes:
         self._ensemble: Ensemble | None = None
         self._refused: tuple[float, HadoopError] | None = None
         self._members: dict[tuple[int, str], Membership] = {}
+        self._killed: set[str] = set()
 
     def invoke(self, action: str, value: object, pod: str = "") -> dict[str, Any]:
         """The response of the NameNode in this pod; a failure is in its `EXCEPTIONS`."""
@@ -119,19 +120,10 @@ class NameNodes:
             answer["EXCEPTIONS"] = [str(error)]
         return answer
 
-    def terminate(self, action: str) -> None:
-        """End one NameNode of the action's deployment; a later invocation starts another.
-
-        Raises:
-            HadoopError: the action is no deployment, or ZooKeeper cannot be queried.
-        """
-        with self._lock:
-            ensemble = self._session()
-        terminate_member(ensemble, deployment_of(action, self._configuration.all_deployments))
-
     def kill(self, pod: str) -> None:
         """Kill the NameNode of a pod that was deleted."""
         with self._lock:
+            self._killed.add(pod)
             for key in [key for key in self._members if key[1] == pod]:
                 self._members.pop(key).kill()
 
@@ -149,17 +141,16 @@ class NameNodes:
         with self._lock:
             ensemble = self._session()
             member = self._members.get(key)
+            if pod in self._killed:  # a request that was in flight must not revive it
+                raise HadoopError(IO, "the NameNode was killed")
             if member is None:
                 self._database.check_memory()
                 member = Membership(ensemble, deployment, random.getrandbits(62))
                 member.join(self._configuration.deployments)
                 self._members[key] = member
-        if member.stay():
-            return member
-        with self._lock:
-            if self._members.get(key) is member:
-                del self._members[key]
-        return self._member(deployment, pod)
+        if not member.stay():
+            raise HadoopError(IO, "the NameNode was killed")
+        return member
 
     def _session(self) -> Ensemble:
         """The session, opened if there is none; those who waited while it could not be had do not try again."""

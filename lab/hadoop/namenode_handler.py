@@ -15,13 +15,15 @@ from typing import Any
 from zlib import crc32
 
 from lab import image
+from lab.files import exclusive
 from lab.hadoop import behavior, configuration
 from lab.hadoop.action_containers import ActionFailed, Containers
 from lab.hadoop.archives import NAMENODE_IMAGE
 from lab.hadoop.errors import HadoopError
 from lab.hadoop.membership import EXPIRY_SECONDS
 from lab.hadoop.namenode import NameNodes
-from lab.kubernetes import action_pods, node_logs
+from lab.kubernetes import action_pods, node_logs, pki
+from lab.kubernetes.api import Api, path_of
 from lab.kubernetes.control_plane import MARKER
 from lab.openwhisk.handlers import Invocation, echo
 from lab.openwhisk.release import ReleaseState
@@ -120,6 +122,14 @@ class Pods:
                     real.stop(key[0])
 
 
+def _delete_pod(cluster: Path, directory: Path) -> None:
+    api = Api(ReleaseState.load(cluster).endpoint, pki.Files(cluster))
+    with exclusive(directory.parent):
+        for pod in api.list_all(path_of("api/v1/pods")):
+            if pod["metadata"]["uid"] == directory.name:
+                api.delete(path_of("api/v1/pods", pod["metadata"]["namespace"], pod["metadata"]["name"]), 0)
+
+
 def _image_of(kind: str) -> str:
     families = json.loads(os.environ["RUNTIMES_MANIFEST"])["runtimes"].values()
     (found,) = [entry["image"] for entries in families for entry in entries if entry["kind"] == kind]
@@ -161,9 +171,10 @@ def handle(invocation: Invocation) -> dict[str, Any]:
         return real.invoke(invocation, conf, node_logs.of_pod(Path(cluster), conf.name) if cluster and conf else [])
     try:
         namenodes = _workers.current(conf)
-        if "TERMINATE" in invocation.parameters:  # λFS's handler calls System.exit
-            namenodes.terminate(invocation.name)
-            raise ActionFailed("The action did not produce a valid response and exited unexpectedly.")
+        if "TERMINATE" in invocation.parameters and cluster and conf:
+            # The runtime blocks λFS's System.exit, and the invoker deletes the pod of an action that failed
+            _delete_pod(Path(cluster), conf)
+            raise ActionFailed("java.lang.SecurityException: System.exit(0) called by an action")
         behavior.run_namenode(invocation.code, invocation.main)
         body = namenodes.invoke(invocation.name, invocation.parameters.get("value"), conf.name if conf else "")
     except HadoopError as error:

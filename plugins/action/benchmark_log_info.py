@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import completeness_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import (
     DEFAULT_MAX_FAILED_PERCENT,
     check_logs,
@@ -30,10 +31,13 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 "path": {"type": "path", "required": True},
                 "warmup_trials": {"type": "int", "default": 0},
                 "max_failed_percent": {"type": "float", "default": DEFAULT_MAX_FAILED_PERCENT},
+                "manifest": {"type": "dict", "default": {}},
             }
         )
         directory = Path(given["path"])
         if not directory.is_dir():
             msg = f"{directory} is not a directory, expected the results of a benchmark: correct path"
             return result | {"failed": True, "msg": msg}
-        return result | {"changed": False, **check_logs(directory, given["warmup_trials"], given["max_failed_percent"])}
+        logs = check_logs(directory, given["warmup_trials"], given["max_failed_percent"])
+        logs["problems"] += completeness_problems(directory, given["manifest"])
+        return result | {"changed": False, **logs}

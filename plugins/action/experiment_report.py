@@ -57,6 +57,11 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "changed": bool(changed),
             "files": [str(file) for file in files],
             "runs": len(rows),
+            "invalid_runs": [
+                f"{experiment['folder']}/runs/{run}: {problems[0]}"
+                for experiment in manifest["experiments"]
+                for run, problems in experiment["problems"].items()
+            ],
             "problem": figure_problem(),
         }
         if self._task.diff:

@@ -25,6 +25,13 @@ options:
     description: Percentage of failed operations above which the run is invalid.
     type: float
     default: 1.0
+  manifest:
+    description:
+      - The keys C(plan), C(config), C(workload) and C(outcome) of the run's manifest.
+      - With them, a measurement is valid only if every VM finished, it took the configured time, and it has latencies.
+    type: dict
+    default: {}
+    version_added: 0.5.0
 extends_documentation_fragment:
   - lambdafs.cluster.attributes.info
 """

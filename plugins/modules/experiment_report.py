@@ -46,6 +46,12 @@ files:
   returned: success
   type: list
   elements: str
+invalid_runs:
+  description: The runs that are in no table or figure because they are invalid, each with its first problem.
+  returned: success
+  type: list
+  elements: str
+  version_added: 0.5.0
 problem:
   description: Why no figure was drawn, or an empty string.
   returned: success

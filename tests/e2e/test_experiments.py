@@ -27,7 +27,7 @@ repetitions: 1
 warmups: 0
 axis: {cache_entries: 1234}
 operations:
-  random_workload: {workload_threads: 2, workload_duration_ms: 12000, workload_kill_interval: 3}
+  random_workload: {workload_threads: 2, workload_duration_ms: 12000, workload_kill_interval: 6}
 """
 SHORT_WRITE = f"operations: [write]\n{ONE_SHORT_RUN}{FEW_FILES}"
 
@@ -56,6 +56,9 @@ def test_an_experiment_changes_a_setting_kills_namenodes_and_restores_the_deploy
     assert (row["axis"], row["axis_value"]) == ("cache_entries", "1234")
     manifest = json.loads((results(site, "faults") / "runs" / row["run"] / "manifest.json").read_text(encoding="utf-8"))
     assert manifest["outcome"]["properties"][capacity] == "1234"
+    (kill,) = manifest["outcome"]["kills"]  # the second would be due at the end
+    assert kill["left_second"] > kill["second"]
+    assert len(manifest["outcome"]["live_namenodes"]) == 12
     timeline = table(site, "faults", "timeline.csv")
     first_kill = [second["killed_namenodes"] for second in timeline].index("1")
     assert sum(float(second["throughput_ops_per_s"]) for second in timeline[first_kill + 1 :]) > 0

@@ -28,8 +28,8 @@ SMALLER = {
     "settings": {"threads": 2, "operations": 4, "trials": 1},
     "prepare": {"subtree_depth": 1, "subtree_width": 2, "threads": 2, "operations": 4},
 }
-SHORTER_WORKLOAD = {"workload_threads": 2, "workload_duration_ms": 12000, "workload_warmup_wait_ms": 100}
-SHORTER_KILL_INTERVALS = [0, 3]
+SHORTER_WORKLOAD = {"workload_threads": 2, "workload_duration_ms": 12000}
+SHORTER_KILL_INTERVALS = [0, 6]
 
 
 @pytest.fixture(scope="module")

@@ -55,7 +55,8 @@ def read_trial(fields: Sequence[str]) -> Trial | None:
     places = LAMBDAFS_PLACES if len(fields) == LAMBDAFS_COLUMNS else HOPSFS_PLACES
     throughput, latency, seconds = (read_number(fields[place]) for place in places)
     cache = [int(read_number(text) or 0) for text in fields[1:3] if len(fields) == LAMBDAFS_COLUMNS]
-    return None if throughput is None else Trial(throughput, latency, seconds, *cache)
+    # The utility prints 0 as the mean of no latencies
+    return None if throughput is None else Trial(throughput, latency or None, seconds, *cache)
 
 
 def read_number(text: str) -> float | None:

@@ -8,6 +8,7 @@ A manifest is written atomically when a run has ended, so an interrupted run has
 from __future__ import annotations
 
 import json
+import math
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -15,6 +16,10 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import (
+    completeness_problems,
+    workload_seconds,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import (
     DEFAULT_MAX_FAILED_PERCENT,
@@ -34,6 +39,7 @@ NEEDED = (
     "versions",
     "caveat",
     "plan",
+    "config",
     "experiment",
     "workload",
     "zones",
@@ -60,12 +66,19 @@ class Result:
 
     @cached_property
     def outcome(self) -> Mapping[str, Any]:
-        """The manifest's outcome. If it has no counts of operations, the logs are checked now."""
-        outcome: Mapping[str, Any] = self.manifest.get("outcome") or {}
-        if "operations" in outcome:
-            return outcome
-        logs = check_logs(self.folder, self.warmup_trials, DEFAULT_MAX_FAILED_PERCENT)
-        return {**outcome, **logs, "problems": [*(outcome.get("problems") or []), *logs["problems"]]}
+        """The manifest's outcome, with the checks that the release which stored it did not make."""
+        outcome = dict(self.manifest.get("outcome") or {})
+        problems = list(outcome.get("problems") or [])
+        if "operations" not in outcome:
+            logs = check_logs(self.folder, self.warmup_trials, DEFAULT_MAX_FAILED_PERCENT)
+            outcome["operations"] = logs["operations"]
+            problems += logs["problems"]
+        if not outcome.get("completeness_checked"):
+            problems += completeness_problems(self.folder, self.manifest)
+            if seconds := workload_seconds(self.manifest):
+                outcome["live_namenodes"] = outcome.get("live_namenodes", [])[: math.ceil(seconds)]
+                outcome["kills"] = [kill for kill in outcome.get("kills", []) if kill["second"] < seconds]
+        return outcome | {"problems": problems}
 
     @property
     def warmup_trials(self) -> int:

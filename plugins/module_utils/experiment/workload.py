@@ -35,13 +35,16 @@ _OPERATIONS = {
     "complete": "complete request",
 }
 _RUN_COLUMNS = ("experiment", "system", "clients", "namenodes", "repetition", "caveat", "axis", "axis_value")
-# Last, so that the released columns keep their positions
+# After the first released columns, which keep their positions
 _BUILD_COLUMNS = ("build", "build_label")
 
 
 @dataclass(frozen=True)
 class Second:
-    """One second of a run. The costs are cumulative, in the models of `Row`; what is not known is None."""
+    """One second of a run. The costs are cumulative, in the models of `Row`; what is not known is None.
+
+    `killed_namenodes` were told to exit in this second, and `departed_namenodes` left ZooKeeper after a kill.
+    """
 
     second: int
     throughput_ops_per_s: float
@@ -51,6 +54,7 @@ class Second:
     use_usd: float | None
     killed_namenodes: int
     offered_ops_per_s: float | None = None
+    departed_namenodes: int | None = None
 
 
 @dataclass(frozen=True)
@@ -105,6 +109,8 @@ def _timeline(row: Row, result: Result) -> list[Second]:
         _cumulative(row.namenode_usd_per_hour, busy),
     )
     kills = Counter(max(math.ceil(second), 1) for second in result.kills)
+    left = [kill.get("left_second") for kill in result.outcome.get("kills", []) if kill["confirmed"]]
+    departures = Counter(math.ceil(second) for second in left if second)
     return [
         Second(
             second + 1,
@@ -115,6 +121,7 @@ def _timeline(row: Row, result: Result) -> list[Second]:
             use[second],
             kills[second + 1],
             round(load[second].offered, 3),
+            None if None in left else departures[second + 1],
         )
         for second, operations in enumerate(throughput)
     ]
@@ -140,14 +147,15 @@ def _cumulative(usd_per_hour: float | None, counts: Sequence[float | None]) -> l
 def workload_tables(runs: Sequence[WorkloadRun]) -> dict[str, str]:
     """The CSV files `latency` and `timeline`."""
     latency: list[list[object]] = [[*_RUN_COLUMNS, "operation", "latency_ms", "count", *_BUILD_COLUMNS]]
-    timeline: list[list[object]] = [[*_RUN_COLUMNS, *(field.name for field in fields(Second)), *_BUILD_COLUMNS]]
+    *columns, last = (field.name for field in fields(Second))
+    timeline: list[list[object]] = [[*_RUN_COLUMNS, *columns, *_BUILD_COLUMNS, last]]
     for run in runs:
         labels = [getattr(run.row, column) for column in _RUN_COLUMNS]
         build = [getattr(run.row, column) for column in _BUILD_COLUMNS]
         latency += [
             [*labels, name, *item, *build] for name, own in run.latencies.items() for item in sorted(own.items())
         ]
-        timeline += [[*labels, *astuple(second), *build] for second in run.timeline]
+        timeline += [[*labels, *values[:-1], *build, values[-1]] for values in map(astuple, run.timeline)]
     tables = {"latency": io.StringIO(), "timeline": io.StringIO()}
     for text, lines in zip(tables.values(), (latency, timeline), strict=True):
         csv.writer(text, lineterminator="\n").writerows(lines)

@@ -50,7 +50,11 @@ _TIMELINE_PANELS: dict[str, Columns] = {
     },
 }
 _PANELS_IN_A_ROW = 4
-_KILL_LINE: dict[str, Any] = {"linestyle": "dotted", "linewidth": 1.5}
+# Column of the timeline: the ID, the line style and the label of its marks
+_EVENTS: dict[str, tuple[str, Any, str]] = {
+    "killed_namenodes": ("kill", "dotted", "a NameNode is told to exit"),
+    "departed_namenodes": ("left", "dashdot", "it has left ZooKeeper"),
+}
 
 
 @dataclass(frozen=True)
@@ -156,8 +160,11 @@ def _timeline_figure(runs: Sequence[WorkloadRun]) -> Figure:
     panels[1].yaxis.set_major_locator(MaxNLocator(integer=True))
     panels[-1].xaxis.set_major_locator(MaxNLocator(integer=True))
     panels[-1].set_xlabel("seconds since the start of the workload")
-    kills = [(one, second.second) for one in series for second in one.runs[0].timeline if second.killed_namenodes]
-    for (one, moment), axes in product(kills, panels[:2]):
-        axes.axvline(moment, color=one.colour, gid=f"{one.runs[0].row.system}-kill-{moment}", **_KILL_LINE)
-    handles = [Line2D([], [], color="grey", label="a NameNode is killed", **_KILL_LINE)] if kills else []
+    handles = []
+    for column, (name, style, label) in _EVENTS.items():
+        marks = [(one, second.second) for one in series for second in one.runs[0].timeline if getattr(second, column)]
+        for (one, moment), axes in product(marks, panels[:2]):
+            axes.axvline(moment, color=one.colour, gid=f"{one.runs[0].row.system}-{name}-{moment}", linestyle=style)
+        if marks:
+            handles.append(Line2D([], [], color="grey", label=label, linestyle=style))
     return _finish(figure, series, "Spotify workload, first valid run of each series", (), *handles)

@@ -45,7 +45,7 @@ _THROUGHPUT = re.compile(r"\[THROUGHPUT(?: ONLY)?\]")
 # As Java writes a number that is finite
 _NUMBER = re.compile(r"\d+\.\d+(?:E-?\d+)?")
 # The Spotify workload has a warm-up phase of its own before the first of these lines
-_WORKLOAD_START = "Executing randomly-generated workload"
+_WORKLOAD_START = re.compile(r"Executing randomly-generated workload .* for duration (\d+) ms")
 _WORKLOAD_END = re.compile(r"Randomly-generated workload ended after|Finished randomly-generated workload in")
 _RECORDED_PROPERTIES = (
     "serverless.",
@@ -91,6 +91,7 @@ class Dialogue:
         self.measured_from: float | None = None
         self.measured_until: float | None = None
         self.workload_from: float | None = None
+        self.workload_until = math.inf
         self._entries = [*warmup, [str(number), *answers]]
         self._answers: list[str] = []
         self._done = done
@@ -152,7 +153,7 @@ class Dialogue:
             self._answers = []
         if self._entries and not self.problems:
             return [self._next_entry()]
-        self.measured_until = self.measured_until or monotonic()
+        self.measured_until = self.measured_until or min(monotonic(), self.workload_until)
         if self._saving and not self._done and not self.problems:
             choice, *self._answers = self._saving
             self._saving = []
@@ -183,10 +184,11 @@ class Dialogue:
     def _read_measurement(self, text: str) -> None:
         if self._done and self._done in text:
             self._done = ""
-        if _WORKLOAD_START in text:
+        if start := _WORKLOAD_START.search(text):
             self.measured_from = self.workload_from = monotonic()
+            self.workload_until = self.workload_from + int(start[1]) / 1000
         elif _WORKLOAD_END.search(text):
-            self.measured_until = monotonic()
+            self.measured_until = min(monotonic(), self.workload_until)
         self._read_throughput(text)
 
     def _read_throughput(self, text: str) -> None:
@@ -362,7 +364,7 @@ def run(plan: Mapping[str, Any], outcome: Outcome) -> int:
         if killer and dialogue.measured_until:
             killer.stop()
         elif killer and dialogue.workload_from:
-            killer.start(dialogue.workload_from)
+            killer.start(dialogue.workload_from, dialogue.workload_until)
         if dialogue.waiting:
             if deadline is None:
                 outcome.write("waiting")

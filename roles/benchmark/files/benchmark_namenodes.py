@@ -1,13 +1,15 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Watches λFS's NameNodes during a benchmark, and kills them on request. Needs Python 3.8 and kazoo.
 
-Each live NameNode has an ephemeral znode. A NameNode exits when it is invoked with the parameter TERMINATE.
+Each live NameNode has an ephemeral znode. The parameter TERMINATE makes a NameNode call System.exit, which the Java
+runtime turns into an error. OpenWhisk then deletes the pod, once its other HTTP requests have finished.
 """
 
 from __future__ import annotations
 
 import json
 import math
+import socket
 import ssl
 import threading
 import urllib.error
@@ -22,10 +24,12 @@ from typing import Any
 _SAMPLE_SECONDS = 1.0
 _ZOOKEEPER_SECONDS = 10.0
 _REQUEST_SECONDS = 10.0
-# The znode of a dead NameNode stays until its session expires, which takes 10 s
-_CONFIRM_SECONDS = 30.0
+# The znode of a dead NameNode stays until its session expires: 10 s, plus a tick of ZooKeeper and a sample
+_EXPIRY_SECONDS = 13.0
+# Also covers the pod's last requests and its grace period of 30 s
+_CONFIRM_SECONDS = 60.0
 _POLL_SECONDS = 0.1
-# OpenWhisk's answers when the action's process exits
+# OpenWhisk's answers when the action fails
 _ACTION_FAILED = (400, 502)
 
 
@@ -47,7 +51,7 @@ class NameNodeCounter:
         if not samples or start is None or end is None:
             return []
         times = [time for time, _count in samples]
-        moments = (min(start + second + 1, end) for second in range(max(math.ceil(end - start), 1)))
+        moments = (min(start + second + 1, end) for second in range(max(math.ceil(round(end - start, 3)), 1)))
         return [samples[index - 1][1] if (index := bisect_right(times, moment)) else None for moment in moments]
 
     def _sample(self, hosts: str, deployments: int) -> None:
@@ -82,6 +86,8 @@ def terminate(url: str, ca_file: str) -> str:
     except urllib.error.HTTPError as error:
         with error:
             return "" if error.code in _ACTION_FAILED else f"POST {url}: HTTP {error.code}"
+    except socket.timeout:  # noqa: UP041 # no TimeoutError before Python 3.10
+        return ""  # OpenWhisk has the request, and may still run it
     except OSError as error:
         return f"POST {url}: {error}"
     return ""
@@ -96,6 +102,7 @@ class _Kill:
     candidates: frozenset[str] = frozenset()
     error: str = ""
     victim: str = ""
+    left: float = 0.0
 
 
 class NameNodeKiller:
@@ -113,15 +120,15 @@ class NameNodeKiller:
         """
         self._interval, self._members, self._send = interval, members, send
         self._kills: list[_Kill] = []
-        self._start = 0.0
+        self._start = self._end = 0.0
         self._previous = -1
         self._stop = threading.Event()
         self._thread = threading.Thread(target=self._run, daemon=True)
 
-    def start(self, workload_start: float) -> None:
-        """Begin in the background, unless that was done."""
+    def start(self, workload_start: float, workload_end: float) -> None:
+        """Begin in the background, unless that was done. No kill is sent at or after the end."""
         if self._thread.ident is None:
-            self._start = workload_start
+            self._start, self._end = workload_start, workload_end
             self._thread.start()
 
     def stop(self) -> None:
@@ -138,6 +145,7 @@ class NameNodeKiller:
         attempts = [
             {
                 "second": round(kill.time - self._start, 1),
+                "left_second": round(kill.left - self._start, 1) if kill.victim else None,
                 "deployment": kill.deployment,
                 "namenode": kill.victim,
                 "confirmed": bool(kill.victim),
@@ -154,7 +162,7 @@ class NameNodeKiller:
         due = self._start + self._interval
         while not self._stop.wait(_POLL_SECONDS):
             self._confirm()
-            if monotonic() >= due:
+            if due <= monotonic() < self._end:
                 self._kills.append(self._kill())
                 due = self._start + ((monotonic() - self._start) // self._interval + 1) * self._interval
 
@@ -174,7 +182,10 @@ class NameNodeKiller:
         accounted = {kill.victim for kill in self._kills}.union(*self._members())
         pending = False
         for kill in self._kills:
-            if not kill.victim and not kill.error and monotonic() < kill.time + _CONFIRM_SECONDS:
+            # A NameNode that leaves later was alive throughout the workload
+            deadline = min(kill.time + _CONFIRM_SECONDS, self._end + _EXPIRY_SECONDS)
+            if not kill.victim and not kill.error and monotonic() < deadline:
+                kill.left = monotonic()
                 kill.victim = min(kill.candidates - accounted, default="")
                 accounted.add(kill.victim)
                 pending = pending or not kill.victim

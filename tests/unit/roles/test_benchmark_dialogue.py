@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import completeness_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import (
     check_logs,
     lines_of,
@@ -78,6 +79,8 @@ def run(directory: Path, benchmark: str, *paths: str) -> dict[str, Any]:
         )
     outcome: dict[str, Any] = json.loads((directory / "outcome.json").read_text(encoding="utf-8"))
     assert outcome["problems"] == []
+    workload = {"interleaved.bm.duration": "2000"} if benchmark == "random_workload" else {}
+    assert completeness_problems(directory, {"plan": plan, "outcome": outcome, "workload": workload}) == []
     return outcome
 
 

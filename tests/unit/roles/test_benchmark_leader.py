@@ -187,6 +187,14 @@ def test_followers_that_the_leader_reports_are_counted() -> None:
     assert (dialogue.waiting, dialogue.connected) == (True, 2)
 
 
+def test_a_workload_that_hangs_is_measured_for_its_duration_only(monkeypatch: pytest.MonkeyPatch) -> None:
+    dialogue = leader.Dialogue(26, [], "")
+    dialogue.choose()
+    monkeypatch.setattr(leader, "monotonic", iter([100, 172]).__next__)
+    dialogue.feed("Executing randomly-generated workload 1f-2e for duration 35000 ms.\nWhat would you like to do?\n> ")
+    assert (dialogue.measured_from, dialogue.measured_until) == (100, 135)
+
+
 def test_output_may_arrive_in_any_chunks() -> None:
     dialogue = leader.Dialogue(8, ["/"], "")
     assert dialogue.feed("What would you like to do?\n> ") == []

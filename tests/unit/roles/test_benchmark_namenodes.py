@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import threading
 from http.server import BaseHTTPRequestHandler, HTTPServer
+from itertools import count
 from time import monotonic
 
 import pytest
@@ -34,7 +35,7 @@ def kill(members, effect, attempts):
         return effect(deployment)
 
     killer = namenodes.NameNodeKiller(0.2, lambda: [frozenset(own) for own in members], send)
-    killer.start(monotonic())
+    killer.start(monotonic(), monotonic() + 60)
     assert poll(lambda: len(sent), lambda count: count == attempts, 20, 0.05) == attempts
     return killer.finish()
 
@@ -44,7 +45,18 @@ def test_the_deployments_that_have_a_namenode_take_turns():
     kills, problems = kill(members, lambda deployment: members[deployment].pop(0) and "", 3)
     assert [(one["deployment"], one["namenode"]) for one in kills] == [(0, "a"), (2, "c"), (0, "b")]
     assert all(one["confirmed"] and one["second"] >= round(0.2 * (n + 1), 1) for n, one in enumerate(kills))
+    assert all(one["left_second"] >= one["second"] for one in kills)
     assert problems == []
+
+
+def test_no_kill_is_sent_at_or_after_the_end_of_a_workload_that_hangs(monkeypatch):
+    ticks, members = count(), list("abcd")
+    monkeypatch.setattr(namenodes, "monotonic", lambda: next(ticks) / 100)
+    monkeypatch.setattr(namenodes, "_POLL_SECONDS", 0)
+    killer = namenodes.NameNodeKiller(20, lambda: [frozenset(members)], lambda _deployment: members.pop() and "")
+    killer.start(0, 40)
+    assert poll(namenodes.monotonic, lambda now: now > 80, 20, 0.05) > 80
+    assert [round(one["second"]) for one in killer.finish()[0]] == [20]
 
 
 def test_one_namenode_that_leaves_late_confirms_only_one_kill(monkeypatch):

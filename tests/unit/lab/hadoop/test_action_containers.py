@@ -118,10 +118,11 @@ def test_what_the_action_says_is_told(started: tuple[Containers, list[str], list
 def test_an_action_that_failed_gets_another_container(
     started: tuple[Containers, list[str], list[Any]], tmp_path: Path
 ) -> None:
-    containers, _, requests = started
+    containers, commands, requests = started
     conf = write_configuration(tmp_path / "conf", site=SITE)
     with pytest.raises(ActionFailed):
         containers.invoke(invocation(tmp_path, fails=True), conf)
+    assert commands[-1].startswith("rm ")
     for _attempt in range(2):
         containers.invoke(invocation(tmp_path), conf)
     assert [path for path, _ in requests] == ["/init", "/run", "/init", "/run", "/run"]

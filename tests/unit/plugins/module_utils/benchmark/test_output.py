@@ -57,7 +57,7 @@ def test_results_are_parsed_despite_surrounding_output(rows: list[tuple[float, f
     text = "\n".join(
         ["throughput (ops/sec), cache hits, cache misses", *lines, "", noise.replace("throughput", "").replace("T", "")]
     )
-    assert read_trials(text.splitlines()) == [Trial(*row) for row in rows]
+    assert read_trials(text.splitlines()) == [Trial(rate, latency or None, seconds) for rate, latency, seconds in rows]
 
 
 @seed(20261222)

@@ -93,11 +93,11 @@ def test_tables_and_figures_have_both_systems(tmp_path: Path) -> None:
 
 
 def test_only_confirmed_kills_are_in_the_timeline(tmp_path: Path) -> None:
-    kills = [{"second": 0.4, "confirmed": False}, {"second": 1.1, "confirmed": True}]
+    kills = [{"second": 0.4, "confirmed": False}, {"second": 0.9, "left_second": 1.1, "confirmed": True}]
     lambdafs, _hopsfs = read(workload(tmp_path / "one", kills=kills))
-    assert ([one.killed_namenodes for one in lambdafs.timeline], lambdafs.row.killed_namenodes) == ([0, 1], 1)
+    assert ([one.killed_namenodes for one in lambdafs.timeline], lambdafs.row.killed_namenodes) == ([1, 0], 1)
     lines = drawn({"svg": workload_images([lambdafs])["timeline.svg"]})
-    assert {name for name in lines if "kill" in name} == {"lambdafs-kill-2"}
+    assert {name for name in lines if name[-1].isdigit()} == {"lambdafs-kill-1", "lambdafs-left-2"}
 
 
 def test_a_run_without_the_raw_files_has_no_figure(tmp_path: Path) -> None:
