@@ -80,6 +80,10 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 f"The benchmark utility has no rate limiter for workload_distribution {distribution}, so the workload"
                 " runs unthrottled and has no timeline: use PARETO or POISSON for a limited rate"
             )
+        unused, default = "workload_warmup_wait_ms", setting_defaults()["workload_warmup_wait_ms"]
+        wait = definition["operations"].get("random_workload", {}).get(unused, default)
+        if wait != default or unused in (definition.get("axis") or {}):
+            Display().warning(f"{unused} has no effect, because upstream's benchmark utility never uses it: remove it")
         earlier = has_earlier_format(directory)
         results = [] if earlier else read_results(directory)
         plan = plan_of(definition, results)

@@ -58,6 +58,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._hado
     compare_build,
     describe_build,
     library_checksums,
+    shaded_libraries,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import configured_home
 
@@ -84,6 +85,7 @@ def main() -> None:
             changed=False,
             system=given["system"],
             program_checksum=(given["program"] and module.sha256(given["program"])) or "",
+            shaded=shaded_libraries(Path(home)) if given["program"] else [],
             libraries=library_checksums(Path(home)) if given["program"] else {},
             **describe_build(Path(home)),
             **compare_build(Path(home), [*map(Path, given["homes"])], given["links"], given["keep"]),

@@ -55,6 +55,10 @@ unlabeled_nodes:
   returned: success
   type: list
   elements: str
+has_scheduler:
+  description: Whether the release runs OpenWhisk's scheduler.
+  returned: success
+  type: bool
 runtime_images:
   description: The images of the invokers' runtimes.
   returned: success

@@ -11,7 +11,7 @@ import re
 import pytest
 
 from tests.e2e.backups import follow_advice
-from tests.e2e.drivers import HOPSFS_DRIVER, driver_properties
+from tests.e2e.drivers import HOPSFS_DRIVER, driver_properties, on_driver
 from tests.e2e.experiments import EXPERIMENT, FEW_FILES, ONE_SHORT_RUN, has_figure, results, save_experiment, table
 from tests.e2e.faults import play_with_fault, unreachable
 from tests.e2e.openwhisk import Platform, action_names
@@ -96,6 +96,11 @@ def test_an_interrupted_experiment_is_resumed_and_plotted(site):
     assert site.play_until_task(EXPERIMENT, 4, 0.5, *wanted, task=Task("Start the followers"))
     done = manifests(site, "small")
     assert len(done) == 3
+    mine = "/benchmark/experiment.lambdafs/mine"
+    on_driver(site, f"hdfs dfs -touchz {mine}")
+    site.play(EXPERIMENT, *wanted).failed(mine)
+    assert group_sizes(site) == [0, 0, 0]
+    on_driver(site, f"hdfs dfs -rm {mine}")
     resumed = site.play(EXPERIMENT, *wanted).succeeded()
     assert "3 of 4" in resumed.of_task(Task("Report the remaining runs, duration and cost"))
     assert manifests(site, "small").items() > done.items()

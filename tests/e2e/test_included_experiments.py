@@ -18,6 +18,7 @@ from tests.e2e.experiments import (
     save_experiment,
     table,
 )
+from tests.e2e.openwhisk import Platform
 from tests.e2e.scaling import group_sizes
 from tests.e2e.site import COMPLETE
 
@@ -80,6 +81,10 @@ def test_experiment_runs(site, name):
     content = scale_down(site, name)
     site.play(EXPERIMENT, "-e", f"experiment_file={name}").succeeded()
     assert_complete(site, name, content)
+    assert {row["scheduler"] for row in table(site, name)} <= {"", str(name == "autoscaling-trial")}
+    assert "owdev-scheduler" not in {
+        one["metadata"]["name"] for one in Platform(site).kubectl("get", "statefulsets")["items"]
+    }
 
 
 def test_clients_trial_is_checked_run_and_plotted_with_others(site):

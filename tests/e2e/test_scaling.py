@@ -34,7 +34,7 @@ SCALE = "playbooks/scale.yml"
 OWN_DATABASE = "own_hopsfs"
 SHORT = extra_vars(
     "benchmark_threads=2 benchmark_operations=4 benchmark_trials=1 benchmark_subtree_depth=1 benchmark_heap_gib=1",
-    "benchmark_workload_threads=2 benchmark_workload_duration_ms=3000 benchmark_workload_warmup_wait_ms=100",
+    "benchmark_workload_threads=2 benchmark_workload_duration_ms=3000",
 )
 
 

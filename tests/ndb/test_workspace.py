@@ -125,12 +125,57 @@ def test_only_the_leases_of_deleted_files_are_released(workspace, namenodes, sql
     workspace.create(namenodes.dfs)
     leases = [(1, f"{PATH}/scratch/a"), (2, f"{PATH}/scratch/b"), (2, f"{PATH}-mine/c")]
     with sql.cursor() as cursor:
-        cursor.execute("INSERT INTO hdfs_leases (holder_id, holder) VALUES (1, 'killed'), (2, 'user')")
+        cursor.execute("INSERT INTO hdfs_leases (holder_id, holder, count) VALUES (1, 'killed', 1), (2, 'user', 2)")
         cursor.executemany("INSERT INTO hdfs_lease_paths (holder_id, path) VALUES (%s, %s)", leases)
     workspace.remove()
     assert [
         *query(sql, "SELECT holder_id, path FROM hdfs_leases LEFT JOIN hdfs_lease_paths USING (holder_id)")
     ] == leases[2:]
+    assert [*query(sql, "SELECT count FROM hdfs_leases")] == [(1,)]
+
+
+def after_the_scan(monkeypatch, inodes, change):
+    """Let another client change the tree just before the first deletion."""
+    empty = inodes.empty
+
+    def change_and_empty(*arguments):
+        monkeypatch.setattr(inodes, "empty", empty)
+        change()
+        return empty(*arguments)
+
+    monkeypatch.setattr(inodes, "empty", change_and_empty)
+
+
+@pytest.mark.parametrize("step", ["reset", "remove"])
+def test_a_directory_that_is_moved_out_keeps_its_files(workspace, namenodes, inodes, sql, monkeypatch, step):
+    def move():
+        statement = "UPDATE hdfs_inodes SET partition_id = %s, parent_id = %s WHERE name = 'saved'"
+        with sql.cursor() as cursor:
+            cursor.execute(statement, [inodes.find("/mine").id] * 2)
+        namenodes.client.create("/mine/saved/new")
+
+    workspace.create(namenodes.dfs)
+    namenodes.client.mkdirs("/mine")
+    namenodes.client.create(f"{PATH}/scratch/dir0/saved/below/old")
+    after_the_scan(monkeypatch, inodes, move)
+    getattr(workspace, step)()
+    assert inodes.find("/mine/saved/new") and inodes.find("/mine/saved/below/old")
+
+
+@pytest.mark.parametrize("directory", ["scratch", "scratch/dir0"])
+def test_a_directory_that_is_created_late_leaves_no_orphans(workspace, namenodes, inodes, sql, monkeypatch, directory):
+    workspace.create(namenodes.dfs)
+    before = stored(sql)
+    after_the_scan(monkeypatch, inodes, lambda: namenodes.client.create(f"{PATH}/{directory}/late/below/file"))
+    workspace.reset()
+    assert stored(sql) == before
+
+
+def test_a_parent_with_an_extended_attribute_stays(workspace, namenodes, inodes, sql):
+    workspace.create(namenodes.dfs)
+    query(sql, "UPDATE hdfs_inodes SET num_user_xattrs = 1 WHERE name = 'benchmark'")
+    workspace.remove()
+    assert inodes.resolve(PATH)[-1][1:3] == ("/benchmark", 0)
 
 
 @pytest.mark.parametrize(("error", "named"), [("", "caches"), ("no NameNode", "no NameNode")])

@@ -190,6 +190,13 @@ def benchmark_problems(name: str, system: str, settings: Settings) -> list[str]:
         )
     if "subtree" in needs and not str(settings["subtree_root"]).startswith("/"):
         found.append(f"benchmark_subtree_root is {settings['subtree_root']!r}, expected an absolute path: correct it")
+    # NDB stores names in MySQL's latin1, which is cp1252
+    if "subtree" in needs and (root := str(settings["subtree_root"])) != root.encode("cp1252", "ignore").decode(
+        "cp1252"
+    ):
+        found.append(
+            f"benchmark_subtree_root is {root!r}, expected only Latin-1 characters, which NDB can store: correct it"
+        )
     return found + (_directory_problems(name, system, settings) if "directories" in needs else [])
 
 

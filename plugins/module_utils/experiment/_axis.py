@@ -22,6 +22,9 @@ Definition = Mapping[str, Any]
 
 HOPSFS_CACHE = "hopsfs_cache"
 DEPLOYMENTS, HOPSFS_NAMENODES = "namenode_deployments", "hopsfs_namenodes"
+NAMENODE_LIMIT = "eks_openwhisk_concurrent_invocations"
+# The key in a definition's `deployment` and in a run's labels; true where it is missing
+SCHEDULER = "scheduler"
 
 
 @dataclass(frozen=True)
@@ -68,8 +71,9 @@ DEPLOYMENT_AXES: Mapping[str, Axis] = {
     "eks_openwhisk_namenode_concurrency": Axis(
         "concurrent HTTP requests of a NameNode", (LAMBDAFS,), ("deployment", "concurrency"), is_variable=True
     ),
-    # OpenWhisk's scheduler applies this limit to the containers of a namespace
-    "eks_openwhisk_concurrent_invocations": Axis(
+    # OpenWhisk's scheduler applies this limit to the containers of a namespace. Without it, the controller limits the
+    # requests in flight instead, and nothing counts the NameNodes, which serve most requests over TCP
+    NAMENODE_LIMIT: Axis(
         "auto-scaling limit (NameNodes in total)", (LAMBDAFS,), ("deployment", "namenode_limit"), is_variable=True
     ),
     "cache_entries": Axis(
@@ -121,6 +125,8 @@ def _with_value(definition: Definition, name: str, value: Any) -> Definition:
     for parent in parents:
         target = target.setdefault(parent, {})
     target[key] = value
+    if name == NAMENODE_LIMIT:
+        point["deployment"][SCHEDULER] = True
     return point
 
 
@@ -133,8 +139,14 @@ def changes_of(definition: Definition, system: str, value: Any) -> dict[str, Any
     """
     name, _values = axis_of(definition)
     axis = DEPLOYMENT_AXES.get(name)
+    variables = {name: value} if axis and axis.is_variable else {}
+    if name == NAMENODE_LIMIT:
+        # The scheduler does not count a paused container, but on Kubernetes its NameNode keeps serving over TCP
+        variables["eks_openwhisk_pause_grace"] = "24 hours"
+        if not definition["deployment"].get(SCHEDULER, True):
+            variables["eks_openwhisk_scheduler"] = True
     return {
         "reconfigure": axis is not None,
         "properties": dict(axis.properties(definition, system, value)) if axis else {},
-        "variables": {name: value} if axis and axis.is_variable else {},
+        "variables": variables,
     }

@@ -48,6 +48,7 @@ def build_parts(
         stored = (read_config(Path(file["path"]).expanduser(), file["format"]) for file in namenodes["files"])
         parts |= {
             "libraries": client["libraries"],
+            "shaded": client.get("shaded", []),
             "namenode_jars": sorted({one["code_sha256"] for one in namenodes["deployments"]}),
             "namenode_images": sorted(namenodes["images"]),
             "namenode_properties": _applied(namenodes["files"], stored),

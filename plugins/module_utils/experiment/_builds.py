@@ -58,7 +58,7 @@ def register_builds(known: Mapping[str, Any], found: Mapping[str, Any], label: s
 
 def _build_id(platform: str, parts: Mapping[str, Any]) -> str:
     # Hadoop's checksum covers the libraries, which the builds of release 0.3.0 do not list
-    identifying = {name: part for name, part in parts.items() if name != "libraries"}
+    identifying = {name: part for name, part in parts.items() if name not in ("libraries", "shaded")}
     return hashlib.sha256(key_of({platform: identifying}).encode()).hexdigest()[:_ID_LENGTH]
 
 
@@ -71,6 +71,8 @@ def build_caveat(builds: Mapping[str, Any], build: str) -> str:
     changed = sorted(
         {name for name, _checksum in parts[first]["libraries"].items() ^ parts[build]["libraries"].items()}
     )
+    if parts[first].get("namenode_jars") != parts[build].get("namenode_jars"):
+        changed = [name for name in changed if name not in parts[build].get("shaded", [])]
     if not changed:
         return ""
     old, new = (builds[name]["label"] or name for name in (first, build))

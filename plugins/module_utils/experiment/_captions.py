@@ -5,9 +5,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from statistics import fmean
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import UNTHROTTLED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import NAMENODE_LIMIT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
 
@@ -24,6 +26,13 @@ def build_name(row: Row, rows: Sequence[Row]) -> str:
     return f"{row.build_label} {row.build}" if row.build_label in others else row.build_label
 
 
+def mode_name(row: Row, rows: Sequence[Row]) -> str:
+    """What distinguishes a row of λFS in a figure that has runs with and without OpenWhisk's scheduler."""
+    if row.scheduler is None or not {True, False} <= {one.scheduler for one in rows}:
+        return ""
+    return "with scheduler" if row.scheduler else "without scheduler"
+
+
 def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
     """The conditions of the runs that limit what any figure of them shows."""
     if any(row.build.startswith(UNKNOWN) for row in rows):
@@ -34,6 +43,11 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
         yield f"The namespace differed between runs: {min(sizes):,} to {max(sizes):,} inodes."
     if any(len(row.zones.split()) > 1 for row in rows):
         yield "The VMs were in several Availability Zones, so their placement affects latency."
+    if {row.scheduler for row in rows} - {None} == {True}:
+        yield "OpenWhisk ran with its scheduler."
+    yield from _limit_notes([row for row in rows if row.axis == NAMENODE_LIMIT])
+    if any(row.cache_hit_rate is not None for row in rows):
+        yield "cache_hit_rate in results.csv counts inode lookups, of which an operation makes many, not operations."
     write_only = sorted({row.write_only_deployments or 0 for row in rows if row.operation in _CREATING} - {0})
     if write_only:
         yield f"λFS sends creates only to its write-only deployments ({' or '.join(map(str, write_only))})."
@@ -41,6 +55,17 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
         yield "The mixed workload is rate-limited: systems that keep up tie at the offered load."
     if unthrottled := sorted({row.distribution for row in rows}.intersection(UNTHROTTLED)):
         yield f"With {' and '.join(unthrottled)}, the mixed workload runs unthrottled and has no timeline."
+
+
+def _limit_notes(rows: Sequence[Row]) -> Iterator[str]:
+    """Whether the auto-scaling limit had an effect shows only in the number of NameNodes."""
+    live: dict[float, list[float]] = {}
+    for row in rows:
+        if row.axis_value and row.live_namenodes is not None:
+            live.setdefault(row.axis_value, []).append(row.live_namenodes)
+    if live:
+        means = ", ".join(f"{fmean(counts):.1f} of {limit:g}" for limit, counts in sorted(live.items()))
+        yield f"Live NameNodes at each limit: {means}."
 
 
 def latency_notes(rows: Sequence[Row]) -> Iterator[str]:

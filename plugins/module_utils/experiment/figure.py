@@ -7,6 +7,7 @@ from __future__ import annotations
 import io
 import textwrap
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from itertools import pairwise
 from statistics import fmean
 from typing import TYPE_CHECKING, Any
 
@@ -25,13 +26,14 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capti
     build_name,
     condition_notes,
     latency_notes,
+    mode_name,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, size_of
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-# Experiment, system and build; without the build, it stands for all
+# Experiment, system, build and OpenWhisk's mode; without the last two, it stands for all
 Series = tuple[str, ...]
 Columns = Mapping[str, tuple[Any, Any, str]]
 
@@ -73,6 +75,7 @@ SIZES = {"clients": "client VMs, excluding the driver", "namenodes": "NameNode d
 # A linear axis shows no difference between values that lie further apart
 FACTOR_OF_LOGARITHM = 30
 _MAX_TICKS = 10
+_LABEL_GAP = 2  # pixels
 # Three labels of this many characters fit side by side
 _SHORT_LABEL = 50
 _CAPTION_COLUMNS = 190
@@ -151,11 +154,27 @@ def figure_of(rows: Sequence[Row]) -> Figure:
     repetitions = max(row.repetition for row in rows)
     runs = f"means of up to {repetitions} runs, with minimum and maximum" if repetitions > 1 else "one run each"
     add_caption(figure, rows, f"{runs}{load}", latency_notes(rows))
+    _rotate_crowded_labels(figure)
     return figure
 
 
+def _rotate_crowded_labels(figure: Figure) -> None:
+    """Rotate the labels of the horizontal axes if some touch, and skip those that are too close even then."""
+    figure.draw_without_rendering()
+    boxes = ([label.get_window_extent() for label in axes.get_xticklabels()] for axes in figure.axes)
+    if not any(right.x0 - left.x1 < _LABEL_GAP for own in boxes for left, right in pairwise(own)):
+        return
+    for axes in figure.axes:
+        axes.tick_params(axis="x", labelrotation=90)
+        end = 0.0
+        for label in axes.get_xticklabels():
+            box = label.get_window_extent()
+            label.set_visible(box.x0 >= end)
+            end = box.x1 + 1 if label.get_visible() else end
+
+
 def _series_of(row: Row) -> Series:
-    return row.experiment, row.system, row.build
+    return row.experiment, row.system, row.build, str(row.scheduler)
 
 
 def add_caption(figure: Figure, rows: Sequence[Row], summary: str, notes: Iterable[str] = ()) -> None:
@@ -188,7 +207,7 @@ def series_name(rows: Sequence[Row], *, with_experiment: bool, among: Sequence[R
     """The legend's name for the runs of one build of a system, `among` all rows, with their caveats."""
     caveats = _caveats(rows)
     parts = (SYSTEM_NAMES[rows[0].system], rows[0].experiment if with_experiment else "", build_name(rows[0], among))
-    name = ", ".join(filter(None, parts))
+    name = ", ".join(filter(None, (*parts, mode_name(rows[0], among))))
     return f"{name} ({caveats})" if caveats else name
 
 
@@ -289,7 +308,9 @@ def finish(axes: Axes, values: Sequence[float], operations: Sequence[str]) -> No
     else:
         axes.set_ylim(0, axes.dataLim.y1 * 1.05)
     if operations:
-        axes.set_xticks(range(len(operations)), [OPERATION_NAMES.get(name, name) for name in operations])
+        axes.set_xticks(
+            range(len(operations)), [OPERATION_NAMES.get(name, name).replace(" ", "\n") for name in operations]
+        )
         axes.set_xlim(-0.5, len(operations) - 0.5)
     else:
         axes.xaxis.set_major_locator(MaxNLocator(integer=True, min_n_ticks=1))

@@ -9,9 +9,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from statistics import median
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, SYSTEMS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS, SYSTEMS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import BENCHMARKS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import axis_of, changes_of, points_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
+    SCHEDULER,
+    axis_of,
+    changes_of,
+    points_of,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import (
     created_inodes,
     prepared_inodes,
@@ -60,13 +65,17 @@ def run_of(definition: Definition, system: str, benchmark: str, settings: Mappin
         applied["workload_extra"] = {SEED: seed, **settings["workload_extra"]}
     # A run without kills has the labels that it had before that setting existed
     ignored = LIMITS if settings.get("workload_kill_interval") else (*LIMITS, "workload_kill_interval")
+    # Likewise a run with OpenWhisk's scheduler, and one of HopsFS
+    deployment = dict(definition["deployment"])
+    lacks_scheduler = not deployment.pop(SCHEDULER, True) and system == LAMBDAFS
     return {
         "benchmark": benchmark,
         "settings": applied,
         "paths": TREE if benchmark in ("list_dirs", FILES) else paths,
         "labels": {
             "experiment": definition["name"],
-            "deployment": definition["deployment"],
+            "deployment": deployment,
+            **({SCHEDULER: False} if lacks_scheduler else {}),
             "system": system,
             **({"build": build} if build else {}),
             **({"namenodes": definition["hopsfs_namenodes"]} if PLATFORMS[system] == HOPSFS else {}),
@@ -200,7 +209,7 @@ def estimate(plan: Mapping[str, Any], results: Iterable[Result], present: Mappin
 
     def seconds_of(run: Run) -> float:
         own = run["settings"]
-        workload = float(own.get("workload_duration_ms", 0)) + float(own.get("workload_warmup_wait_ms", 0))
+        workload = float(own.get("workload_duration_ms", 0))
         return known.get(run["benchmark"], RUN_SECONDS + workload / 1000)
 
     total = 0.0

@@ -25,6 +25,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
     DEPLOYMENTS,
     HOPSFS_CACHE,
     HOPSFS_NAMENODES,
+    SCHEDULER,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN, build_caveat, build_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._namenode_prices import (
@@ -57,6 +58,7 @@ class Row:
     each while it is alive, or at most while a request is in flight. A VM is billed in full in both.
     `axis` is the setting that the experiment varies, and `axis_value` its value in this run.
     `namespace_inodes` is the size of the whole file system before the run, and `zones` are those of its tiers.
+    `scheduler` is whether OpenWhisk's scheduler placed λFS's NameNodes.
     """
 
     experiment: str
@@ -96,6 +98,7 @@ class Row:
     seed: str = ""
     offered_ops_per_s: float | None = None
     build_caveat: str = ""
+    scheduler: bool | None = None
 
 
 def read_definition(folder: Path) -> dict[str, Any]:
@@ -115,7 +118,7 @@ def read_definition(folder: Path) -> dict[str, Any]:
 
 
 def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Prices | None = None) -> list[Row]:
-    """A row for each run that is wanted and has a result, in the order of the experiment, for each build.
+    """A row for each run that is wanted and has a result, in the order of the experiment, for each build and mode.
 
     Args:
         definition: as of read_definition.
@@ -126,10 +129,10 @@ def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Pr
     for result in successes(results).values():
         labels = result.manifest.get("labels") or {}
         if "build" not in labels or labels["build"] in definition.get("builds", {}):
-            builds.setdefault(_key_without_build(labels), []).append(result)
+            builds.setdefault(_key_across_series(labels), []).append(result)
     rows = []
     for run in all_measurements(definition):
-        for result in builds.get(_key_without_build(run["labels"]), []):
+        for result in builds.get(_key_across_series(run["labels"]), []):
             if row := row_of(run, result, prices):
                 build, label = build_of(definition, result.manifest)
                 caveat = build_caveat(definition.get("builds", {}), build)
@@ -137,8 +140,8 @@ def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Pr
     return rows
 
 
-def _key_without_build(labels: Mapping[str, Any]) -> str:
-    return key_of({**labels, "build": ""})
+def _key_across_series(labels: Mapping[str, Any]) -> str:
+    return key_of({**labels, "build": "", SCHEDULER: None})
 
 
 def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row | None:
@@ -204,6 +207,7 @@ def _conditions(platform: str, result: Result) -> dict[str, Any]:
         "namespace_inodes": result.manifest.get("experiment", {}).get("namespace_inodes"),
         "zones": " ".join(sorted({zone for tier in tiers for zone in zones.get(tier, [])})),
         "write_only_deployments": int(write_only) if platform == LAMBDAFS and write_only.isdecimal() else None,
+        "scheduler": result.manifest["labels"].get(SCHEDULER, True) if platform == LAMBDAFS else None,
         "distribution": workload.get(DISTRIBUTION, ""),
         "seed": workload.get(SEED, "0") if workload else "",
         "offered_ops_per_s": round(fmean(second.offered for second in load), 3) if load else None,

@@ -16,16 +16,17 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import (
     completeness_problems,
     workload_seconds,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import (
     DEFAULT_MAX_FAILED_PERCENT,
     check_logs,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import HOPSFS_CACHE
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import HOPSFS_CACHE, SCHEDULER
 
 RUNS = "runs"
 DEFINITION = "experiment.json"
@@ -130,6 +131,17 @@ def _relabelled(manifest: Mapping[str, Any]) -> Mapping[str, Any]:
     return {**manifest, "labels": {**labels, "system": HOPSFS_CACHE}}
 
 
+def _with_mode(manifest: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Label a run without OpenWhisk's scheduler. Before 0.5.0, it was the default, and only the settings show it."""
+    labels, settings = manifest.get("labels") or {}, manifest.get("settings", {})
+    chart = (settings.get("eks_openwhisk_values") or {}).get("scheduler") or {}
+    enabled = chart.get("enabled", settings.get("eks_openwhisk_scheduler", True))
+    is_current = (manifest.get("outcome") or {}).get("completeness_checked")
+    if is_current or labels.get("system") != LAMBDAFS or boolean(enabled, strict=False):
+        return manifest
+    return {**manifest, "labels": {**labels, SCHEDULER: False}}
+
+
 def read_results(folder: Path) -> list[Result]:
     """All runs of an experiment that have ended, in the order of time."""
     found = []
@@ -140,7 +152,7 @@ def read_results(folder: Path) -> list[Result]:
         except (OSError, ValueError):
             continue  # no manifest of ours: the run is repeated
         if isinstance(manifest, Mapping):
-            manifest = _relabelled(manifest) if earlier else manifest
+            manifest = _with_mode(_relabelled(manifest) if earlier else manifest)
             found.append(Result(file.parent, {key: manifest[key] for key in NEEDED if key in manifest}))
     return found
 

@@ -77,10 +77,10 @@ def workload_images(runs: Sequence[WorkloadRun]) -> dict[str, bytes]:
 
 
 def _series_of(runs: Sequence[WorkloadRun]) -> list[_Series]:
-    groups: dict[tuple[str, str, int, int | None, float | None, str], list[WorkloadRun]] = {}
+    groups: dict[tuple[str, str, int, int | None, float | None, str, bool | None], list[WorkloadRun]] = {}
     for run in runs:
         row = run.row
-        key = (row.experiment, row.system, row.clients, row.namenodes, row.axis_value, row.build)
+        key = (row.experiment, row.system, row.clients, row.namenodes, row.axis_value, row.build, row.scheduler)
         groups.setdefault(key, []).append(run)
     rows = [run.row for run in runs]
     several_experiments = len({key[0] for key in groups}) > 1
@@ -93,7 +93,7 @@ def _series_of(runs: Sequence[WorkloadRun]) -> list[_Series]:
             colour,
             own,
         )
-        for ((_experiment, _system, clients, _namenodes, value, _build), own), colour in zip(
+        for ((_experiment, _system, clients, _namenodes, value, _build, _mode), own), colour in zip(
             groups.items(), cycle(COLOURS)
         )
     ]

@@ -52,18 +52,29 @@ def describe_build(home: Path) -> dict[str, Any]:
 
 
 def library_checksums(home: Path) -> dict[str, str]:
-    """A checksum of each own jar that λFS's NameNodes load from their image, by its name without the version.
+    """A checksum of each own jar that the image of λFS's NameNodes also has, by its name without the version.
 
     It covers classes and default settings, but not the timestamps that every rebuild changes.
     """
     found = {}
     for jar in own_jars(home):
-        name = re.sub(r"-\d.*", "", jar.stem)
+        name = _artifact(jar)
         if name != _NAMENODE_JAR and zipfile.is_zipfile(jar):
             with zipfile.ZipFile(jar) as archive:
                 members = sorted((one.filename, one.CRC) for one in archive.infolist() if one.filename.endswith(_CODE))
             found[name] = hashlib.sha256(repr(members).encode()).hexdigest()
     return found
+
+
+def shaded_libraries(home: Path) -> list[str]:
+    """The own jars whose classes are all in the NameNode jar too, which precedes the image's jars."""
+    classes = {_artifact(jar): {name for name in members_of(jar) if name.endswith(".class")} for jar in own_jars(home)}
+    included = classes.pop(_NAMENODE_JAR, set())
+    return sorted(name for name, own in classes.items() if own and own <= included)
+
+
+def _artifact(jar: Path) -> str:
+    return re.sub(r"-\d.*", "", jar.stem)
 
 
 def compare_build(home: Path, homes: Sequence[Path], links: Mapping[str, str], keep: str) -> dict[str, Any]:

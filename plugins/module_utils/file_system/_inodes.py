@@ -11,9 +11,9 @@ The NameNodes do not learn of a deletion here, so a deleted path must not be use
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
+from contextlib import contextmanager
 from functools import partial
 from queue import SimpleQueue
 from typing import Any, NamedTuple, TypeVar
@@ -28,24 +28,43 @@ _TRANSACTION_ROWS = 500
 _RETRY_SECONDS = 120
 # Below the first level, a directory's entries are in the partition of its ID
 _ENTRIES = "partition_id = %s AND parent_id = %s"
+_KEY = "partition_id = %s AND parent_id = %s AND name = %s"
 # Such an inode has rows in other tables
 _HAS_DATA = "(size > 0 OR quota_enabled > 0 OR num_aces > 0 OR num_user_xattrs <> 0 OR num_sys_xattrs <> 0)"
 
 
 class Inode(NamedTuple):
-    """A file or directory. `has_data` means content, a quota, an ACL or extended attributes."""
+    """A file or directory. `has_data` means content, a quota, an ACL or extended attributes. `key` is its row's."""
 
     id: int
     path: str
     entries: int = 0
     has_data: bool = False
+    key: tuple[Any, ...] = ()
+    parent: Inode | None = None
+
+
+@contextmanager
+def _transaction(server: SqlServer) -> Iterator[None]:
+    server.execute("BEGIN")
+    try:
+        yield
+        server.execute("COMMIT")
+    except BaseException:
+        server.close()  # rolls back
+        raise
+
+
+def _is_leaf(parent: Inode, counted: tuple[str, ...]) -> str:
+    """The condition for an entry that nothing else refers to."""
+    return f"({'children_num' if parent.path.startswith(counted) else 'is_dir'} = 0 AND {_HAS_DATA} IS NOT TRUE)"
 
 
 class Inodes:
     """The tree of one file system."""
 
     def __init__(self, login: Login, database: str) -> None:
-        self._login, self._database = login, database
+        self._database = database
         self._table = quoted(database, "hdfs_inodes")
         self._servers = [SqlServer(login) for _number in range(_CONNECTIONS)]
         self.server = self._servers[0]
@@ -86,8 +105,7 @@ class Inodes:
         """
 
         def below(server: SqlServer, parent: Inode) -> list[Inode]:
-            column = "children_num" if parent.path.startswith(counted) else "is_dir"
-            clause = f"{_ENTRIES} AND ({column} <> 0 OR {_HAS_DATA} OR name IN %s)"
+            clause = f"{_ENTRIES} AND (NOT {_is_leaf(parent, counted)} OR name IN %s)"
             return self._select(server, parent, clause, parent.id, parent.id, ["", *kept.get(parent.path, ())])
 
         levels, level = [], [top] if (top := self.find(path)) else []
@@ -96,20 +114,40 @@ class Inodes:
             level = [inode for found in self._in_parallel(below, level) for inode in found]
         return levels
 
-    def empty(self, levels: Sequence[Sequence[Inode]], kept: Mapping[str, Collection[str]]) -> None:
-        """Delete all that is not `kept` from a scanned tree. Parents go last, so an interruption leaves no orphans."""
+    def empty(
+        self, levels: Sequence[Sequence[Inode]], kept: Mapping[str, Collection[str]], counted: tuple[str, ...]
+    ) -> bool:
+        """Delete all that is not `kept` from a scanned tree. Parents go last, so an interruption leaves no orphans.
 
-        def delete_entries(server: SqlServer, parent: Inode) -> None:
-            names = kept.get(parent.path, ())
-            delete = f"DELETE FROM {self._table} WHERE {_ENTRIES} AND name NOT IN %s LIMIT {_TRANSACTION_ROWS}"
-            batch = partial(server.execute, delete, [parent.id, parent.id, ["", *names]])
-            while retry(batch, _RETRY_SECONDS) == _TRANSACTION_ROWS:
+        Returns:
+            False if the tree has changed since the scan, so that something may be left.
+        """
+
+        def delete_batch(server: SqlServer, directory: Inode) -> bool | None:
+            names, entries = kept.get(directory.path, ()), [directory.id, directory.id]
+            with _transaction(server):
+                current = self._lock(server, directory)
+                if current is None or current.has_data:
+                    return False
+                leaves = f"{_ENTRIES} AND {_is_leaf(directory, counted)} AND name NOT IN %s LIMIT {_TRANSACTION_ROWS}"
+                deleted = server.execute(f"DELETE FROM {self._table} WHERE {leaves}", [*entries, ["", *names]])
+                if deleted == _TRANSACTION_ROWS:
+                    return None
+                left = int(server.query(f"SELECT COUNT(*) FROM {self._table} WHERE {_ENTRIES}", entries)[0][0])
+                parent, name = posixpath.split(directory.path)
+                if not left and directory is not levels[0][0] and name not in kept.get(parent, ()):
+                    server.execute(f"DELETE FROM {self._table} WHERE {_KEY}", directory.key)
+                elif current.entries != left:
+                    server.execute(f"UPDATE {self._table} SET children_num = %s WHERE {_KEY}", [left, *directory.key])
+                return left == len(names)
+
+        def delete(server: SqlServer, directory: Inode) -> bool:
+            while (is_clean := retry(partial(delete_batch, server, directory), _RETRY_SECONDS)) is None:
                 continue
-            if parent.entries != len(names):
-                server.execute(f"UPDATE {self._table} SET children_num = %s WHERE id = %s", [len(names), parent.id])
+            return is_clean
 
-        for level in reversed(levels):
-            self._in_parallel(delete_entries, level)
+        are_clean = [all(self._in_parallel(delete, level)) for level in reversed(levels)]
+        return all(are_clean)
 
     def release(self, path: str) -> None:
         """Delete the leases and subtree locks that unfinished operations have left below a directory."""
@@ -117,33 +155,59 @@ class Inodes:
             quoted(self._database, f"hdfs_{name}") for name in ("leases", "lease_paths", "on_going_sub_tree_ops")
         )
         below, prefix = "LEFT(path, %s) = %s", [len(path) + 1, f"{path}/"]
-        for (holder,) in self.server.query(f"SELECT DISTINCT holder_id FROM {paths} WHERE {below}", prefix):
-            self.server.execute(f"DELETE FROM {paths} WHERE holder_id = %s AND {below}", [holder, *prefix])
-            if not self.server.query(f"SELECT 1 FROM {paths} WHERE holder_id = %s LIMIT 1", [holder]):
-                self.server.execute(f"DELETE FROM {leases} WHERE holder_id = %s", [holder])
-        self.server.execute(f"DELETE FROM {locks} WHERE {below}", prefix)
+        server = self.server
+
+        def release_paths(holder: int) -> None:
+            with _transaction(server):
+                server.query(f"SELECT holder FROM {leases} WHERE holder_id = %s FOR UPDATE", [holder])
+                server.execute(f"DELETE FROM {paths} WHERE holder_id = %s AND {below}", [holder, *prefix])
+                if left := server.query(f"SELECT COUNT(*) FROM {paths} WHERE holder_id = %s", [holder])[0][0]:
+                    server.execute(f"UPDATE {leases} SET count = %s WHERE holder_id = %s", [left, holder])
+                else:
+                    server.execute(f"DELETE FROM {leases} WHERE holder_id = %s", [holder])
+
+        for (holder,) in server.query(f"SELECT DISTINCT holder_id FROM {paths} WHERE {below}", prefix):
+            retry(partial(release_paths, holder), _RETRY_SECONDS)
+        server.execute(f"DELETE FROM {locks} WHERE {below}", prefix)
 
     def remove_empty(self, paths: Sequence[str]) -> None:
-        """In one transaction, delete each of these directories that is empty when its turn comes."""
+        """In one transaction, delete these directories, up to the first that has entries or data, or has moved."""
         pairs = [found[-2:] for path in paths if (found := self.resolve(path))[-1].path == path]
+        server = self.server
 
-        def transaction() -> None:
-            with closing(SqlServer(self._login)) as server:
-                server.execute("BEGIN")
+        def remove() -> None:
+            with _transaction(server):
                 for parent, directory in pairs:
-                    # A NameNode locks a directory to add an entry
-                    self._select(server, parent, "id = %s FOR UPDATE", directory.id)
-                    if not self._select(server, directory, "parent_id = %s LIMIT 1", directory.id):
-                        deleted = server.execute(f"DELETE FROM {self._table} WHERE id = %s", [directory.id])
-                        count = f"UPDATE {self._table} SET children_num = GREATEST(children_num - %s, 0) WHERE id = %s"
-                        server.execute(count, [deleted, parent.id])
-                server.execute("COMMIT")
+                    current = self._lock(server, directory)
+                    if not current or current.has_data:
+                        return
+                    if self._select(server, directory, "parent_id = %s LIMIT 1", directory.id):
+                        return
+                    server.execute(f"DELETE FROM {self._table} WHERE {_KEY}", directory.key)
+                    count = f"UPDATE {self._table} SET children_num = GREATEST(children_num - 1, 0) WHERE id = %s"
+                    server.execute(count, [parent.id])
 
-        retry(transaction, _RETRY_SECONDS)
+        retry(remove, _RETRY_SECONDS)
+
+    def _lock(self, server: SqlServer, inode: Inode, mode: str = "UPDATE") -> Inode | None:
+        """Lock a path from the top, as a NameNode does, so that nobody can move the directory or add an entry.
+
+        Returns:
+            Its current row; None if it or one of its parents is no longer where it was found.
+        """
+        if inode.parent is None:
+            return inode
+        if not self._lock(server, inode.parent, "SHARE"):
+            return None
+        found = self._select(server, inode.parent, f"{_KEY} FOR {mode}", *inode.key)
+        return found[0] if found and found[0].id == inode.id else None
 
     def _select(self, server: SqlServer, parent: Inode, clause: str, *values: Any) -> list[Inode]:
-        rows = server.query(f"SELECT id, name, children_num, {_HAS_DATA} FROM {self._table} WHERE {clause}", values)
-        return [Inode(row[0], posixpath.join(parent.path, row[1]), row[2], bool(row[3])) for row in rows]
+        columns = f"id, children_num, {_HAS_DATA}, partition_id, parent_id, name"
+        return [
+            Inode(row[0], posixpath.join(parent.path, row[-1]), row[1], bool(row[2]), tuple(row[3:]), parent)
+            for row in server.query(f"SELECT {columns} FROM {self._table} WHERE {clause}", values)
+        ]
 
     def _in_parallel(self, work: Callable[[SqlServer, Inode], T], inodes: Sequence[Inode]) -> list[T]:
         idle: SimpleQueue[SqlServer] = SimpleQueue()

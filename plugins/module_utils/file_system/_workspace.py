@@ -20,6 +20,8 @@ MARKER, PREPARED, SCRATCH = "created-by-lambdafs.cluster", "prepared", "scratch"
 # An entry of the marker, followed by the number of parent directories that the experiment created
 _PARENTS = "parents-"
 _PATHS_PER_COMMAND = 1000
+# NameNodes may still be executing the last requests of a killed run
+_DELETE_ATTEMPTS = 5
 # A HopsFS NameNode listens before it accepts requests
 _STARTING, _START_SECONDS = "still not started", 180
 
@@ -47,6 +49,7 @@ class Workspace:
     def __init__(self, path: str, levels: int, width: int, inodes: Inodes) -> None:
         self._path, self._inodes = path, inodes
         self._marker, self._prepared, self._scratch = (f"{path}/{name}" for name in (MARKER, PREPARED, SCRATCH))
+        self._counted = (f"{self._scratch}/dir", self._prepared)
         self.tree = tree_of(self._scratch, levels, width)
         self._kept: dict[str, list[str]] = {}
         for parent, name in map(posixpath.split, self.tree):
@@ -101,28 +104,39 @@ class Workspace:
                 f"{missing} is missing, expected nothing but the experiment to change {self._path}: run it again"
             )
         if not check_mode:
+            self._empty(self._scratch, levels, self._kept)
             self._inodes.release(self._scratch)
-            self._inodes.empty(levels, self._kept)
         return any(inode.entries != len(self._kept.get(inode.path, ())) for level in levels for inode in level)
 
     def remove(self) -> None:
         """Delete the directory, and the empty parents that were created for it. The marker goes last."""
         if not self.exists():
             return
-        trees = [self._scan(path, {}) for path in (self._scratch, self._prepared)]
+        trees = {path: self._scan(path, {}) for path in (self._scratch, self._prepared)}
+        for path, levels in trees.items():
+            self._empty(path, levels, {})
         self._inodes.release(self._path)
-        for levels in trees:
-            self._inodes.empty(levels, {})
-        paths = [self._scratch, self._prepared, self._marker, self._path]
+        paths = [self._marker, self._path]
         for count in range(self._path.count("/")):
             if record := self._inodes.find(f"{self._marker}/{_PARENTS}{count}"):
                 paths = [record.path, *paths, *(self._path.rsplit("/", up + 1)[0] for up in range(count))]
-        self._inodes.remove_empty(paths)
-        if left := self._inodes.entries(self._path, 1):
-            raise WorkspaceError(f"{left[0].path} is not empty, expected only the experiment's files: move its entries")
+        self._inodes.remove_empty([*trees, *paths])
+        if left := [entry.path for entry in self._inodes.entries(self._path, 2)]:
+            path = next((path for path in left if path != self._marker), self._marker)
+            raise WorkspaceError(f"{path} is not empty, expected only the experiment's files: move its entries")
+
+    def _empty(self, path: str, levels: Sequence[Sequence[Inode]], kept: Mapping[str, Collection[str]]) -> None:
+        for _attempt in range(_DELETE_ATTEMPTS):
+            if self._inodes.empty(levels, kept, self._counted):
+                return
+            levels = self._scan(path, kept) if self.exists() else []
+        raise WorkspaceError(
+            f"{path} kept changing while it was deleted, expected no client to use it: stop the programs that write"
+            " there, and run the experiment again"
+        )
 
     def _scan(self, path: str, kept: Mapping[str, Collection[str]]) -> list[list[Inode]]:
-        levels = self._inodes.scan(path, kept, counted=(f"{self._scratch}/dir", self._prepared))
+        levels = self._inodes.scan(path, kept, self._counted)
         if foreign := [inode.path for level in levels for inode in level if inode.has_data]:
             raise self._foreign(f"{foreign[0]} has content, a quota, an ACL or extended attributes, so it")
         return levels
@@ -134,5 +148,5 @@ class Workspace:
     def _foreign(self, subject: str) -> WorkspaceError:
         return WorkspaceError(
             f"{subject} was not created by an experiment, expected {self._path} to be unused: move it, or set"
-            " prepare.subtree_root in the experiment's file; nothing was deleted"
+            " prepare.subtree_root in the experiment's file; it was not deleted"
         )

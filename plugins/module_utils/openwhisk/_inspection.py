@@ -8,7 +8,7 @@ import hashlib
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import runtime_images
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import COUCHDB, INVOKER
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import COUCHDB, INVOKER, SCHEDULER
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._database import read_state
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import (
     KubernetesError,
@@ -42,6 +42,7 @@ def inspect(release: Release, node_group: str | None, timeout: float) -> dict[st
         "tls_sha256": hashlib.sha256((tls.get("tls.crt", "") + tls.get("tls.key", "")).encode()).hexdigest(),
         "services": [service] if service else [],
         "unlabeled_nodes": [name_of(node) for node in unlabeled],
+        "has_scheduler": SCHEDULER in components.workloads,
         "runtime_images": runtime_images(components.workloads.get(INVOKER, {})),
         "invokers_created": [pod["metadata"]["creationTimestamp"] for pod in components.of(INVOKER)],
         "database": read_state(release, components.of(COUCHDB))[0],

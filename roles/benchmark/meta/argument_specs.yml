@@ -91,7 +91,7 @@ argument_specs:
         type: int
         default: 10000
         description:
-          - Milliseconds to wait for these files.
+          - Has no effect. It is written to C(workload.yaml), but neither branch of upstream's utility uses it.
       benchmark_workload_duration_ms:
         type: int
         default: 60000

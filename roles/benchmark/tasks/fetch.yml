@@ -42,11 +42,17 @@
   loop: "{{ benchmark_followers }}"
   delegate_to: "{{ item }}"
 
-- name: Count the failed operations
+- name: Check that the logs show a complete run
   lambdafs.cluster.benchmark_log_info:
     path: "{{ __benchmark_results }}"
     warmup_trials: "{{ __benchmark_plan.warmup_trials }}"
     max_failed_percent: "{{ benchmark_max_failed_percent }}"
+    manifest:
+      outcome: "{{ __benchmark_leader_outcome }}"
+      <<: &inputs
+        plan: "{{ __benchmark_plan }}"
+        config: "{{ __benchmark_config | lambdafs.cluster.benchmark_config }}"
+        workload: "{{ __benchmark_settings | lambdafs.cluster.benchmark_workload if benchmark_name == 'random_workload' else {} }}"
   register: __benchmark_logs
 
 - name: Write the manifest
@@ -66,9 +72,7 @@
       region: "{{ lambdafs_region }}"
       outcome: "{{ __benchmark_outcome }}"
       unit: "{{ (__benchmark_end | default({})).unit | default({}) }}"
-      plan: "{{ __benchmark_plan }}"
-      config: "{{ __benchmark_config | lambdafs.cluster.benchmark_config }}"
-      workload: "{{ __benchmark_settings | lambdafs.cluster.benchmark_workload if benchmark_name == 'random_workload' else {} }}"
+      <<: *inputs
       versions:
         collection: "{{ lookup('community.general.collection_version', 'lambdafs.cluster') }}"
         ansible: "{{ ansible_version.full }}"

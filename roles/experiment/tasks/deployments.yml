@@ -35,3 +35,14 @@
   delegate_to: "{{ item }}"
   become: true
   when: __experiment_size.properties | length > 0
+
+# Under load, the first deployments would use up the limit, and OpenWhisk would reject the requests of the others
+- name: Start one NameNode of each deployment
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.file_system
+    tasks_from: verify.yml
+    apply:
+      become: true
+  vars:
+    file_system_basic_test: never
+  when: __experiment_size.variables.eks_openwhisk_concurrent_invocations is defined

@@ -50,6 +50,11 @@
       {{ __experiment_report.runs }} runs are in {{ __experiment_report.files | join(', ') }}{{ __experiment_no_figure }}
   when: __experiment_end.plan.done > 0
 
+- name: Report the invalid runs, which the results exclude
+  ansible.builtin.debug:
+    msg: "{{ __experiment_report.invalid_runs }}"
+  when: __experiment_report.invalid_runs | default([]) | length > 0
+
 - name: Check that every run has a result
   ansible.builtin.assert:
     that: __experiment_end.plan.left == 0

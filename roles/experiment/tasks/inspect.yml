@@ -7,19 +7,27 @@
     rolespec_validate: false
   become: true
 
-- name: Check that the experiment's directory holds no user files
-  ansible.builtin.import_tasks: workspace.yml
-  vars:
-    __experiment_workspace_state: absent
-  check_mode: true
+- name: Free the experiment's directory
+  block:
+    - name: Check that the experiment's directory holds no user files
+      ansible.builtin.import_tasks: workspace.yml
+      vars:
+        __experiment_workspace_state: absent
+      check_mode: true
 
-- name: Delete the files of an interrupted experiment
-  ansible.builtin.include_tasks: clean_up.yml
-  when: __experiment_namespace is changed and not ansible_check_mode
+    - name: Delete the files of an interrupted experiment
+      ansible.builtin.include_tasks: clean_up.yml
+      when: __experiment_namespace is changed and not ansible_check_mode
+  rescue:
+    - name: Save the error until the added VMs are removed
+      ansible.builtin.set_fact:
+        __experiment_problem: "{{ ansible_failed_result | lambdafs.cluster._failure_text }}"
 
 - name: Skip a driver whose file system is not measured
   ansible.builtin.meta: end_host
-  when: driver_vm_system not in __experiment_file.definition.systems | map('extract', __experiment_platforms)
+  when: >-
+    __experiment_problem is defined
+    or driver_vm_system not in __experiment_file.definition.systems | map('extract', __experiment_platforms)
 
 - name: Identify Hadoop and the benchmark utility
   ansible.builtin.import_role:

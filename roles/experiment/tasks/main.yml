@@ -3,6 +3,28 @@
   ansible.builtin.include_tasks: check_file.yml
   when: __experiment_file_check is not defined
 
+- name: Determine the original sizes of the Auto Scaling groups
+  ansible.builtin.set_fact:
+    __experiment_groups: >-
+      {{ (lookup('ansible.builtin.file', __experiment_groups_file) | from_json) if __experiment_groups_file is file
+         else __experiment_recorded_groups | from_json if __experiment_recorded_groups else __experiment_groups_found }}
+    _experiment_interrupted: "{{ __experiment_groups_file is file or __experiment_recorded_groups | length > 0 }}"
+    # Only the control node that ran it knows whether it changed OpenWhisk's release
+    __experiment_ran_elsewhere: "{{ __experiment_groups_file is not file and __experiment_recorded_groups | length > 0 }}"
+    __experiment_first_drivers: "{{ __experiment_drivers }}"
+
+- name: Remove the VMs of an interrupted experiment that cannot resume
+  ansible.builtin.include_tasks: scale.yml
+  vars:
+    __experiment_sizes: "{{ __experiment_groups }}"
+  when: __experiment_problems | length > 0 and _experiment_interrupted
+
+- name: Check that the experiment's directory is free
+  ansible.builtin.assert:
+    that: __experiment_problems | length == 0
+    fail_msg: "{{ __experiment_problems | join('; ') }}"
+    quiet: true
+
 - name: Read the experiment and its stored results
   lambdafs.cluster.experiment_info:
     file: "{{ __experiment_path }}"
@@ -40,24 +62,26 @@
   ansible.builtin.assert:
     that:
       - __experiment_namenode_limits | min >= lambdafs_namenode_deployments | int
-      - eks_openwhisk_scheduler | default(true) | bool
+      - eks_openwhisk_values.scheduler.enabled | default(true) | bool
       - eks_openwhisk_values.whisk.limits.actionsInvokesConcurrent is not defined
     fail_msg: >-
       The axis eks_openwhisk_concurrent_invocations starts at {{ __experiment_namenode_limits | min }}, expected at least one
-      NameNode for each of the {{ lambdafs_namenode_deployments }} deployments, eks_openwhisk_scheduler set to true, and no
+      NameNode for each of the {{ lambdafs_namenode_deployments }} deployments, and neither scheduler.enabled=false nor
       whisk.limits.actionsInvokesConcurrent in eks_openwhisk_values: correct the axis or those settings
     quiet: true
   when: __experiment_namenode_limits | length > 0
 
-- name: Determine the original sizes of the Auto Scaling groups
-  ansible.builtin.set_fact:
-    __experiment_groups: >-
-      {{ (lookup('ansible.builtin.file', __experiment_groups_file) | from_json) if __experiment_groups_file is file
-         else __experiment_recorded_groups | from_json if __experiment_recorded_groups else __experiment_groups_found }}
-    _experiment_interrupted: "{{ __experiment_groups_file is file or __experiment_recorded_groups | length > 0 }}"
-    # Only the control node that ran it knows whether it changed OpenWhisk's release
-    __experiment_ran_elsewhere: "{{ __experiment_groups_file is not file and __experiment_recorded_groups | length > 0 }}"
-    __experiment_first_drivers: "{{ __experiment_drivers }}"
+- name: Check that OpenWhisk runs in the mode that the results are labeled with
+  ansible.builtin.assert:
+    that: __experiment_live_modes is subset([__experiment_sizing.scheduler])
+    fail_msg: >-
+      OpenWhisk runs {{ __experiment_sizing.scheduler | ternary('without', 'with') }} its scheduler, expected the mode of
+      eks_openwhisk_scheduler={{ __experiment_sizing.scheduler | lower }}: run site.yml first, or change that setting
+    quiet: true
+  vars:
+    __experiment_live_modes: >-
+      {{ __experiment_drivers | map('extract', hostvars, ['__experiment_openwhisk', 'has_scheduler']) | select('defined') }}
+  when: "'lambdafs' in _experiment_wanted and __experiment_release_marker is not file and not __experiment_ran_elsewhere"
 
 - name: List the billable resources
   lambdafs.cluster.aws_deployment_info:

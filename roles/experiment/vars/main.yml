@@ -19,6 +19,10 @@ __experiment_sizing:
   random_http_percent: "{{ lambdafs_random_http_percent | float }}"
   straggler_mitigation: "{{ lambdafs_straggler_mitigation | bool }}"
   hopsfs_handlers: "{{ lambdafs_hopsfs_handlers | int }}"
+  # The control node's, because an axis changes the driver's
+  scheduler: >-
+    {{ hostvars['localhost'].eks_openwhisk_values.scheduler.enabled
+       | default(hostvars['localhost'].eks_openwhisk_scheduler | default(false)) | bool }}
 
 # The file system whose VMs the system that is being measured runs on
 __experiment_platforms: {lambdafs: lambdafs, hopsfs: hopsfs, hopsfs_cache: hopsfs}

@@ -89,6 +89,12 @@ def test_a_benchmark_with_trials_has_a_throughput() -> None:
         ("write", "lambdafs", {"spread": "different"}, "holds 1 directories for 2 threads, expected one for each"),
         ("mkdir", "lambdafs", {}, "benchmark_spread is 'random', expected same or different"),
         ("reads_v2", "lambdafs", {}, "benchmark_paths_file is empty, expected a file"),
+        (
+            "create_subtree",
+            "lambdafs",
+            {"subtree_root": "/λfs"},
+            "benchmark_subtree_root is '/λfs', expected only Latin",
+        ),
         ("create_subtree", "lambdafs", {"subtree_root": "b"}, "benchmark_subtree_root is 'b', expected an absolute"),
         ("create_subtree", "lambdafs", {"subtree_width": 0}, "benchmark_subtree_width is 0"),
         ("random_workload", "lambdafs", {"workload_percentages": {"read": 99}}, "add up to 99, expected 100"),

@@ -135,6 +135,16 @@ def test_a_change_that_the_namenodes_lack_is_reported_in_the_run_and_the_figure(
         assert "hops-metadata-dal" not in text
 
 
+@pytest.mark.parametrize(
+    ("jar", "shaded", "is_missing"), [("b", ["dal"], False), ("a", ["dal"], True), ("b", [], True)]
+)
+def test_a_library_that_is_shaded_into_a_new_jar_reaches_the_namenodes(jar, shaded, is_missing):
+    old = {"hadoop": "a", "libraries": {"dal": "a"}, "namenode_images": ["a"], "namenode_jars": ["a"]}
+    new = old | {"hadoop": "b", "libraries": {"dal": "b"}, "namenode_jars": [jar], "shaded": shaded}
+    known = register_builds({}, {"lambdafs": old}, "")["builds"]
+    assert any(build_warnings(register_builds(known, {"lambdafs": new}, ""))) == is_missing
+
+
 def test_a_build_of_release_0_3_0_keeps_its_results(tmp_path):
     measure(tmp_path, {**FIRST, "lambdafs": {"hadoop": "a", "namenode_images": ["old"]}}, "baseline", 100)
     assert measure(tmp_path, with_libraries("a", "old", "old"), "baseline", 1) == []

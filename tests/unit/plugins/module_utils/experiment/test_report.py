@@ -5,6 +5,7 @@ from __future__ import annotations
 import csv
 import io
 import json
+from itertools import pairwise
 from pathlib import Path
 from typing import Any
 from xml.etree import ElementTree
@@ -135,6 +136,23 @@ def test_a_series_is_plotted_by_namenode_deployments_or_else_by_clients(tmp_path
     assert "NameNode deployments" in texts(experiment_figure.figure_of(rows))
     with pytest.raises(ExperimentError, match="other has several numbers of clients and deployments of NameNode"):
         report_of([several, measured(tmp_path / "other", text + "clients: [1, 2]\n")])
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "operations: [write, random_workload, reads_v2, stat, list_dirs]",
+        "operations: write\naxis: {cache_entries: [100000, 110000, 200000, 900000]}",
+    ],
+)
+def test_labels_do_not_overlap(tmp_path: Path, text: str) -> None:
+    rows, _ = report_of([measured(tmp_path / "one", f"systems: lambdafs\nclients: 0\nrepetitions: 1\n{text}")])
+    figure = experiment_figure.figure_of(rows)
+    figure.draw_without_rendering()
+    for axes in figure.axes:
+        boxes = [label.get_window_extent() for label in axes.get_xticklabels()]
+        assert len(boxes) >= 3
+        assert all(left.x1 < right.x0 for left, right in pairwise(boxes))
 
 
 def texts(figure: Any) -> str:

@@ -11,6 +11,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._hado
     describe_build,
     library_checksums,
     own_jars,
+    shaded_libraries,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import configured_home
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._builds import (
@@ -114,3 +115,6 @@ def test_a_library_changes_with_its_classes_but_not_with_a_rebuild(tmp_path):
 
     assert set(checksums("old", 2020)) == {"hadoop-common", "hops-metadata-dal"}
     assert checksums("old", 2020) == checksums("old", 2021) != checksums("new", 2021)
+    with zipfile.ZipFile(tmp_path / "share/hadoop/common/hadoop-common-3.2.jar", "a") as archive:
+        archive.writestr("B.class", "")
+    assert shaded_libraries(tmp_path) == ["hops-metadata-dal"]
