@@ -96,12 +96,10 @@
   tags: [configure, driver]
   <<: *on_vms
   tasks:
-    - name: Require that the drivers are configured before their file system is formatted again
-      lambdafs.cluster.guard:
-        name: driver is configured
-        state: required
-        hosts: "{{ groups['driver_' ~ driver_vm_system] }}"
-        action: format the file system again
+    - name: Prepare to format the file system again
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.file_system
+        tasks_from: _before_reformat.yml
       when: file_system_confirm_format is truthy
     - name: Format the file system if it is not formatted
       ansible.builtin.import_role:
@@ -109,7 +107,18 @@
         tasks_from: format.yml
     - name: Skip drivers whose file system was not formatted again
       ansible.builtin.meta: end_host
-      when: file_system_confirm_format is falsy or ansible_check_mode
+      when: >-
+        ansible_check_mode or file_system_confirm_format is falsy
+        and driver_vm_system not in hostvars['localhost']._state_unfinished.stale_caches | default([])
+
+    - name: Postpone the restart of λFS's NameNodes if OpenWhisk is skipped
+      when: driver_vm_system == 'lambdafs' and lambdafs_eks | bool and 'openwhisk' in ansible_skip_tags
+      block:
+        - name: Warn that λFS's NameNodes still have to restart
+          ansible.builtin.debug:
+            msg: λFS's NameNodes still have the erased file system in their caches. Run site.yml to restart them
+        - name: Skip the restart
+          ansible.builtin.meta: end_host
 
     - name: Restart λFS's NameNodes, whose caches hold the erased file system
       ansible.builtin.include_role:
@@ -119,7 +128,22 @@
           connection: local
           delegate_to: localhost
           become: false
-      when: _file_system_formatted is defined and driver_vm_system == 'lambdafs' and lambdafs_eks | bool
+      when: driver_vm_system == 'lambdafs' and lambdafs_eks | bool
+
+    - name: Record that no NameNode has the erased file system in its cache
+      ansible.builtin.include_role: &record
+        name: lambdafs.cluster.state
+        tasks_from: operation.yml
+        rolespec_validate: false
+        apply:
+          connection: local
+          delegate_to: localhost
+          become: false
+          throttle: 1 # the hosts update the same tag
+      vars:
+        _state_finished:
+          reformat: ["{{ driver_vm_system }}"]
+      when: driver_vm_system == 'lambdafs' or groups['namenode_hopsfs'] | default([]) | length == 0
 
 - name: Set up the HopsFS NameNodes
   hosts: namenode_hopsfs:!left_out
@@ -131,3 +155,12 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.hopsfs_namenode
       tags: [preflight, install, service, health]
+    - name: End the play unless all NameNodes have restarted after a reformat
+      ansible.builtin.meta: end_play
+      when: not _hopsfs_namenode_had_stale_cache | default(false) or groups['namenode_hopsfs'] is not subset(ansible_play_hosts)
+    - name: Record that no HopsFS NameNode has the erased file system in its cache
+      ansible.builtin.include_role: *record
+      vars:
+        _state_finished:
+          reformat: [hopsfs]
+      when: inventory_hostname == ansible_play_hosts | first

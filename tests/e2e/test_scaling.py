@@ -13,6 +13,7 @@ import pytest
 from tests.e2e.advice import advice
 from tests.e2e.database import sql
 from tests.e2e.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
+from tests.e2e.openwhisk import Platform
 from tests.e2e.result import Task
 from tests.e2e.scaling import (
     CLIENTS,
@@ -160,3 +161,16 @@ def test_hopsfs_gets_a_database_of_its_own_and_a_new_driver_never_formats_it_aga
     assert sql(site, inodes) == [[2]]
     assert "/own" in on_driver(site, "hdfs dfs -ls /", HOPSFS_DRIVER)
     assert "/kept" in on_driver(site, "hdfs dfs -ls /")
+
+
+def test_the_next_run_restarts_the_namenodes_that_a_reformat_has_skipped(site):
+    driver = ("site.yml", "--tags", "driver", "--skip-tags")
+    versions = Platform(site).versions()
+    site.play(*driver, "openwhisk,verify", "-e", f"confirm_format={CLUSTER}").succeeded()
+    site.play("playbooks/benchmark.yml", "-e", "benchmark_name=write").failed("unfinished reformat")
+    site.play(*driver, "verify").succeeded()
+    assert Platform(site).versions() != versions
+    on_driver(site, "hdfs dfs -mkdir -p /kept")
+    assert "/kept" in on_driver(site, "hdfs dfs -ls /")
+    tags = site.client("ec2").describe_tags(Filters=[{"Name": "key", "Values": ["Unfinished:reformat"]}])["Tags"]
+    assert not any(tag["Value"] for tag in tags)

@@ -32,6 +32,7 @@ class Stage(Enum):
     GROUPS_SCALED = ("experiment", "the VMs that it added may still be billed")
     TYPES_DIFFER = ("resize", "VMs still have their old instance type")
     GROUPS_STOPPED = ("stop", "the clients or HopsFS NameNodes are scaled to zero")
+    CACHES_STALE = ("reformat", "the NameNodes may still have the erased file system in their caches")
 
     def __init__(self, operation: str, consequence: str) -> None:
         self.operation, self.consequence = operation, consequence
@@ -97,7 +98,7 @@ class Evidence:
 
 def findings(evidence: Evidence) -> list[Finding]:
     """The unfinished operations, in the order of Stage."""
-    found = (find(evidence) for find in (_restore, _upgrade, _rotation, _experiment, _resize, _stop))
+    found = (find(evidence) for find in (_restore, _upgrade, _rotation, _experiment, _resize, _reformat, _stop))
     return sorted(filter(None, found), key=lambda finding: list(Stage).index(finding.stage))
 
 
@@ -184,6 +185,11 @@ def _resize(evidence: Evidence) -> Finding | None:
         if vm and evidence.sizing.get(f"lambdafs_{tier}_instance_type", vm["instance_type"]) != vm["instance_type"]:
             return Finding(Stage.TYPES_DIFFER, "site", {"confirm_resize": evidence.cluster_name})
     return None
+
+
+def _reformat(evidence: Evidence) -> Finding | None:
+    is_pending = read_record(evidence.tags, "reformat").parts
+    return Finding(Stage.CACHES_STALE, "site", purpose="restart them") if is_pending else None
 
 
 def _stop(evidence: Evidence) -> Finding | None:

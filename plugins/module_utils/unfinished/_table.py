@@ -45,7 +45,7 @@ class Run:
 # These tags reach neither the tables nor the NameNodes, and restart no server with other binaries
 _INFRASTRUCTURE = frozenset({"provision", "network", "compute", "scaling", "eks", "preflight"})
 _RESTORE = frozenset({Stage.TABLES_INCOMPLETE, Stage.NAMENODES_BLOCKED})
-_DISTORTING = _RESTORE | {Stage.VERSIONS_MIXED, Stage.PASSWORD_PENDING, Stage.GROUPS_STOPPED}
+_DISTORTING = _RESTORE | {Stage.VERSIONS_MIXED, Stage.PASSWORD_PENDING, Stage.GROUPS_STOPPED, Stage.CACHES_STALE}
 _NO_STAGE: frozenset[Stage] = frozenset()
 _STOPPED_BY: Mapping[str, frozenset[Stage]] = {
     "site": _RESTORE,
@@ -72,6 +72,7 @@ FINISHED_BY_SITE: Mapping[Stage, list[str]] = {
     Stage.VERSIONS_MIXED: ["ndb", "zookeeper"],
     Stage.PASSWORD_PENDING: ["ndb_password"],
     Stage.SETTINGS_CHANGED: ["settings"],
+    Stage.CACHES_STALE: ["hopsfs", "lambdafs"],
 }
 """The recorded parts that a complete site.yml or start.yml does."""
 

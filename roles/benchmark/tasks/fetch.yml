@@ -52,7 +52,8 @@
       <<: &inputs
         plan: "{{ __benchmark_plan }}"
         config: "{{ __benchmark_config | lambdafs.cluster.benchmark_config }}"
-        workload: "{{ __benchmark_settings | lambdafs.cluster.benchmark_workload if benchmark_name == 'random_workload' else {} }}"
+        workload: >-
+          {{ __benchmark_settings | lambdafs.cluster.benchmark_workload if benchmark_name == 'random_workload' else {} }}
   register: __benchmark_logs
 
 - name: Write the manifest

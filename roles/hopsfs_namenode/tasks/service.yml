@@ -31,9 +31,13 @@
   ansible.builtin.set_fact:
     __hopsfs_namenode_restart_pending: >-
       {{ __hopsfs_namenode_service.restart_reasons | length > 0
-         or __hopsfs_namenode_service.running and __hopsfs_namenode_formats | length > 0 }}
+         or __hopsfs_namenode_service.running and __hopsfs_namenode_is_stale }}
+    _hopsfs_namenode_had_stale_cache: "{{ __hopsfs_namenode_is_stale }}"
   vars:
     # Its caches would still hold the erased file system
+    __hopsfs_namenode_is_stale: >-
+      {{ __hopsfs_namenode_formats | length > 0
+         or 'hopsfs' in hostvars['localhost']._state_unfinished.stale_caches | default([]) }}
     __hopsfs_namenode_formats: >-
       {{ groups['driver_hopsfs'] | default([]) | map('extract', hostvars, '_file_system_formatted') | select('defined') }}
 

@@ -73,32 +73,32 @@ def advice(text):
 @pytest.mark.parametrize(
     ("run", "row"),
     {
-        "site": "SSFFPFPPP",
-        "start": "RRFFPFPPP",
-        "site ndb": "RRPPPPPPP",
-        "site driver": "SSSPPPPPP",
-        "site openwhisk": "SSSPPPPPP",
-        "site namenodes": "SSSPPPPPP",
-        "site service": "SSSPPPPPP",
-        "start driver": "SSSPPPPPP",
-        "site zookeeper": "PPPPPPPPP",
-        "site compute,eks": "PPPPPPPPP",
-        "scale": "SSSPPPPPP",
-        "scale scaling": "PPPPPPPPP",
-        "verify": "SSSPPPPPS",
-        "verify ndb": "SSSPPPPPP",
-        "backup": "SPPPPPPPP",
-        "restore": "FFPPPPPPP",
-        "restore namenodes": "SFPPPPPPP",
-        "restore drill": "PPPPPPPPP",
-        "restore state": "PPPPPPPPP",
-        "rolling_restart": "SPPSPPPPP",
-        "upgrade": "SSSFPPPPP",
-        "upgrade zookeeper": "SSSFPPPPP",
-        "renew": "SSFPFPPPP",
-        "benchmark": "SSSSPSPPS",
-        "experiment": "SSSSPFFPS",
-        "status": "PPPPPPPPP",
+        "site": "SSFFPFPPPF",
+        "start": "RRFFPFPPPF",
+        "site ndb": "RRPPPPPPPP",
+        "site driver": "SSSPPPPPPP",
+        "site openwhisk": "SSSPPPPPPP",
+        "site namenodes": "SSSPPPPPPP",
+        "site service": "SSSPPPPPPP",
+        "start driver": "SSSPPPPPPP",
+        "site zookeeper": "PPPPPPPPPP",
+        "site compute,eks": "PPPPPPPPPP",
+        "scale": "SSSPPPPPPP",
+        "scale scaling": "PPPPPPPPPP",
+        "verify": "SSSPPPPPSP",
+        "verify ndb": "SSSPPPPPPP",
+        "backup": "SPPPPPPPPP",
+        "restore": "FFPPPPPPPP",
+        "restore namenodes": "SFPPPPPPPP",
+        "restore drill": "PPPPPPPPPP",
+        "restore state": "PPPPPPPPPP",
+        "rolling_restart": "SPPSPPPPPP",
+        "upgrade": "SSSFPPPPPP",
+        "upgrade zookeeper": "SSSFPPPPPP",
+        "renew": "SSFPFPPPPP",
+        "benchmark": "SSSSPSPPSS",
+        "experiment": "SSSSPFFPSS",
+        "status": "PPPPPPPPPP",
     }.items(),
 )
 def test_the_decision_table(run, row):
@@ -110,6 +110,14 @@ def test_every_playbook_checks_unless_it_is_independent_of_the_operations():
     checking = {name for name in ENTRY_POINTS if gate in {one.file for one in tasks_of(ROOT / f"playbooks/{name}.yml")}}
     assert set(ENTRY_POINTS) - checking == {"awx", "export_software", "iam_policy", "monitoring", "stop", "teardown"}
     assert [name for name in checking if not planned(name, evidence("resize"))["notice"]] == []
+
+
+def test_the_restart_after_a_reformat_stays_pending_unless_the_run_is_complete():
+    found = evidence(tags=tags_to_start({}, "reformat", ["lambdafs"], {}))
+    assert advice(planned("benchmark", found)["refusal"]) == ("site", {})
+    partial = planned("site driver", found)
+    assert (partial["stale_caches"], partial["finished_by_site"]) == (["lambdafs"], {})
+    assert "lambdafs" in planned("site", found)["finished_by_site"]["reformat"]
 
 
 def test_a_finished_deployment_needs_one_check_and_prints_nothing():

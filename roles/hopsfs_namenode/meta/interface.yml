@@ -1,0 +1,3 @@
+---
+results:
+  _hopsfs_namenode_had_stale_cache: whether the file system was formatted since the NameNode last started
