@@ -7,7 +7,10 @@
     rolespec_validate: false
   become: true
 
+# Not a rescue: with max_fail_percentage, a rescued failure ends the playbook too
 - name: Free the experiment's directory
+  vars:
+    __experiment_defers_error: true
   block:
     - name: Check that the experiment's directory holds no user files
       ansible.builtin.import_tasks: workspace.yml
@@ -18,10 +21,11 @@
     - name: Delete the files of an interrupted experiment
       ansible.builtin.include_tasks: clean_up.yml
       when: __experiment_namespace is changed and not ansible_check_mode
-  rescue:
-    - name: Save the error until the added VMs are removed
-      ansible.builtin.set_fact:
-        __experiment_problem: "{{ ansible_failed_result | lambdafs.cluster._failure_text }}"
+
+- name: Save the error until the added VMs are removed
+  ansible.builtin.set_fact:
+    __experiment_problem: "{{ __experiment_namespace.msg }}"
+  when: __experiment_namespace.inodes is not defined
 
 - name: Skip a driver whose file system is not measured
   ansible.builtin.meta: end_host
