@@ -130,7 +130,7 @@
   ansible.builtin.file:
     path: "{{ __experiment.folder }}"
     state: directory
-    mode: "0755"
+    mode: "{{ omit if __experiment.folder is directory else '0755' }}"
 
 - name: Save the experiment's definition
   ansible.builtin.copy:
