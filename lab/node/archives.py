@@ -28,14 +28,6 @@ class Blob:
     size: int
 
 
-def qualified(name: str) -> str:
-    """An image's name with its registry, as containerd completes it."""
-    first, slash, _rest = name.partition("/")
-    if slash and ("." in first or ":" in first or first == "localhost"):
-        return name
-    return f"docker.io/{name}" if slash else f"docker.io/library/{name}"
-
-
 def read(archive: Path) -> dict[str, Blob]:
     """The blobs of an archive by their digests, and its manifests also by the names of their images.
 
@@ -53,7 +45,7 @@ def read(archive: Path) -> dict[str, Blob]:
         for manifest in manifests:
             annotations = manifest.get("annotations", {})
             if ":" in (name := annotations.get(_NAME) or annotations.get(_REFERENCE, "")):
-                names[qualified(name)] = blobs[manifest["digest"]]
+                names[name if "/" in name else f"library/{name}"] = blobs[manifest["digest"]]
     except (OSError, tarfile.TarError, KeyError, ValueError) as error:
         raise LabError(f"cannot read {archive} ({error!r}), expected an uncompressed OCI archive; {advice}") from error
     if not names:

@@ -30,10 +30,10 @@ class Mirror(ThreadingTCPServer):
         super().__init__(address, _Handler)
         self._directory = directory
 
-    def find(self, key: str) -> archives.Blob | None:
+    def find(self, *keys: str) -> archives.Blob | None:
         """The blob of a digest or an image's name. Archives are read each time, so they can be replaced."""
         files = sorted([*self._directory.glob("*.tar"), *self._directory.glob("*/*.tar")])
-        return next((blobs[key] for blobs in map(archives.read, files) if key in blobs), None)
+        return next((blobs[key] for blobs in map(archives.read, files) for key in keys if key in blobs), None)
 
 
 class _Handler(BaseHTTPRequestHandler):
@@ -43,7 +43,8 @@ class _Handler(BaseHTTPRequestHandler):
         url = urlsplit(self.path)
         registry = dict(parse_qsl(url.query)).get("ns")
         asked = _PATH.fullmatch(url.path)
-        blob = asked and self.server.find(asked[3] if ":" in asked[3] else f"{registry}/{asked[1]}:{asked[3]}")
+        # An archive may name its image without a registry
+        blob = asked and self.server.find(asked[3], f"{registry}/{asked[1]}:{asked[3]}", f"{asked[1]}:{asked[3]}")
         if not asked or not blob:
             self.send_error(HTTPStatus.NOT_FOUND, "Not in LAMBDAFS_LAB_IMAGES")
             return

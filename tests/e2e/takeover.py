@@ -28,7 +28,7 @@ def contents(site: Site) -> dict[str, Any]:
 
 
 def volumes(site: Site) -> set[str]:
-    """The claims that hold data. etcd never mounted its own, which is removed with the scheduler."""
+    """The claims that hold data. etcd stores none in its own, which is removed with the scheduler."""
     claims = [claim["metadata"] for claim in Platform(site).kubectl("get", "pvc")["items"]]
     return {claim["uid"] for claim in claims if claim["name"] != "owdev-etcd-pvc"}
 

@@ -25,7 +25,7 @@ def pull(tmp_path):
 
 @pytest.mark.parametrize(
     ("name", "registry", "repository"),
-    [("a:1", "docker.io", "library/a"), ("a/b:1", "docker.io", "a/b"), ("r.example:5/a/b:1", "r.example:5", "a/b")],
+    [("a:1", "r.example", "library/a"), ("a/b:1", "r.example", "a/b"), ("r.example:5/a/b:1", "r.example:5", "a/b")],
 )
 def test_the_mirror_serves_an_image_only_under_its_name(tmp_path, pull, name, registry, repository):
     archives.write(tmp_path / "image.tar", name, LAYER, ["/program"])
@@ -34,7 +34,7 @@ def test_the_mirror_serves_an_image_only_under_its_name(tmp_path, pull, name, re
     assert manifest.headers["Docker-Content-Digest"] == f"sha256:{hashlib.sha256(manifest.content).hexdigest()}"
     assert pull(f"{repository}/blobs/{manifest.json()['layers'][0]['digest']}", registry).content == LAYER
     assert pull(f"{repository}/manifests/2", registry).status_code == 404
-    assert pull(f"{repository}/manifests/1", "other.example").status_code == 404
+    assert pull(f"{repository}/manifests/1", "other.example").ok is (registry not in name)
 
 
 def test_a_truncated_archive_is_rejected_by_name(tmp_path, monkeypatch):
