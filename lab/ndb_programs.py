@@ -83,7 +83,7 @@ def build(root: Path, source: str, objects: str, report: Report) -> list[Path]:
     def run(command: list[str], show: Report, remedy: str) -> None:
         commands.stream(["chroot", str(root), *command], show, remedy, environment=environment)
 
-    report("compiling NDB, which takes 5 minutes on 2 idle cores")
+    report("compiling NDB, which takes 5 to 16 minutes on 2 idle cores")
     run(
         ["cmake", "-S", source, "-B", objects, "-G", "Ninja", *(f"-D{k}={v}" for k, v in _OPTIONS.items())],
         lambda line: report(line, detail=True),

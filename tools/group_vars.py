@@ -25,7 +25,7 @@ HEADER = """\
 ---
 # The settings of a deployment. Commented lines show the defaults: remove the "# " before a setting to change it.
 # Your own inventory, or AWX's, may set the same variables instead. Settings of a single role, such as
-# zookeeper_heap_mb, may be set here too: see roles/<role>/README.md.
+# zookeeper_heap_mb, may be set here too: see docs/reference.md.
 # `make settings` updates names and descriptions from roles/settings and keeps the values that are set here.
 """
 # A top-level variable with its value, which may continue over indented lines

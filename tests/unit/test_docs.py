@@ -10,6 +10,7 @@ import pytest
 import yaml
 
 from tests.repository import PLAYBOOK_FILES, ROOT, project_files
+from tools import settings_reference
 
 PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/*.md"), *ROOT.glob("roles/*/README.md")]
 LINK = re.compile(r"\]\((?!https?://)([^)#]*)(?:#([^)]*))?\)")
@@ -98,3 +99,7 @@ def test_documented_messages_exist_in_the_sources() -> None:
     sources = " ".join((ROOT / path).read_text(encoding="utf-8") for path in files)
     parts = [part.strip("; ") for message in explained for part in message.split("…")]
     assert [part for part in parts if part not in sources] == []
+
+
+def test_the_settings_reference_is_current():
+    assert text_of(settings_reference.PAGE) == settings_reference.render(), "run make settings"
