@@ -170,7 +170,8 @@ venv: .venv/.clients ## .venv with the locked Python packages, Helm and kubectl
 	@python -m tools.kubernetes_clients .venv/bin
 	@touch $@
 
-$(VENV): requirements-dev.txt tools/venv.sh tools/sync_packages.sh
+.PHONY: moved
+$(VENV): requirements-dev.txt tools/venv.sh tools/sync_packages.sh $(shell tools/venv_moved.sh && echo moved)
 	$(call heading,Python packages)
 	@tools/venv.sh requirements-dev.txt
 	@touch $@
@@ -178,7 +179,7 @@ $(VENV): requirements-dev.txt tools/venv.sh tools/sync_packages.sh
 .PHONY: second-venv
 second-venv: venv system $(SECOND)/.synced ## .cache/second-venv: the same lock for another Python, so with other versions of Ansible
 
-$(SECOND)/.synced: requirements-dev.txt lab/second_python.py
+$(SECOND)/.synced: $(VENV) lab/second_python.py
 	$(call heading,Python packages of the second Python)
 	@python="$$(python -m lab second-python)" && uv venv --quiet --clear --python "$$python" $(SECOND)
 	@tools/sync_packages.sh requirements-dev.txt $(SECOND)

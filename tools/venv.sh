@@ -21,6 +21,9 @@ find_python() {
   done
 }
 
+if tools/venv_moved.sh && usable "$venv/bin/python"; then
+  PYTHON=${PYTHON:-$(realpath "$venv/bin/python")}
+fi
 python=$(find_python)
 if [ -z "$python" ] && [ -z "${PYTHON:-}" ]; then
   tools/system_packages.sh <(echo "python3.13 | python3.12 | python3.11")
@@ -34,7 +37,7 @@ fi
 if ! "$python" -c 'import ensurepip' 2>/dev/null; then
   tools/system_packages.sh <("$python" -c 'import sys; print("python%d.%d-venv" % sys.version_info[:2])')
 fi
-if ! usable "$venv/bin/python" || ! "$venv/bin/python" -m pip --version >/dev/null 2>&1; then
+if tools/venv_moved.sh || ! usable "$venv/bin/python" || ! "$venv/bin/python" -m pip --version >/dev/null 2>&1; then
   "$python" -m venv --clear "$venv"
 fi
 

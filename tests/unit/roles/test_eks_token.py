@@ -69,6 +69,13 @@ def test_the_aws_cli_of_a_virtual_environment_with_a_space_in_its_path_runs(help
     assert helper.token() == "from-pip"
 
 
+def test_programs_that_have_moved_are_found_on_the_path(helper: Helper) -> None:
+    helper.home = helper.home.rename(helper.home.with_name("moved"))
+    (helper.home / "python").rename(helper.home / "python3")
+    helper.api.tokens.remove("token-1")
+    assert [helper.token(), helper.token()] == ["token-1", "token-2"]
+
+
 def test_a_token_is_reused_for_ten_minutes(helper: Helper) -> None:
     assert [helper.token(second=second) for second in (0, 599, 600)] == ["token-1", "token-1", "token-2"]
 
