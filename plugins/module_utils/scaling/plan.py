@@ -278,12 +278,13 @@ def scaling_plan(
 ) -> dict[str, Any]:
     """Plan the changes that give each tier its launch template and its Auto Scaling group.
 
-    A tier without an image is skipped, with a line in `skipped`, since an empty group needs no image.
+    A tier without an image can only shrink. If it keeps its size, it has a line in `skipped`.
 
     Args:
         tiers: dicts with `name`, `component`, `setting` (what its settings begin with, after lambdafs_), `template`
             and `group` (their names), `count` (a number as text; empty to keep the group's), `max_count`,
-            `instance_type`, `image` (dict with `id` and `root_device_name`), `root_volume_gib`.
+            `instance_type`, `image` (dict with `id` and `root_device_name`), `root_volume_gib`, and optionally
+            `refresh` (whether its VMs are to be replaced).
         found: `launch_templates` (each with `latest`, the data of its latest version), `auto_scaling_groups`, and
             `taken` (`kind`, `name`, `tags` of foreign resources that have one of the names).
         network: `subnets` (ids), `security_group` (id), `key_name`.
@@ -328,10 +329,7 @@ def _plan_tier(
         plan["present"][tier["name"]] = tier["group"]
         plan["members"] += len(group.get("instances", []))
     if not tier["image"]["id"]:
-        plan["skipped"].append(
-            f"{tier['name']}: found no AMI, so its Auto Scaling group is left unchanged: set "
-            f"lambdafs_{tier['setting']}_ami"
-        )
+        _plan_without_image(plan, tier, group)
         return
     own_tags = {**tags, "Component": tier["component"]}
     current = _plan_template(plan, tier, template, template_data(tier, network, tags), own_tags)
@@ -349,6 +347,24 @@ def _plan_tier(
         plan["stale"] += stale_lines(tier, group, current, old)
         if old:
             plan["refresh"][tier["name"]] = tier["group"]
+
+
+def _plan_without_image(plan: dict[str, Any], tier: Tier, group: Resource | None) -> None:
+    """Add to `plan` what is possible without launching a VM."""
+    found, advice = f"{tier['name']}: found no AMI", f"set lambdafs_{tier['setting']}_ami"
+    size = group["desired_capacity"] if group else 0
+    wanted = group_settings(tier, group, subnets_of(group or {}))
+    desired = wanted.get("desired_capacity", size)
+    if desired > size or (desired and tier.get("refresh")):
+        plan["problems"].append(
+            f"{found}, expected one for the new VMs of {tier['group']}: {advice}, or lambdafs_{tier['setting']}_count=0."
+        )
+    elif group and desired < size:
+        plan["groups"].append({**wanted, "tags": []})
+        plan["changes"] += group_lines(wanted, group, launched_by(group), {})
+        plan["wait"].append(tier["group"])
+    else:
+        plan["skipped"].append(f"{found}, so its Auto Scaling group is left unchanged: {advice}")
 
 
 def _plan_template(

@@ -11,6 +11,7 @@ __aws_scaling_tiers:
     max_count: "{{ lambdafs_client_max_count | int }}"
     instance_type: "{{ lambdafs_client_instance_type }}"
     image: "{{ preflight_images.client_lambdafs }}"
+    refresh: "{{ 'client_lambdafs' in aws_scaling_refresh }}"
     root_volume_gib: "{{ lambdafs_client_root_volume_gib | int }}"
   - name: client_hopsfs
     component: HopsFSClientVM
@@ -21,6 +22,7 @@ __aws_scaling_tiers:
     max_count: "{{ lambdafs_hopsfs_client_max_count | int }}"
     instance_type: "{{ lambdafs_hopsfs_client_instance_type }}"
     image: "{{ preflight_images.client_hopsfs }}"
+    refresh: "{{ 'client_hopsfs' in aws_scaling_refresh }}"
     root_volume_gib: "{{ lambdafs_hopsfs_client_root_volume_gib | int }}"
   - name: namenode_hopsfs
     component: HopsFSNameNodeVM
@@ -31,6 +33,7 @@ __aws_scaling_tiers:
     max_count: "{{ lambdafs_hopsfs_namenode_max_count | int }}"
     instance_type: "{{ lambdafs_hopsfs_namenode_instance_type }}"
     image: "{{ preflight_images.namenode_hopsfs }}"
+    refresh: "{{ 'namenode_hopsfs' in aws_scaling_refresh }}"
     root_volume_gib: "{{ lambdafs_hopsfs_namenode_root_volume_gib | int }}"
 
 # In check mode, the ID of a resource that does not exist yet

@@ -15,7 +15,8 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import SCALED
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL, SCALED
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import LIVE_STATES
 
 Answer = Mapping[str, Any]
 
@@ -216,6 +217,19 @@ def architectures_of(types: Iterable[Answer]) -> dict[str, list[str]]:
     return {item["InstanceType"]: item["ProcessorInfo"]["SupportedArchitectures"] for item in types}
 
 
+def _complete_tiers(tiers: Iterable[Tier], instances: Sequence[Answer]) -> set[str]:
+    """The names of the tiers that launch nothing, because the deployment has all of their instances."""
+    counts = {tier.name: tier.count for tier in tiers}
+    live = [one["tags"] for one in instances if one["state"] in LIVE_STATES]
+    complete: set[str] = set()
+    for tier in ALL:
+        indexes = [tags.get("Index") for tags in live if tags.get("Component") == tier.component]
+        wanted = range(sum(counts.get(name, 0) for name in tier.images))
+        missing = [index for index in wanted if str(index) not in indexes] if tier.vm_name else wanted[len(indexes) :]
+        complete |= set(tier.images) - {tier.images[index % tier.types] for index in missing}
+    return complete
+
+
 def choose_images(
     tiers: Iterable[Tier],
     images: Iterable[Answer],
@@ -223,6 +237,7 @@ def choose_images(
     architectures: Mapping[str, Sequence[str]],
     release: str = "",
     in_use: Collection[str] = (),
+    complete: Collection[str] = (),
 ) -> tuple[dict[str, Image], list[str]]:
     """The image of each tier, and a message for each tier that has no image or cannot boot it.
 
@@ -233,6 +248,7 @@ def choose_images(
         architectures: the result of architectures_of.
         release: see newest_ubuntu.
         in_use: ids of the images of the deployment's instances. Such a build of Ubuntu is preferred to a newer one.
+        complete: names of the tiers that launch nothing, and so need no image.
     """
     by_id = {answer["ImageId"]: image_of(answer) for answer in images}
     published = list(ubuntu)
@@ -250,7 +266,9 @@ def choose_images(
         chosen[tier.name] = image
         if tier.count == 0:
             continue
-        if not image.id:
+        if not image.id and tier.name in complete:
+            chosen[tier.name] = Image(architecture=architecture)  # a resize is checked against it
+        elif not image.id:
             official = f"an official Ubuntu {release or 'LTS'} image for {architecture}"
             wanted = official if tier.image_id in ("", UBUNTU) else tier.image_id
             problems.append(

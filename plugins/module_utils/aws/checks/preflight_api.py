@@ -36,6 +36,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.prefli
     Answer,
     Image,
     Tier,
+    _complete_tiers,
     architectures_of,
     choose_images,
     choose_zones,
@@ -262,10 +263,17 @@ def _examine_vms(account: Account, wanted: Wanted, report: Report) -> None:
     named = _named_images(account, wanted)
     ubuntu = _ubuntu_images(account, wanted, named)
     in_use = {instance.get("image_id", "") for instance in report.resources.get("instances", [])}
+    complete = _complete_tiers(wanted.tiers, report.resources.get("instances", []))
     report.images, problems = choose_images(
-        wanted.tiers, named, ubuntu, architectures_of(types), wanted.ubuntu_release, in_use
+        wanted.tiers, named, ubuntu, architectures_of(types), wanted.ubuntu_release, in_use, complete
     )
     report.problems += problems
+    for tier in wanted.tiers:
+        if tier.count and tier.image_id and tier.name in complete and not report.images[tier.name].id:
+            report.warn(
+                f"{tier.name}: {tier.image_id} is not in this region, or not shared with this account; the existing "
+                f"VMs do not need it; set {tier.image_setting} before you add or replace one"
+            )
     report.warn(withdrawn_images_warning(wanted.tiers, named, wanted.ubuntu_release))
 
 

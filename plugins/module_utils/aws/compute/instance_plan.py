@@ -228,7 +228,7 @@ def _compare(wanted: Mapping[str, Any], instance: Instance, plan: dict[str, Any]
     missing = {key: value for key, value in wanted["tags"].items() if instance["tags"].get(key) != value}
     if missing:
         plan["retag"].append({"id": instance["id"], "tags": missing})
-    if instance["image_id"] != wanted["image_id"]:
+    if wanted["image_id"] not in ("", instance["image_id"]):
         plan["stale"].append(
             f"{instance['name']} keeps its image {instance['image_id']}; {wanted['image_id']} applies to new VMs only"
         )

@@ -330,6 +330,21 @@ def test_a_tier_without_an_image_is_unchanged() -> None:
     ]
 
 
+@pytest.mark.parametrize(
+    ("settings", "found", "problems", "sizes"),
+    [
+        ({}, group(2), 0, []),
+        ({"count": "1"}, group(2), 0, [1]),
+        ({"count": "3"}, group(2), 1, []),
+        ({"refresh": True}, group(2), 1, []),
+        ({}, group(max_size=0, tags={"SizeBeforeStop": "0 2"}), 1, []),
+    ],
+)
+def test_only_a_launch_needs_an_image(settings, found, problems, sizes) -> None:
+    planned = plan(tier(image={"id": ""}, **settings), [template()], [found])
+    assert (len(planned["problems"]), [one["desired_capacity"] for one in planned["groups"]]) == (problems, sizes)
+
+
 def test_data_returned_by_botocore_equals_the_data_sent() -> None:
     reported = {
         "ImageId": "ami-1",

@@ -177,6 +177,18 @@ OFFERS, OTHERS = ([operation for operation, _answer in part] for part in (ANSWER
 ALL_RUN = vms("running", "running", "pending")
 
 
+@pytest.mark.parametrize(("state", "problems"), [("stopped", 0), ("shutting-down", 1)])
+@pytest.mark.parametrize(("name", "component"), [("zookeeper", "ZooKeeperVM"), ("client_hopsfs", "HopsFSClientVM")])
+def test_a_deregistered_ami_fails_only_a_launch(name: str, component: str, state: str, problems: int) -> None:
+    instances = vms("running", state)
+    for index, one in enumerate(instances["Reservations"][0]["Instances"][:2]):
+        one["Tags"] = [*TAGS, {"Key": "Component", "Value": component}, {"Key": "Index", "Value": str(index)}]
+    wanted = replace(WANTED, tiers=[Tier(name, 2, "r5.large", "ami-gone")])
+    report, _account = examined(instances, OFFERS + OTHERS, quotas=1, wanted=wanted)
+    (line,) = report.problems + report.warnings
+    assert ("ami-gone" in line, len(report.problems)) == (True, problems)
+
+
 def test_a_quota_is_queried_only_if_more_capacity_is_needed() -> None:
     for instances, quotas in ((ALL_RUN, 0), (vms("running", "running", "stopped"), 1)):
         report, _account = examined(instances, OFFERS + OTHERS, quotas=quotas)
