@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -12,7 +13,8 @@ import pytest
 from tests.e2e.checkouts import copy_checkout
 from tests.e2e.policies import generated_policy
 from tests.e2e.resource_counts import resource_counts
-from tests.e2e.shell import extra_vars
+from tests.e2e.result import Result
+from tests.e2e.shell import extra_vars, run
 from tests.e2e.site import CLUSTER, Site, running_site
 
 pytestmark = pytest.mark.e2e
@@ -68,12 +70,16 @@ lambdafs_nat_gateway: no
 SERVER = "lambdafs-zookeeper-0"
 
 
+def provision_neighbour(site: Site, *more: str) -> Result:
+    settings = extra_vars(*(line.replace(": ", "=") for line in SETTINGS.splitlines()[3:]), *more)
+    addresses = json.dumps({"lambdafs_zookeeper_private_ips": [site.address("8.200")]})
+    return site.play("site.yml", "--tags", "provision", *settings, "-e", addresses)
+
+
 @pytest.fixture(scope="module")
 def neighbour(site: Site) -> tuple[str, str]:
     """Id and address of the only VM of the neighbouring deployment, which uses the same names."""
-    settings = extra_vars(*(line.replace(": ", "=") for line in SETTINGS.splitlines()[3:]))
-    addresses = json.dumps({"lambdafs_zookeeper_private_ips": [site.address("8.200")]})
-    site.play("site.yml", "--tags", "provision", *settings, "-e", addresses).succeeded()
+    provision_neighbour(site).succeeded()
     return site.instance(SERVER)
 
 
@@ -130,3 +136,18 @@ def test_a_stopped_vm_is_reported_with_the_command_that_starts_it(prod: Site) ->
     prod.play("site.yml", "--tags", "zookeeper").failed(f"{SERVER} ({server})", "stopped")
     prod.play("site.yml", "--tags", "compute,zookeeper").succeeded()
     assert server_of(prod)[1] == server
+
+
+def test_the_advice_for_a_new_ssh_key_admits_it(site: Site, neighbour: tuple[str, str], tmp_path: Path) -> None:
+    def shell(command: str) -> Result:
+        return run(["sh", "-c", command], site.checkout, site.environment | {"ANSIBLE_SSH_ARGS": "-o ControlPath=none"})
+
+    shell(f"ssh-keygen -q -t ed25519 -N '' -f {tmp_path}/new").succeeded()
+    key = f"lambdafs_ssh_private_key_file={tmp_path}/new"
+    login = f"ansible {SERVER} -m ansible.builtin.raw -a true -e {key}"
+    shell(f"! {login}").succeeded()
+    refused = provision_neighbour(site, key).rejected("lambdafs_key_name")
+    shell(re.findall(r"^ +(ansible .*)", refused.output, re.MULTILINE)[0]).succeeded()
+    provision_neighbour(site, key, "lambdafs_key_name=new").succeeded()
+    shell(login).succeeded()
+    assert site.instance(SERVER) == neighbour

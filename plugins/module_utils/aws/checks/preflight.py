@@ -472,13 +472,14 @@ def free_plan_problem(plan: str | None, tiers: Sequence[Tier], paid_types: Seque
     )
 
 
-def key_pair_problem(name: str, public_key: str, key_pairs: Iterable[Answer]) -> str | None:
+def key_pair_problem(name: str, public_key: str, key_pairs: Iterable[Answer], deployed: str = "") -> str | None:
     """The message for an unusable key pair, or None. A missing one can be imported from ``public_key``.
 
     Args:
         name: the key pair's name.
         public_key: text of the local public key file, or nothing.
         key_pairs: ``KeyPairs`` of DescribeKeyPairs, with public keys.
+        deployed: the cluster name, if the deployment has instances.
     """
     found = next((pair for pair in key_pairs if pair["KeyName"] == name), None)
     if found is None:
@@ -491,9 +492,22 @@ def key_pair_problem(name: str, public_key: str, key_pairs: Iterable[Answer]) ->
     if there and public_key and there != public_key.split()[:2]:
         return (
             f"key pair {name} exists with a different public key ({found.get('KeyPairId', 'no id')}); expected the "
-            "one in lambdafs_ssh_public_key_file; set that file, or choose another lambdafs_key_name"
+            f"one in lambdafs_ssh_public_key_file; set that file, or {_new_key_advice(public_key, deployed)}"
         )
     return None
+
+
+def _new_key_advice(public_key: str, deployed: str) -> str:
+    """EC2 installs a key pair only at launch."""
+    if not deployed:
+        return "choose another lambdafs_key_name"
+    group = re.sub(r"\W", "_", f"cluster_{deployed}")
+    key = " ".join(public_key.split()[:2])
+    return (
+        "authorize the new key on the running VMs and then choose another lambdafs_key_name (see Change the SSH key "
+        "in docs/access.md). With the old key in the settings, run:\n"
+        f"  ansible {group} -m ansible.posix.authorized_key -a 'user={{{{ ansible_user }}}} key=\"{key}\"'"
+    )
 
 
 def has_cluster_tag(resource: Answer, cluster_name: str) -> bool:

@@ -327,7 +327,8 @@ def _examine_key_pair(account: Account, wanted: Wanted, report: Report) -> None:
         filters = _filters({"key-name": [wanted.key_name]})
         pairs = account.read("ec2", "describe_key_pairs", "KeyPairs", IncludePublicKey=True, Filters=filters)
         report.note(wanted, "key_pairs", pairs)
-        report.add(key_pair_problem(wanted.key_name, wanted.public_key, pairs))
+        deployed = wanted.cluster_name if "instances" in report.resources else ""
+        report.add(key_pair_problem(wanted.key_name, wanted.public_key, pairs, deployed))
 
 
 def _examine_eks(account: Account, wanted: Wanted, report: Report) -> None:
