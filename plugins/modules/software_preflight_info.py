@@ -34,6 +34,17 @@ options:
     type: list
     elements: dict
     default: []
+  published_images:
+    description: The IDs of the AMIs with the software that λFS's authors published in us-east-1.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.5.0
+  visible_images:
+    description: Those of O(published_images) that the account sees, if that is known. Selects the fixes to suggest.
+    type: list
+    elements: str
+    version_added: 0.5.0
   sources:
     description: The result of P(lambdafs.cluster.software_sources#filter) for each file system.
     type: dict
@@ -81,6 +92,7 @@ RETURN = r""" # """
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software import preflight
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._remedies import remedies_for
 
 _WANTED = {
     "sources": {"type": "dict", "required": True},
@@ -101,6 +113,8 @@ def main() -> None:
             "tiers": {"type": "list", "elements": "dict", "required": True},
             "images": {"type": "dict", "required": True},
             "instances": {"type": "list", "elements": "dict", "default": []},
+            "published_images": {"type": "list", "elements": "str", "default": []},
+            "visible_images": {"type": "list", "elements": "str"},
             **_WANTED,
         },
         supports_check_mode=True,
@@ -109,7 +123,7 @@ def main() -> None:
     images = preflight.new_images(given["tiers"], given["images"], given["instances"])
     problems = preflight.problems(preflight.Wanted(**{name: given[name] for name in _WANTED}), images)
     if problems:
-        module.fail_json(msg=preflight.message(problems, given["region"]))
+        module.fail_json(msg=preflight.message(problems, given["region"], remedies_for(given)))
     module.exit_json(changed=False)
 
 

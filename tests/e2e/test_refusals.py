@@ -115,7 +115,7 @@ def test_no_inventory_for_the_vms_that_would_be_made(site: Site, tmp_path: Path)
 def test_a_region_without_software_gives_one_error(site: Site) -> None:
     result = site.play("site.yml", "-e", "lambdafs_region=eu-central-1")
     archives = ("hadoop-lambdafs.tar.gz", "hadoop-hopsfs.tar.gz", "BasicTest.jar")
-    result.rejected(*archives, "lambdafs_software", "playbooks/export_software.yml")
+    result.rejected(*archives, "lambdafs_software", "are visible", "playbooks/export_software.yml")
     assert (result.output.count("fatal: "), result.changed) == (1, {"localhost": 0})
     assert not resource_counts(site.client("ec2", "eu-central-1"))
     assert site.client("iam").list_roles()["Roles"] == []

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._remedies import remedies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import (
     download_problem,
     file_names,
@@ -27,14 +28,6 @@ _UBUNTU = re.compile(r"ubuntu(-[\w-]+)?/images/")
 _DEBIAN = re.compile(r"debian-\d+-")
 _NDB_CLIENT = "lib/native/libndbclient.so"
 _NAMENODE_JAR = "share/hadoop/hdfs/hadoop-hdfs-[0-9]*.jar"
-_REMEDIES = """\
-Nothing was created. Do one of these:
-  - Set lambdafs_software to a directory or URL with these files and their SHA256SUMS. playbooks/export_software.yml \
-writes one from drivers that run upstream's AMIs; see docs/software.md.
-  - Deploy in us-east-1, where upstream published AMIs with the software, if your account can still launch them.
-  - Set your own AMIs that include the software, for example with lambdafs_driver_lambdafs_ami.
-  - Skip a file system, for example with lambdafs_driver_hopsfs_count=0.
-  - If you set archives for single hosts or groups, which this check cannot see, set preflight_check_software=false."""
 
 
 @dataclass(frozen=True)
@@ -84,10 +77,10 @@ def problems(wanted: Wanted, images: Mapping[str, str]) -> list[str]:
     return list(dict.fromkeys(found))
 
 
-def message(lines: Sequence[str], region: str) -> str:
+def message(lines: Sequence[str], region: str, advice: str = "") -> str:
     """One error message for all problems, with the possible fixes."""
     listed = "".join(f"  - {line}\n" for line in lines)
-    return f"The instances to be created in {region} would lack software:\n{listed}{_REMEDIES}"
+    return f"The instances to be created in {region} would lack software:\n{listed}{advice or remedies()}"
 
 
 def _unusable(source: Mapping[str, Any]) -> Iterator[str]:

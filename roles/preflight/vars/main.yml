@@ -13,6 +13,7 @@ __preflight_published_images:
     client_lambdafs: ami-079ac4c46055b2bdf
     client_hopsfs: ami-093cb0299f0b291e6
     namenode_hopsfs: ami-093cb0299f0b291e6
+_preflight_software_images: "{{ ['driver_lambdafs', 'driver_hopsfs'] | map('extract', __preflight_published_images['us-east-1']) }}"
 
 # The instances to check, and the resources that are billed by the hour once all of them exist
 _preflight_tiers: "{{ __preflight_plan.tiers }}"

@@ -3,6 +3,7 @@
 import pytest
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software import bundle, preflight
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._remedies import remedies_for
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.sources import sources
 
 from lab.hadoop import archives, packing
@@ -114,3 +115,22 @@ def test_only_tiers_that_get_new_instances_are_checked():
 
     assert new("1") == {}
     assert set(new("2")) == {name for name in components if name.endswith(bundle.SYSTEMS)}
+
+
+@pytest.mark.parametrize(
+    ("given", "expected"),
+    [
+        ({"visible_images": ["ami-1"]}, ["Deploy", "export_software"]),
+        ({"visible_images": []}, ["not visible"]),
+        ({"tiers": [{"published_image_id": "ami-1"}]}, ["not visible"]),
+        ({"tiers": [{"published_image_id": "ami-1", "image_id": "ubuntu"}]}, ["export_software", "describe-images"]),
+        (
+            {"visible_images": [], "instances": [{"tags": {"Component": "PrimaryHopsFSClientVM"}}]},
+            ["not visible", "export_software"],
+        ),
+    ],
+)
+def test_only_remedies_that_can_work_are_offered(given, expected):
+    params = {"published_images": ["ami-1"], "visible_images": None, "images": {}, "tiers": [], "instances": []}
+    text = remedies_for(params | given)
+    assert [one for one in ("not visible", "Deploy", "export_software", "describe-images") if one in text] == expected
