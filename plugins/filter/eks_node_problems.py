@@ -24,6 +24,11 @@ options:
     type: list
     elements: dict
     required: true
+  kubeconfig:
+    description: The kubeconfig for the command that a message suggests.
+    type: str
+    default: ""
+    version_added: 0.5.0
 """
 
 EXAMPLES = r"""

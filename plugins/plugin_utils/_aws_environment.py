@@ -4,8 +4,10 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Mapping
-from shlex import quote
+from pathlib import Path
+from shlex import join, quote
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity import FALLBACK_REGION
@@ -68,11 +70,11 @@ def mfa_problem(environment: Mapping[str, str]) -> str:
         except ValueError as error:
             return str(error)
         if profile.get("role_arn") and profile.get("mfa_serial"):
+            export = join([sys.executable, "-P", str(Path(__file__).with_name("_export_credentials.py")), chain[0]])
             return (
                 f"The AWS profile {name} has an mfa_serial; expected credentials that need no prompt, because "
-                f'tasks have no terminal. Run: eval "$(aws configure export-credentials --profile {quote(chain[0])} '
-                f'--format env)" && export AWS_REGION={quote(default_region(environment))} && '
-                f"unset {' '.join(_PROFILES)}"
+                f"tasks have no terminal. Run: aws_keys=$({export}) && eval $aws_keys && "
+                f"export AWS_REGION={quote(default_region(environment))} && unset aws_keys {' '.join(_PROFILES)}"
             )
         # A profile without a source repeats itself, which ends the chain
         chain.append(profile.get("source_profile", name) if profile.get("role_arn") else name)

@@ -168,5 +168,5 @@ def test_a_profile_with_mfa_gets_one_message_and_no_prompt(tmp_path, monkeypatch
     sources = ["-i", "inventory/lambdafs.aws_ec2.yml"] * uses_inventory
     shell = {"AWS_CONFIG_FILE": str(config), "AWS_PROFILE": "work"}
     code, output = play("playbooks/start.yml", write_inventory(tmp_path, {}), *sources, **shell)
-    assert code and "aws configure export-credentials --profile work" in output and "AWS_REGION=eu-west-1" in output
+    assert code and "_export_credentials.py" in output and "AWS_REGION=eu-west-1" in output
     assert "Enter MFA code" not in output

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import delete_node_group, kubectl
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._shortage import reported_shortage
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
 
@@ -42,17 +43,23 @@ def state_problem(what: str, name: str, found: Answer | None) -> str:
     words = "; ".join(f"{issue.get('code', 'unknown')}: {issue.get('message', 'no message')}" for issue in issues)
     state = f"{what} {name} is {found['status']}"
     if shortage := reported_shortage(words, found.get("tags") or {}):
-        return f"{state}: {shortage}"
+        if found["status"] in (*UNRECOVERABLE, "DELETING"):
+            return f"{state}: {shortage}"
+        return (
+            f"{state}: {shortage}. EKS cannot change a group's type, so for another type also delete the group, which "
+            f"stops its pods: run {delete_node_group(found['nodegroup_arn'])}, and then site.yml"
+        )
     step = "run site.yml, which replaces it" if found["status"] in UNRECOVERABLE else "run the eks stage again"
     return f"{state} ({words or 'EKS reports no cause'}); expected ACTIVE; fix the cause and {step}"
 
 
-def node_problems(nodes: Iterable[Answer], nodegroups: Iterable[Answer]) -> list[str]:
+def node_problems(nodes: Iterable[Answer], nodegroups: Iterable[Answer], kubeconfig: str = "") -> list[str]:
     """Return a line for each node group with fewer ready nodes in Kubernetes than its desired size.
 
     Args:
         nodes: Node objects of Kubernetes.
         nodegroups: what eks_nodegroup_info lists.
+        kubeconfig: for the suggested command.
     """
     ready: Counter[str] = Counter()
     waiting: dict[str, list[str]] = {}
@@ -69,7 +76,7 @@ def node_problems(nodes: Iterable[Answer], nodegroups: Iterable[Answer]) -> list
             others = f"; not ready: {', '.join(waiting[name])}" if name in waiting else ""
             problems.append(
                 f"node group {name} has {ready[name]} ready nodes{others}; expected {wanted}; "
-                f"see kubectl describe nodes --selector {GROUP_LABEL}={name}"
+                f"see {kubectl(kubeconfig, f'describe nodes --selector {GROUP_LABEL}={name}')}"
             )
     return problems
 

@@ -1,0 +1,27 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""A script that prompts for a profile's MFA code, and prints the shell command that exports its temporary keys.
+
+Version 1 of the AWS CLI has no command for this.
+"""
+
+from __future__ import annotations
+
+import shlex
+import sys
+
+
+def _main(profile: str) -> None:
+    from botocore.exceptions import BotoCoreError, ClientError
+    from botocore.session import Session
+
+    try:
+        keys = Session(profile=profile).get_credentials().get_frozen_credentials()
+    except (BotoCoreError, ClientError, EOFError) as error:
+        raise SystemExit(f"Could not get credentials for the AWS profile {profile}: {error}") from None
+    values = {"ACCESS_KEY_ID": keys.access_key, "SECRET_ACCESS_KEY": keys.secret_key, "SESSION_TOKEN": keys.token}
+    sys.stdout.write(shlex.join(["export", *(f"AWS_{name}={value or ''}" for name, value in values.items())]) + "\n")
+
+
+if __name__ == "__main__":
+    _main(sys.argv[1])
