@@ -18,6 +18,13 @@ options:
     type: list
     elements: str
     required: true
+  tags:
+    description:
+      - The C(Software:*) tags of a deployment. If the bundle that they record no longer exists, the lookup prints a
+        warning and returns the recorded archives.
+    type: dict
+    default: {}
+    version_added: 0.5.0
 """
 
 EXAMPLES = r"""
@@ -37,6 +44,8 @@ from typing import Any
 
 from ansible.errors import AnsibleLookupError
 from ansible.plugins.lookup import LookupBase
+from ansible.utils.display import Display
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._selection import vanished_bundle
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import BundleError, read_bundle
 
 
@@ -49,7 +58,14 @@ class LookupModule(LookupBase):  # type: ignore[misc] # ansible-core has no type
         Raises:
             AnsibleLookupError: a bundle cannot be used.
         """
-        try:
-            return [read_bundle(term) for term in terms]
-        except BundleError as error:
-            raise AnsibleLookupError(str(error)) from None
+        return [_read(term, options.get("tags", {})) for term in terms]
+
+
+def _read(location: str, tags: dict[str, str]) -> dict[str, dict[str, str]]:
+    try:
+        return read_bundle(location)
+    except BundleError as error:
+        if recorded := vanished_bundle(error, location, tags):
+            Display().warning(f"{error} before you add an instance. The existing ones keep their software")
+            return recorded
+        raise AnsibleLookupError(str(error)) from None

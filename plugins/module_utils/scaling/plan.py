@@ -357,7 +357,7 @@ def _plan_without_image(plan: dict[str, Any], tier: Tier, group: Resource | None
     desired = wanted.get("desired_capacity", size)
     if desired > size or (desired and tier.get("refresh")):
         plan["problems"].append(
-            f"{found}, expected one for the new VMs of {tier['group']}: {advice}, or lambdafs_{tier['setting']}_count=0."
+            f"{found}, expected one for new VMs of {tier['group']}: {advice}, or lambdafs_{tier['setting']}_count=0."
         )
     elif group and desired < size:
         plan["groups"].append({**wanted, "tags": []})

@@ -5,10 +5,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from http import HTTPStatus
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import Files, checksums, decode
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import NAMES
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import NAMES, BundleError, _base
 
 NONE = "none"
 """The value of a setting that discards what the deployment remembers for it."""
@@ -25,6 +26,15 @@ def remembered(bundle: Files | None, tags: Mapping[str, str]) -> Files:
     """
     stored = decode(tags)
     return stored if bundle is None or checksums(bundle) == checksums(_bundled(stored)) else {}
+
+
+def vanished_bundle(error: BundleError, location: str, tags: Mapping[str, str]) -> dict[str, dict[str, str]]:
+    """The remembered bundle, if it came from this location and the error says that it no longer exists there."""
+    cause = error.__cause__
+    if not isinstance(cause, FileNotFoundError) and getattr(cause, "code", None) != HTTPStatus.NOT_FOUND:
+        return {}
+    base = _base(location.strip())
+    return {name: dict(file) for name, file in _bundled(decode(tags)).items() if file["source"] == f"{base}/{name}"}
 
 
 def software_selection(archives: Files, bundle: Files | None, tags: Mapping[str, str]) -> dict[str, Any]:
