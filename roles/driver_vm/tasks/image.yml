@@ -18,7 +18,7 @@
     images: "{{ preflight_images }}"
     instances: "{{ _preflight_account.resources.instances | default([]) }}"
     published_images: "{{ _preflight_software_images }}"
-    visible_images: "{{ _preflight_published.images | map(attribute='image_id') if _preflight_published.images is defined else omit }}"
+    visible_images: "{{ _preflight_visible_images if _preflight_visible_images is not none else omit }}"
     sources: "{{ __driver_vm_planned }}"
     install_method: "{{ driver_vm_install_method }}"
     jdk: "{{ driver_vm_jdk }}"

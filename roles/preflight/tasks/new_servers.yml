@@ -28,7 +28,7 @@
     aws_config:
       connect_timeout: 5
       retries: {max_attempts: 1}
-  register: _preflight_published
+  register: __preflight_published
   failed_when: false
   when:
     - preflight_check_software | bool and lambdafs_ndb_mgmd_count | int > 0 and not lambdafs_software
