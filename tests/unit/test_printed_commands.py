@@ -19,6 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.software._remedie
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import credentials_problem
 
 from tests.repository import ROOT
+from tests.unit.static_hosts import write_inventory
 
 CODE = "123456"
 ASSUMED = b"""<AssumeRoleResponse><AssumeRoleResult><Credentials><AccessKeyId>temporary</AccessKeyId>
@@ -158,6 +159,14 @@ def test_kubectl_queries_the_cluster_of_the_deployment(environment, requests, tm
     (message,) = node_problems([], [GROUP], str(kubeconfig))
     done = shell(command_in(message, "kubectl"), environment)
     assert requests, done.stderr
+
+
+def test_ansible_would_authorize_the_new_ssh_key(environment, tmp_path):
+    pairs = [{"KeyName": "mine", "PublicKey": "ssh-ed25519 old"}]
+    message = preflight.key_pair_problem("mine", "ssh-ed25519 a+b/c= Ann's laptop", pairs, "my-fs")
+    inventory = write_inventory(tmp_path, {"cluster_my_fs": ["vm"]})
+    done = shell(f"{command_in(message, 'ansible')} -i {inventory} -e ansible_user=nobody --check --diff", environment)
+    assert "+ssh-ed25519 a+b/c=" in done.stdout, done.stdout + done.stderr
 
 
 def test_pip_finds_the_advised_requirements(environment):

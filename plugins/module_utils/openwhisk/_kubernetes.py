@@ -35,6 +35,7 @@ class Release:
         connect: Any = config.new_client_from_config
         client: Any = DynamicClient
         self._client = client(connect(kubeconfig, persist_config=False), discoverer=lambda *_: None)
+        self.kubeconfig = kubeconfig
         self.namespace = namespace
         self.name = name
 

@@ -9,6 +9,7 @@ import time
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import kubectl
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import (
     KubernetesError,
     Object,
@@ -87,6 +88,6 @@ def stop_outdated(
         if left:
             raise KubernetesError(
                 f"{', '.join(left)} still existed {timeout:g} s after deletion, expected outdated NameNodes to stop; "
-                "check their nodes with kubectl get nodes, and run again"
+                f"check their nodes with {kubectl(release.kubeconfig, 'get nodes')}, and run again"
             )
     return sorted(map(name_of, outdated.values())), [*(cutoffs.updated.get(number, 0) for number in range(count)), now]

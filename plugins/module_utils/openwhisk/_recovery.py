@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import kubectl
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import (
     COMPONENTS,
     CONTROLLER,
@@ -155,5 +156,5 @@ def _not_ready(release: Release, component: str, timeout: float) -> KubernetesEr
     name = f"{release.name}-{component}"
     return KubernetesError(
         f"{name} is not ready after {timeout:g} s, expected its pods to start; "
-        f"see kubectl describe pods --namespace {release.namespace} --selector name={name}"
+        f"see {kubectl(release.kubeconfig, f'describe pods --namespace {release.namespace} --selector name={name}')}"
     )

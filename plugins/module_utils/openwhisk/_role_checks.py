@@ -8,6 +8,8 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import kubectl
+
 _KEY = re.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}:[A-Za-z0-9]{64}$")
 # Prefixes of the chart's default keys
 _PUBLIC_KEYS = ("789c46b1-71f6-4ed5-8c54-816aa4f8c502", "23bc46b1-71f6-4ed5-8c54-816aa4f8c502")
@@ -99,7 +101,10 @@ def jar_problems(
 
 
 def health_problems(
-    deployments: Sequence[Mapping[str, Any]], wanted: Sequence[str], claims: Sequence[Mapping[str, Any]]
+    deployments: Sequence[Mapping[str, Any]],
+    wanted: Sequence[str],
+    claims: Sequence[Mapping[str, Any]],
+    kubeconfig: str = "",
 ) -> Iterator[str]:
     """Check that exactly the wanted NameNode deployments respond, and that every claim has a volume."""
     statuses = {one["name"]: one.get("web_status", 200) for one in deployments}
@@ -111,4 +116,5 @@ def health_problems(
     if silent := [name for name, status in statuses.items() if status not in (200, 204)]:
         yield f"{', '.join(silent)} did not respond as a web action, expected a response: run --tags namenodes"
     if unbound := [one["metadata"]["name"] for one in claims if one["status"]["phase"] != "Bound"]:
-        yield f"{', '.join(unbound)} not bound to a volume, expected every claim to be bound: see kubectl describe pvc"
+        command = kubectl(kubeconfig, "describe pvc --all-namespaces")
+        yield f"{', '.join(unbound)} not bound to a volume, expected every claim to be bound: see {command}"

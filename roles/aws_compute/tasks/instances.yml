@@ -78,7 +78,9 @@
     label: "{{ item.name }}: {{ item.instance_type }} of {{ item.image_id }}"
     break_when: __aws_compute_launched is failed or 'error' in __aws_compute_launched
   register: __aws_compute_launched
-  failed_when: __aws_compute_launched is failed and __aws_compute_launched.error.code | default('') != 'InsufficientInstanceCapacity'
+  failed_when:
+    - __aws_compute_launched is failed
+    - __aws_compute_launched.error.code | default('') != 'InsufficientInstanceCapacity'
   when: __aws_compute_security_group_id != __aws_compute_placeholder_id
 
 - name: Fail for lack of capacity for a new VM

@@ -37,7 +37,8 @@
     that: __eks_openwhisk_free_nodes | length >= eks_openwhisk_invoker_replicas | int
     fail_msg: >-
       {{ __eks_openwhisk_free_nodes | length }} nodes with openwhisk-role={{ eks_openwhisk_invoker_label }} are ready and
-      schedulable, expected {{ eks_openwhisk_invoker_replicas }}, one for each invoker: see kubectl get nodes;
+      schedulable, expected {{ eks_openwhisk_invoker_replicas }}, one for each invoker: see
+      kubectl get nodes --kubeconfig {{ __lambdafs_kubeconfig | quote }};
       playbooks/start.yml --tags openwhisk starts stopped nodes
     quiet: true
   when: __eks_openwhisk_has_cluster and eks_openwhisk_affinity | bool

@@ -13,7 +13,8 @@ __preflight_published_images:
     client_lambdafs: ami-079ac4c46055b2bdf
     client_hopsfs: ami-093cb0299f0b291e6
     namenode_hopsfs: ami-093cb0299f0b291e6
-_preflight_software_images: "{{ ['driver_lambdafs', 'driver_hopsfs'] | map('extract', __preflight_published_images['us-east-1']) }}"
+_preflight_software_images: >-
+  {{ ['driver_lambdafs', 'driver_hopsfs'] | map('extract', __preflight_published_images['us-east-1']) }}
 _preflight_visible_images: >-
   {{ __preflight_published.images | map(attribute='image_id') if __preflight_published.images is defined
      else [] if 'InvalidAMIID' in __preflight_published.msg | default('') else none }}
