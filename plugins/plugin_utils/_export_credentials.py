@@ -12,11 +12,14 @@ import sys
 
 
 def _main(profile: str) -> None:
-    from botocore.exceptions import BotoCoreError, ClientError
+    from botocore.exceptions import BotoCoreError, ClientError, NoCredentialsError
     from botocore.session import Session
 
     try:
-        keys = Session(profile=profile).get_credentials().get_frozen_credentials()
+        credentials = Session(profile=profile).get_credentials()
+        if credentials is None:
+            raise NoCredentialsError
+        keys = credentials.get_frozen_credentials()
     except (BotoCoreError, ClientError, EOFError) as error:
         raise SystemExit(f"Could not get credentials for the AWS profile {profile}: {error}") from None
     values = {"ACCESS_KEY_ID": keys.access_key, "SECRET_ACCESS_KEY": keys.secret_key, "SESSION_TOKEN": keys.token}

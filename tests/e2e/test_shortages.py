@@ -1,4 +1,4 @@
-"""Capacity shortages, late listings and an organization's policies, against the lab's API without VMs."""
+"""Capacity shortages, late listings, vanished AMIs and an organization's policies, against the lab's API without VMs."""
 
 from __future__ import annotations
 
@@ -44,6 +44,12 @@ def short_backoff(environment, tmp_path):
     """amazon.aws pauses for random times between its retries, minutes in all. It draws the shortest ones."""
     (tmp_path / "sitecustomize.py").write_text("import random\nrandom.uniform = min\n", encoding="ascii")
     environment["PYTHONPATH"] = str(tmp_path)
+
+
+def test_amis_that_are_gone_are_not_offered(run, account):
+    settings = ("lambdafs_region=eu-west-1", "preflight_check_software=true", "preflight_check_rights=false")
+    result = run(*settings, "lambdafs_eks=false", **PROVISION).rejected("not visible")
+    assert "export_software" not in result.errors
 
 
 def test_a_vm_that_ec2_lists_late_is_awaited(run, client, account):

@@ -352,7 +352,7 @@ def _plan_tier(
 def _plan_without_image(plan: dict[str, Any], tier: Tier, group: Resource | None) -> None:
     """Add to `plan` what is possible without launching a VM."""
     found, advice = f"{tier['name']}: found no AMI", f"set lambdafs_{tier['setting']}_ami"
-    size = group["desired_capacity"] if group else 0
+    size: int = group["desired_capacity"] if group else 0
     wanted = group_settings(tier, group, subnets_of(group or {}))
     desired = wanted.get("desired_capacity", size)
     if desired > size or (desired and tier.get("refresh")):

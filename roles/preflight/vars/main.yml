@@ -15,9 +15,10 @@ __preflight_published_images:
     namenode_hopsfs: ami-093cb0299f0b291e6
 _preflight_software_images: >-
   {{ ['driver_lambdafs', 'driver_hopsfs'] | map('extract', __preflight_published_images['us-east-1']) }}
+# ec2_ami_info does not handle EC2's error for an unknown AMI, so the code is only in its traceback
 _preflight_visible_images: >-
   {{ __preflight_published.images | map(attribute='image_id') if __preflight_published.images is defined
-     else [] if 'InvalidAMIID' in __preflight_published.msg | default('') else none }}
+     else [] if 'InvalidAMIID' in __preflight_published | default('') | string else none }}
 
 # The instances to check, and the resources that are billed by the hour once all of them exist
 _preflight_tiers: "{{ __preflight_plan.tiers }}"
