@@ -206,9 +206,10 @@ lock: $(VENV) ## regenerate the lock files from requirements*.in
 	@tools/lock.sh
 
 .PHONY: settings
-settings: $(VENV) ## regenerate group_vars/all.yml from roles/settings
+settings: $(VENV) ## regenerate group_vars/all.yml and docs/reference.md from the argument specs
 	$(call heading,group_vars/all.yml)
 	@python tools/group_vars.py
+	@python -m tools.settings_reference
 
 .PHONY: prices
 prices: $(VENV) ## regenerate the collection's list of AWS prices (FAMILIES='r7i i4i' adds families of VMs)
