@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 import shlex
+import sys
+from pathlib import Path
 
 
 def kubectl(kubeconfig: str, arguments: str) -> str:
@@ -16,3 +18,10 @@ def delete_node_group(arn: str) -> str:
     """The command that deletes an EKS node group."""
     region, (cluster, name) = arn.split(":")[3], arn.split("/")[1:3]
     return f"aws eks delete-nodegroup --region {region} --cluster-name {cluster} --nodegroup-name {name}"
+
+
+def pip_install(requirements: str) -> str:
+    """The command that installs one of the collection's requirements files for this Python."""
+    return shlex.join(
+        [sys.executable, "-m", "pip", "install", "-r", str(Path(__file__).resolve().parents[2] / requirements)]
+    )

@@ -1,4 +1,4 @@
-"""Capacity shortages, late listings, vanished AMIs and an organization's policies, against the lab's API without VMs."""
+"""Shortages, late listings, vanished AMIs and an organization's policies, against the lab's API without VMs."""
 
 from __future__ import annotations
 

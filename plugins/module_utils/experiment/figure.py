@@ -21,6 +21,7 @@ except ImportError:
 else:
     HAS_MATPLOTLIB = True
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import pip_install
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import (
     build_name,
@@ -94,7 +95,7 @@ def figure_problem() -> str:
     """Why there can be no figure, or nothing."""
     if HAS_MATPLOTLIB:
         return ""
-    return "matplotlib is not installed, expected it for figures: pip install -r requirements-figures.txt"
+    return f"matplotlib is not installed, expected it for figures: {pip_install('requirements-figures.txt')}"
 
 
 def images_of(rows: Sequence[Row]) -> dict[str, bytes]:

@@ -4,15 +4,14 @@
 
 from __future__ import annotations
 
-import shlex
-import sys
 from collections.abc import Sequence
 from importlib.util import find_spec
 from pathlib import Path
 from shutil import which
 
-_REQUIREMENTS = Path(__file__).resolve().parents[3] / "requirements.in"
-_PIP = f"run {shlex.join([sys.executable, '-m', 'pip', 'install', '-r', str(_REQUIREMENTS)])}"
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import pip_install
+
+_PIP = f"run {pip_install('requirements.in')}"
 _OPENSSH = "install the package openssh-client (openssh-clients on RPM systems)"
 _ADVICE = {
     "aws": _PIP,

@@ -46,7 +46,8 @@
         quiet: true
       vars:
         __aws_eks_problems: >-
-          {{ __aws_eks_nodes.resources | lambdafs.cluster.eks_node_problems(__aws_eks_nodegroups, kubeconfig=__lambdafs_kubeconfig)
+          {{ __aws_eks_nodes.resources
+             | lambdafs.cluster.eks_node_problems(__aws_eks_nodegroups, kubeconfig=__lambdafs_kubeconfig)
              + __aws_eks_account.resources | lambdafs.cluster._eks_role_binding_problems(
                  __aws_eks_driver_account, __lambdafs_iam_path, __aws_eks_roles.driver.name) }}
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import csv
 import io
 import json
+import shlex
 from itertools import pairwise
 from pathlib import Path
 from typing import Any
@@ -16,6 +17,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of, table_of
 
+from tests.repository import ROOT
 from tests.unit.plugins.module_utils.benchmark.test_logs import trial
 
 LOG = """\
@@ -163,7 +165,7 @@ def test_missing_matplotlib_is_reported(monkeypatch: pytest.MonkeyPatch) -> None
     assert experiment_figure.figure_problem() == ""
     monkeypatch.setattr(experiment_figure, "HAS_MATPLOTLIB", False)
     assert experiment_figure.images_of([]) == {}
-    assert experiment_figure.figure_problem().endswith("pip install -r requirements-figures.txt")
+    assert shlex.split(experiment_figure.figure_problem())[-1] == str(ROOT / "requirements-figures.txt")
 
 
 ONE_RUN = "clients: 0\nrepetitions: 1\noperations: write\n"
