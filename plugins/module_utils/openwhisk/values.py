@@ -27,6 +27,10 @@ ETCD_TAG = "v3.4.33"
 _ETCD_LEASE_SECONDS = 10
 # Longer than the 60 s that a blocking invocation may take and the 75 s that the chart's nginx waits for one
 IDLE_SECONDS = 120
+# With Akka's defaults of 3 to 20 s, a component exits if it starts on a busy node
+_JVM_OPTIONS = " ".join(
+    f"-Dakka.{name}-timeout=120s" for name in ("logger-startup", "actor.creation", "remote.artery.bind.bind")
+)
 
 
 def openwhisk_values(settings: Settings, own: Mapping[str, Any] | None = None) -> Values:
@@ -44,6 +48,7 @@ def openwhisk_values(settings: Settings, own: Mapping[str, Any] | None = None) -
         _persistence(settings),
         _services(settings),
         _probes(),
+        {component: {"jvmOptions": _JVM_OPTIONS} for component in ("controller", "scheduler", "invoker")},
         own or {},
     )
 
