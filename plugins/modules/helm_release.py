@@ -215,6 +215,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
 from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import isolated
+from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import named_secrets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import (
     ChartError,
@@ -311,7 +312,7 @@ def run(module: AnsibleModule) -> Outcome:
         add_objects(chart, given["objects"])
         values = with_chart(merged(plain, given["secret_values"]), digest(chart), given["origin"])
         services = [Replacement("Service", name, keep_pods=False) for name in given["recreate_services"]]
-        cluster = KubernetesCluster(given["kubeconfig"], target, given["log_dir"] or "", list(module.no_log_values))
+        cluster = KubernetesCluster(given["kubeconfig"], target, given["log_dir"] or "", named_secrets(values))
         wanted = Wanted(
             chart,
             values,

@@ -17,7 +17,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import
     running_init_container,
     state,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.diagnosis import _PULL_LIMIT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Object, _seconds, name_of
 
 # The kubelet pauses for 0, 10, 20, 40, 80, 160 and then 300 s before it restarts a container
@@ -28,7 +27,7 @@ _CRASHES_WITHOUT_PROGRESS = 8
 """A pod that runs for this long without becoming ready probably waits for the one that crashes."""
 _STARTUP_CRASHES = 2
 _REFUSED = re.compile(
-    rf"InvalidImageName|ErrImageNeverPull|{_PULL_LIMIT}|: not found|no match for platform|pull access denied"
+    r"InvalidImageName|ErrImageNeverPull|pull rate limit|: not found|no match for platform|pull access denied"
     r"|401 Unauthorized|403 Forbidden"
 )
 _REFUSED_SECONDS = 60

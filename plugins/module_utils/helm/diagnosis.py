@@ -26,9 +26,9 @@ _Quotes = Mapping[tuple[str, str], str]
 
 SHOWN = 6
 MESSAGE_LENGTH = 240
-_PULL_LIMIT = "pull rate limit"
+_PULL_LIMIT = "429 Too Many Requests"
 _PULL_LIMIT_ADVICE = (
-    "Docker Hub's pull limit is reached, which all nodes share: set docker.registry.username and "
+    "the nodes have reached a registry's pull limit: set docker.registry.username and "
     "docker.registry.password in eks_openwhisk_values, or eks_openwhisk_image_registry to a mirror"
 )
 # The order of pods. Without a readiness probe, a pod in a crash loop is ready between its crashes
