@@ -235,12 +235,13 @@ class Site:
 
 
 @contextmanager
-def running_site(name: str, root: Path, *settings: str, **lab_variables: str) -> Iterator[Site]:
+def running_site(name: str, root: Path, *settings: str, ndb: bool = True, **lab_variables: str) -> Iterator[Site]:
     """A site with its own copy of the checkout. Its lab is removed at the end, with everything in it."""
     with free_subnet() as subnet:
         site = Site(f"{name}-{os.getpid()}", subnet, free_port(), root, settings, lab_variables=lab_variables)
         try:
-            site.lab("ndb-archive")  # before the lab, whose environment names the archive
+            if ndb:
+                site.lab("ndb-archive")  # before the lab, whose environment names the archive
             site.up()
             yield site.of_checkout(copy_checkout(root / "checkout"))
         finally:
