@@ -16,8 +16,9 @@ from typing import Any
 import yaml
 from ansible.errors import AnsibleError
 from ansible.parsing.splitter import parse_kv
-from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import ROLES, read_role_options
+from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import read_role_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import NAMES
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES
 
 Options = Mapping[str, Any]
 
