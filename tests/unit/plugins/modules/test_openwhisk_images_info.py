@@ -22,7 +22,7 @@ class Module:
     """Stand-in for AnsibleModule that remembers how it was left."""
 
     def __init__(self) -> None:
-        self.params = {"kinds": [KIND], "timeout": 60.0}
+        self.params = {"kinds": [KIND], "timeout": 60.0, "values": {}, "registry_password": None}
         self.result: dict[str, Any] = {}
         self.warnings: list[str] = []
         self.warn = self.warnings.append
