@@ -59,7 +59,7 @@ def test_helm_uses_the_kubeconfig_and_secrets(tmp_path: Path) -> None:
                 {"lambdafs.cluster.helm_release": release | {"state": "absent"}},
             ],
             {
-                "lambdafs_kubeconfig": release["kubeconfig"],
+                "__lambdafs_kubeconfig": release["kubeconfig"],
                 "lambdafs_openwhisk_namespace": "openwhisk",
                 "lambdafs_openwhisk_release": "owdev",
             },
@@ -85,7 +85,7 @@ def test_git_checks_the_chart_out_and_leaves_the_operators_repository_alone(tmp_
         tmp_path,
         [task_named("Check out the OpenWhisk Helm chart"), {"lambdafs.cluster.openwhisk_images_info": render}],
         {
-            "eks_openwhisk_chart_git": "mirror:chart",
+            "__eks_openwhisk_chart_git": "mirror:chart",
             "eks_openwhisk_chart_git_version": "HEAD",
             "__eks_openwhisk_checkout": str(checkout),
         },
