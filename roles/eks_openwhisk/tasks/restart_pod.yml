@@ -31,7 +31,9 @@
 - name: Wait until the last heartbeat of the old invoker has expired
   ansible.builtin.wait_for:
     timeout: 10
-  when: __eks_openwhisk_responds and eks_openwhisk_invoker_replicas | int > 1 and __eks_openwhisk_invoker in __eks_openwhisk_old_pod
+  when:
+    - __eks_openwhisk_responds and eks_openwhisk_invoker_replicas | int > 1
+    - __eks_openwhisk_invoker in __eks_openwhisk_old_pod
 
 # During an installation, pods are restarted before the API's host name is known
 - name: Wait for the OpenWhisk API to respond
