@@ -20,7 +20,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: inspect_build.yml
-        rolespec_validate: false
 
 - name: Compare the builds
   hosts: localhost
@@ -37,7 +36,6 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: inspect_jars.yml
-        rolespec_validate: false
       when:
         - lambdafs_eks | bool and 'openwhisk' not in ansible_skip_tags
         - groups['driver_lambdafs'] | default([]) | map('extract', hostvars, '_driver_vm_build') | select('defined') | length > 0

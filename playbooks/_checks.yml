@@ -16,7 +16,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.zookeeper
         tasks_from: verify.yml
-        rolespec_validate: false
 
 - name: Verify the NDB nodes
   hosts: ndb_mgmd:!left_out
@@ -27,7 +26,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_mgmd
         tasks_from: verify.yml
-        rolespec_validate: false
 
 - name: Verify the database through each SQL node
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
@@ -63,7 +61,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: verify.yml
-        rolespec_validate: false
       tags: [openwhisk]
 
 - name: Verify the file systems
@@ -79,7 +76,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: verify.yml
-        rolespec_validate: false
 
 - name: Verify the HopsFS NameNodes
   hosts: namenode_hopsfs:!left_out

@@ -19,7 +19,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.state
         tasks_from: operation.yml
-        rolespec_validate: false
       vars:
         _state_finished: "{{ _state_unfinished.finished_by_site }}"
       when: _state_unfinished.finished_by_site | default({}) | length > 0

@@ -13,7 +13,6 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: record.yml
-        rolespec_validate: false
       vars:
         __drivers: "{{ groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([]) }}"
       when:

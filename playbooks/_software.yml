@@ -20,4 +20,3 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: check_build.yml
-        rolespec_validate: false

@@ -22,7 +22,6 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.state
         tasks_from: unfinished.yml
-        rolespec_validate: false
 
     - name: Apply the deadline unless this run already has, or only reports
       ansible.builtin.include_role:

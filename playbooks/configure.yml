@@ -45,7 +45,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.zookeeper
         tasks_from: preflight.yml
-        rolespec_validate: false
       tags: [preflight, install, service, health]
     - name: Record whether the VM is fully installed
       ansible.builtin.set_fact:
@@ -79,7 +78,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_mgmd
         tasks_from: preflight.yml
-        rolespec_validate: false
       tags: [preflight, install, service, health]
     - &sql_node
       name: Check the settings and the port of the SQL node
@@ -112,7 +110,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: preflight.yml
-        rolespec_validate: false
       tags: [preflight, install, service, health]
     - name: Record whether the VM is fully installed
       ansible.builtin.set_fact:
@@ -189,12 +186,10 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.zookeeper
         tasks_from: run.yml
-        rolespec_validate: false
     - name: Create the znodes of the NameNode deployments
       ansible.builtin.import_role:
         name: lambdafs.cluster.zookeeper
         tasks_from: tree.yml
-        rolespec_validate: false
       tags: [namenodes]
 
 - name: Remove surplus servers from the ZooKeeper ensemble

@@ -63,7 +63,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: skip_unchanged.yml
-        rolespec_validate: false
     - name: Install and configure Hadoop
       ansible.builtin.include_role:
         name: lambdafs.cluster.driver_vm
@@ -78,13 +77,11 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: run.yml
-        rolespec_validate: false
         public: true
     - name: Configure the benchmark utility
       ansible.builtin.import_role:
         name: lambdafs.cluster.benchmark
         tasks_from: configure.yml
-        rolespec_validate: false
       tags: [configure]
     - name: Record that the driver is configured
       lambdafs.cluster.guard:
@@ -134,7 +131,6 @@
       ansible.builtin.include_role: &record
         name: lambdafs.cluster.state
         tasks_from: operation.yml
-        rolespec_validate: false
         apply:
           connection: local
           delegate_to: localhost

@@ -43,7 +43,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: inspect.yml
-        rolespec_validate: false
         public: true
       become: true
     - name: Run the benchmarks of the system

@@ -70,7 +70,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_mgmd
         tasks_from: record_node_groups.yml
-        rolespec_validate: false
 
 # A restore needs everything up to here, and nothing that follows may touch its tables
 - name: Check that no restore is unfinished

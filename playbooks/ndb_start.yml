@@ -57,7 +57,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_mgmd
         tasks_from: run.yml
-        rolespec_validate: false
 
 - name: Start the data nodes, except those added to a running cluster
   hosts: ndb_datanode

@@ -34,7 +34,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: client.yml
-        rolespec_validate: false
       when: lambdafs_eks | bool
 
 - name: Register the NameNode deployments
@@ -50,5 +49,4 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: namenodes.yml
-        rolespec_validate: false
       when: lambdafs_eks | bool

@@ -15,7 +15,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: preflight.yml
-        rolespec_validate: false
       when: lambdafs_eks | bool
     - name: Check the NameNode jar on the control node, which calls OpenWhisk when there is no λFS driver
       ansible.builtin.include_role:
@@ -33,4 +32,3 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.benchmark
         tasks_from: preflight.yml
-        rolespec_validate: false

@@ -29,7 +29,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.state
         tasks_from: identity.yml
-        rolespec_validate: false
       tags: [always]
     - name: Apply the deadline before any instance is started
       ansible.builtin.include_role:

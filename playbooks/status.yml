@@ -60,7 +60,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.status
         tasks_from: query.yml
-        rolespec_validate: false
 
 - name: Print the status of the deployment
   hosts: localhost

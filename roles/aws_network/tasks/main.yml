@@ -20,7 +20,6 @@
   ansible.builtin.include_role:
     name: lambdafs.cluster.state
     tasks_from: claim.yml
-    rolespec_validate: false
     apply:
       tags: [provision, network, configure]
   tags: [configure]

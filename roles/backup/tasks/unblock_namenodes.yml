@@ -44,7 +44,6 @@
   ansible.builtin.import_role:
     name: lambdafs.cluster.state
     tasks_from: operation.yml
-    rolespec_validate: false
   vars:
     _state_finished:
       restore: [namenodes]

@@ -4,7 +4,6 @@
   ansible.builtin.import_role:
     name: lambdafs.cluster.settings
     tasks_from: needrestart.yml
-    rolespec_validate: false
 
 - name: Install the Prometheus exporters
   ansible.builtin.apt:

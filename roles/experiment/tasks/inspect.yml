@@ -4,7 +4,6 @@
   ansible.builtin.import_role:
     name: lambdafs.cluster.driver_vm
     tasks_from: inspect.yml
-    rolespec_validate: false
   become: true
 
 # Not a rescue: with max_fail_percentage, a rescued failure ends the playbook too
@@ -37,7 +36,6 @@
   ansible.builtin.import_role:
     name: lambdafs.cluster.benchmark
     tasks_from: client.yml
-    rolespec_validate: false
   vars:
     benchmark_followers: []
 

@@ -10,7 +10,6 @@
   ansible.builtin.include_role:
     name: lambdafs.cluster.state
     tasks_from: operation.yml
-    rolespec_validate: false
     apply:
       connection: local
       delegate_to: localhost

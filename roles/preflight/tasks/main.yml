@@ -27,7 +27,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.state
         tasks_from: identity.yml
-        rolespec_validate: false
 
     - name: Check that the inventory belongs to this deployment
       ansible.builtin.assert:
@@ -39,7 +38,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_mgmd
         tasks_from: memory.yml
-        rolespec_validate: false
       when: lambdafs_ndb_datanode_count | int > 0
 
     - name: Check the AWS account
@@ -81,7 +79,6 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: image.yml
-        rolespec_validate: false
       when:
         - preflight_check_software | bool and lambdafs_ndb_mgmd_count | int > 0
         - ansible_run_tags | intersect(['all'] + __preflight_provisioning_tags) | length > 0

@@ -3,7 +3,6 @@
   ansible.builtin.import_role:
     name: lambdafs.cluster.ndb_mgmd
     tasks_from: volume.yml
-    rolespec_validate: false
   vars:
     _ndb_mgmd_vm: "{{ _preflight_account.instance_types[lambdafs_ndb_datanode_instance_type] }}"
   when: __preflight_adds_data_nodes and lambdafs_ndb_datanode_instance_type in _preflight_account.instance_types | default({})
@@ -12,13 +11,11 @@
   ansible.builtin.import_role:
     name: lambdafs.cluster.zookeeper
     tasks_from: image.yml
-    rolespec_validate: false
 
 - name: Check that NDB packages exist for the AMIs
   ansible.builtin.import_role:
     name: lambdafs.cluster.ndb_common
     tasks_from: image.yml
-    rolespec_validate: false
 
 # The answer only selects the advice for missing software, and an account may be denied access to this region
 - name: Check whether upstream's AMIs are visible

@@ -7,7 +7,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
         tasks_from: inspect_build.yml
-        rolespec_validate: false
   rescue:
     - name: Report why the build is unknown
       ansible.builtin.debug:

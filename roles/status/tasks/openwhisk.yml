@@ -7,13 +7,11 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: status.yml
-        rolespec_validate: false
         public: true
     - name: Identify the jar of the NameNode deployments
       ansible.builtin.import_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: inspect_jars.yml
-        rolespec_validate: false
   rescue:
     - name: Record why the OpenWhisk query failed
       ansible.builtin.set_fact:

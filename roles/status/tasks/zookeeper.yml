@@ -8,7 +8,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.zookeeper
         tasks_from: inspect.yml
-        rolespec_validate: false
         public: true
 
     - name: Query all ZooKeeper servers from the first reachable VM

@@ -25,7 +25,6 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.state
         tasks_from: unfinished.yml
-        rolespec_validate: false
   rescue:
     - name: Record why the preparation failed
       ansible.builtin.set_fact:

@@ -12,7 +12,6 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: remove.yml
-        rolespec_validate: false
   rescue:
     - name: Report why OpenWhisk could not be removed through Kubernetes
       ansible.builtin.debug:

@@ -3,7 +3,6 @@
   ansible.builtin.import_role:
     name: lambdafs.cluster.state
     tasks_from: identity.yml
-    rolespec_validate: false
 
 - name: Find the AWS resources with the deployment's tags
   lambdafs.cluster.aws_deployment_teardown:

@@ -3,7 +3,6 @@
   ansible.builtin.import_role:
     name: lambdafs.cluster.state
     tasks_from: operation.yml
-    rolespec_validate: false
   vars:
     _state_finished:
       upgrade: "{{ __upgrade_tiers }}"
