@@ -63,6 +63,12 @@ class Result:
         return _folded(" ".join(re.findall(r"^\[WARNING\]: .*(?:\n(?!TASK|PLAY).+)*", self.output, re.MULTILINE)))
 
     @property
+    def warnings_without_setting(self) -> list[str]:
+        """The warnings and deprecations that name no setting which the user could change."""
+        found = re.findall(r"^\[(?:DEPRECATION )?WARNING\]: .*", self.output, re.MULTILINE)
+        return [line for line in found if not re.search(r"\b(?:lambdafs|eks_openwhisk)_\w", line)]
+
+    @property
     def cost_report(self) -> str:
         """What follows the recap."""
         return RECAP.sub("", self.output.partition("PLAY RECAP")[2])

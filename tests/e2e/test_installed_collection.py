@@ -23,8 +23,6 @@ from tests.e2e.takeover import CREATE_FILES, assert_serves_files, contents, volu
 from tests.e2e.unprivileged import Operator, unprivileged_operator
 from tests.ssh_agent import add_key
 
-UNAVOIDABLE = "iam_role.assume_role_policy_document_raw"
-"""amazon.aws.iam_role warns of this return value on every call; the roles do not use it."""
 SETTINGS = {"lambdafs_size": "trial", "lambdafs_zookeeper_count": 1}
 OTHER_WORK = {"HELM_DRIVER": "configmap", "HELM_KUBECONTEXT": "another", "GIT_DIR": "another.git"}
 
@@ -105,8 +103,7 @@ def test_site_deploys_or_takes_over(
         assert site.ssh(site.instance(host), "printenv https_proxy").strip() == UNREACHABLE
     from_git = install(operator, git_url, "from_git")
     second = deploy(operator, from_git, tmp_path / "second.log", **OTHER_WORK).unchanged()
-    warnings = [line for line in (first.output + second.output).splitlines() if "DEPRECATION WARNING" in line]
-    assert [line for line in warnings if UNAVOIDABLE not in line] == []
+    assert first.warnings_without_setting + second.warnings_without_setting == []
 
     # Helm loses its record, and the key is only in the agent. ZooKeeper's health is checked only after a change
     openwhisk.run("kubectl", "delete", "secrets", "--namespace=openwhisk", "--selector=owner=helm")

@@ -117,9 +117,7 @@ def test_the_second_ansible_deploys_the_bundle_on_stock_vms_through_a_bastion(si
     parts = [replace(result, output=part) for part in result.output.split("PLAY [Finish the EKS cluster]")]
     unpacking = [bool(re.search(r"\nincluded: .* i-", part.of_task(INSTALL))) for part in parts]
     assert unpacking == [True, False], "the client is installed while EKS creates its cluster"
-    # amazon.aws.iam_role warns of that return value on every call
-    deprecations = re.findall(r"\[DEPRECATION WARNING\]: (.*)", result.output)
-    assert [line for line in deprecations if "assume_role_policy_document_raw" not in line] == []
+    assert result.warnings_without_setting == []
     assert "$REDACTED$" not in result.output.partition("PLAY RECAP")[2]
 
     driver = site.instance(DRIVER, REGION)

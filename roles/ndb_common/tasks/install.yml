@@ -1,5 +1,10 @@
 ---
 # Installs ndb_common_programs
+- name: Prepare the VM for Ansible's modules
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.settings
+    tasks_from: remote_tmp.yml
+
 - name: Prevent package upgrades from restarting NDB nodes
   ansible.builtin.import_role:
     name: lambdafs.cluster.settings

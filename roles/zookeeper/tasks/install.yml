@@ -1,4 +1,9 @@
 ---
+- name: Prepare the VM for Ansible's modules
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.settings
+    tasks_from: remote_tmp.yml
+
 - name: Prevent package upgrades from restarting ZooKeeper
   ansible.builtin.import_role:
     name: lambdafs.cluster.settings
