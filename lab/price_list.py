@@ -86,9 +86,9 @@ def products(region: str, prices: Mapping[str, Any]) -> Iterator[tuple[str, dict
     for kind in ("InUse", "Idle"):
         volume_attributes = {"group": "VPCPublicIPv4Address", "usagetype": f"{usage}PublicIPv4:{kind}Address"}
         yield "AmazonVPC", {**place, **volume_attributes}, "Hrs", prices["public_address"]
-    for kind, surcharge in (("perCluster", 0.0), ("extendedSupport", 0.4)):
+    for kind, key in (("perCluster", "eks_cluster"), ("extendedSupport", "eks_extended_support")):
         volume_attributes = {"usagetype": f"{usage}AmazonEKS-Hours:{kind}"}
-        yield "AmazonEKS", {**place, **volume_attributes}, "Hrs", prices["eks_cluster"] + surcharge
+        yield "AmazonEKS", {**place, **volume_attributes}, "Hrs", prices[key]
 
 
 def product(service: str, attributes: Mapping[str, str], unit: str, price: float) -> dict[str, Any]:

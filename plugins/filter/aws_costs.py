@@ -20,6 +20,7 @@ options:
   _input:
     description:
       - The resources by kind, as returned by M(lambdafs.cluster.aws_deployment_info). Missing kinds count as empty.
+      - The surcharge for extended support of EKS is included if they were listed with C(eks_support).
     type: dict
     required: true
   region:

@@ -19,7 +19,7 @@ options:
     description:
       - One dictionary per tier, with its C(name). The optional keys are C(count), the number of instances;
         C(instance_type), C(volume_gib) and C(public_address), per instance; and the counts C(nat_gateways),
-        C(eks_clusters) and C(load_balancers).
+        C(eks_clusters), C(eks_extended_supports) (those of them in extended support) and C(load_balancers).
     type: list
     elements: dict
     required: true

@@ -199,6 +199,11 @@ tiers:
   type: list
   elements: dict
   version_added: 0.3.0
+eks_extended_support:
+  description: Whether O(eks_version) is in extended support, which costs more.
+  returned: success
+  type: bool
+  version_added: 0.5.0
 images:
   description: The AMI of each tier. The values are empty if no AMI was found.
   returned: success
@@ -306,6 +311,7 @@ def main() -> None:
         images={tier: asdict(image) for tier, image in report.images.items()},
         instance_types=report.instance_types,
         resources=report.resources,
+        eks_extended_support=report.eks_extended_support,
     )
 
 

@@ -19,6 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.ki
     Resources,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_kind
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import with_support
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import table
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import mfa_problem
@@ -47,7 +48,10 @@ def _list_billed(owner: Owner) -> Resources:
     """List the kinds sequentially, because Python cannot start threads while it exits."""
     account = Account(owner.region, os.environ.get("AWS_URL"), {})
     clients = {KINDS_BY_NAME[name].service: account.client(KINDS_BY_NAME[name].service) for name in _BILLED_KINDS}
-    return {name: list_kind(clients, KINDS_BY_NAME[name], owner) for name in _BILLED_KINDS}
+    resources = {name: list_kind(clients, KINDS_BY_NAME[name], owner) for name in _BILLED_KINDS}
+    if resources["eks_clusters"]:
+        resources["eks_clusters"] = with_support(clients["eks"], resources["eks_clusters"])
+    return resources
 
 
 def _contents(charges: list[Charge], tier: str) -> str:

@@ -226,3 +226,11 @@ def test_teardown_deletes_a_resource_whose_association_has_just_ended(
 
     assert deployment_removal.remove_kind(removal, kind, listed) == []
     assert listed[0]["id"] not in account.everything()
+
+
+def test_preflight_reports_which_versions_are_in_extended_support(endpoint: str, account: Account) -> None:
+    reader = preflight_api.Account("us-east-1", endpoint, connection(ADMINISTRATOR))
+    offered = reader.client("eks").describe_cluster_versions(includeAll=True)["clusterVersions"]
+    for status, version in {one["versionStatus"]: one["clusterVersion"] for one in offered}.items():
+        report = preflight_api.examine(reader, replace(WANTED, eks_version=version))
+        assert report.eks_extended_support == (status == "EXTENDED_SUPPORT")

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import OTHER_TITLE, SCALED, TITLES, title_of
@@ -24,12 +25,13 @@ NODE_TAG = "eks:nodegroup-name"
 # The volume type of nodes, with or without a launch template
 NODE_VOLUME = "gp3"
 FREE_IOPS = 3000
-SERVICES = ("nat_gateway", "eks_cluster", "load_balancer")
+SERVICES = ("nat_gateway", "eks_cluster", "load_balancer", "eks_extended_support")
 LABELS: Mapping[str, str] = {
     "nat_gateway": "NAT gateway",
     "load_balancer": "load balancer",
     "public_address": "public IPv4 address",
     "eks_cluster": "EKS control plane",
+    "eks_extended_support": "EKS extended support",
 }
 
 
@@ -70,7 +72,7 @@ def aws_planned_costs(tiers: Iterable[Mapping[str, Any]], region: str, prices: P
 
     Args:
         tiers: dicts with `name`, and any of `count` (of VMs, 1 by default), `instance_type`, `volume_gib` and
-            `public_address` of each VM, `nat_gateways`, `eks_clusters` and `load_balancers`.
+            `public_address` of each VM, `nat_gateways`, `eks_clusters`, `eks_extended_supports` and `load_balancers`.
         region: the AWS region.
         prices: as for aws_costs.
     """
@@ -126,6 +128,11 @@ def charges_of(resources: Resources) -> list[Charge]:
     charges += [Charge(NETWORK, "public_address", len(resources.get("elastic_ips", [])))]
     charges += [Charge(NETWORK, "nat_gateway", len(resources.get("nat_gateways", [])))]
     charges += [Charge(EKS, "eks_cluster", len(resources.get("eks_clusters", [])))]
+    charges += [
+        Charge(EKS, "eks_extended_support", 1)
+        for cluster in resources.get("eks_clusters", [])
+        if (end := cluster.get("end_of_standard_support")) and datetime.fromisoformat(end) <= datetime.now(UTC)
+    ]
     for group in resources.get("eks_nodegroups", []):
         charges += node_charges(group)
     charges += [Charge(EKS, "load_balancer", len(resources.get("load_balancers", [])))]

@@ -2,7 +2,8 @@
 """AWS prices in one format, from the built-in list and from the Price List API.
 
 The prices of a region are a dict in US dollars. `instances` are per hour, by type, or by family for its size `large`.
-`volumes` are per GiB-month, by type. `nat_gateway`, `load_balancer`, `public_address` and `eks_cluster` are per hour.
+`volumes` are per GiB-month, by type. `nat_gateway`, `load_balancer`, `public_address` and `eks_cluster` are per hour,
+and so is `eks_extended_support`, which is added to `eks_cluster`.
 """
 
 from __future__ import annotations
@@ -69,6 +70,7 @@ OTHER_QUERIES = (
     PriceQuery("nat_gateway", "", "AmazonEC2", {"productFamily": "NAT Gateway"}, "NatGateway-Hours"),
     PriceQuery("public_address", "", "AmazonVPC", {"group": "VPCPublicIPv4Address"}, "PublicIPv4:InUseAddress"),
     PriceQuery("eks_cluster", "", "AmazonEKS", {}, "AmazonEKS-Hours:perCluster"),
+    PriceQuery("eks_extended_support", "", "AmazonEKS", {}, "AmazonEKS-Hours:extendedSupport"),
     PriceQuery("load_balancer", "", "AWSELB", {"productFamily": "Load Balancer"}, "LoadBalancerUsage"),
 )
 

@@ -52,6 +52,10 @@ def version_problem(version: str, versions: Iterable[Answer], region: str) -> st
     )
 
 
+def _is_in_extended_support(version: str, versions: Iterable[Answer]) -> bool:
+    return any(item["clusterVersion"] == version and item.get("versionStatus") == EXTENDED for item in versions)
+
+
 def version_warning(version: str, versions: Iterable[Answer]) -> str | None:
     """The warning for a version that costs more, or will within 60 days, or None."""
     found = next((item for item in versions if item["clusterVersion"] == version), None)

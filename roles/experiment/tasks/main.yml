@@ -89,6 +89,7 @@
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
+    eks_support: true
   register: __experiment_listed
 
 - name: Report the remaining runs, duration and cost

@@ -26,6 +26,7 @@ __preflight_paid: "{{ __preflight_plan.billed }}"
 __preflight_plan: "{{ __lambdafs_tier_settings | lambdafs.cluster._tier_plan(__preflight_context) }}"
 __preflight_context:
   eks: "{{ lambdafs_eks | bool }}"
+  eks_extended_support: "{{ _preflight_account.eks_extended_support | default(false) }}"
   nat_gateway: "{{ lambdafs_nat_gateway | bool }}"
   datanode_amis: "{{ __lambdafs_ndb_datanode_amis }}"
   datanode_memory_mib: "{{ ndb_mgmd_needed_memory_mb | default(0) }}"

@@ -81,6 +81,7 @@
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
+    eks_support: true
   register: __stop_found
   tags: [always]
 - name: Report the remaining costs

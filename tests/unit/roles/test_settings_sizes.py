@@ -126,3 +126,8 @@ def test_a_size_that_is_not_a_number_is_reported_by_name(value: Any) -> None:
     settings = Roles("settings", groups={}, lambdafs_zookeeper_root_volume_gib=value)
     with pytest.raises(AnsibleError, match=r"lambdafs_zookeeper_root_volume_gib is .+, expected a number"):
         settings.value("__lambdafs_vm_tiers")
+
+
+def test_the_estimate_includes_extended_support():
+    extended = costs(_preflight_account={"eks_extended_support": True})
+    assert extended["per_hour"] - costs()["per_hour"] == pytest.approx(0.5)

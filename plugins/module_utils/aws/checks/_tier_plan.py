@@ -22,8 +22,9 @@ def tier_plan(settings: Settings, context: Mapping[str, Any]) -> dict[str, Any]:
 
     Args:
         settings: the tiers' lambdafs_* variables by name. Numbers may be strings.
-        context: the booleans `eks` and `nat_gateway`; `datanode_amis` and `datanode_memory_mib`; the IDs of the
-            `published_images` and the selected `images` by tier; and the inventory's `groups`.
+        context: the booleans `eks`, `eks_extended_support` and `nat_gateway`; `datanode_amis` and
+            `datanode_memory_mib`; the IDs of the `published_images` and the selected `images` by tier; and the
+            inventory's `groups`.
     """
     return {"tiers": _tiers(settings, context), "billed": _billed(settings, context)}
 
@@ -83,7 +84,8 @@ def _billed(settings: Settings, context: Mapping[str, Any]) -> list[dict[str, An
     gateways = int(context["nat_gateway"])
     billed.append({"name": "network", "nat_gateways": gateways, "public_address": gateways})
     if context["eks"]:
-        billed.append({"name": "EKS", "eks_clusters": 1, "load_balancers": 1})
+        extended = int(context["eks_extended_support"])
+        billed.append({"name": "EKS", "eks_clusters": 1, "eks_extended_supports": extended, "load_balancers": 1})
         for group in _NODE_GROUPS:
             own = settings_of(f"eks_{group}", settings)
             billed.append(

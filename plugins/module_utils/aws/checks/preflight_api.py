@@ -75,6 +75,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_check 
     query_access,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight import (
+    _is_in_extended_support,
     access_problem,
     access_warning,
     authentication_problem,
@@ -125,6 +126,7 @@ class Report:
     instance_types: dict[str, dict[str, int]] = field(default_factory=dict)
     resources: Resources = field(default_factory=dict)
     grows: bool = True
+    eks_extended_support: bool = False
 
     def add(self, problem: str | None) -> None:
         """Record a problem, if there is one."""
@@ -346,6 +348,7 @@ def _examine_eks(account: Account, wanted: Wanted, report: Report) -> None:
     if found is None or found["version"] != wanted.eks_version:
         report.add(version_problem(wanted.eks_version, versions, account.region))
     report.warn(version_warning(wanted.eks_version, versions))
+    report.eks_extended_support = _is_in_extended_support(wanted.eks_version, versions)
     report.warn(endpoint_warning(wanted.eks_cluster, wanted.eks_public_cidrs))
     if (
         found is not None

@@ -146,3 +146,11 @@ def test_a_stopped_deployment_keeps_the_volumes_of_its_vms_and_its_services() ->
     ]
     expected = 100 * 0.08 + 730 * (0.045 + 0.005 + 0.1 + 0.025)
     assert aws_planned_costs(tiers, "us-east-1")["stopped_per_month"] == round(expected, 2)
+
+
+@pytest.mark.parametrize(
+    ("end", "hourly"), [("", 0.1), ("2999-03-27T00:00:00+00:00", 0.1), ("2020-03-27T09:00:00+09:00", 0.6)]
+)
+def test_extended_support_is_billed_after_standard_support_even_when_stopped(end, hourly):
+    costs = aws_costs({"eks_clusters": [{"end_of_standard_support": end}]}, "us-east-1")
+    assert (costs["per_hour"], costs["stopped_per_month"]) == (hourly, round(730 * hourly, 2))

@@ -59,6 +59,7 @@ def test_the_price_list_returns_the_prices_that_a_deployment_needs(client: Any) 
         "nat_gateway": 0.045,
         "public_address": 0.005,
         "eks_cluster": 0.1,
+        "eks_extended_support": 0.5,
         "load_balancer": 0.025,
     }
 
@@ -124,5 +125,5 @@ def test_the_shipped_list_is_complete() -> None:
     for prices in REGIONS.values():
         assert price_of(prices, "instances", "r5.4xlarge")
         assert price_of(prices, "instances", "t3.small")
-        assert prices["eks_cluster"]
+        assert prices["eks_cluster"] and prices["eks_extended_support"]
         assert prices["public_address"]

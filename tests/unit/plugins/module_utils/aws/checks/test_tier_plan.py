@@ -12,6 +12,7 @@ SETTINGS = {
 }
 CONTEXT = {
     "eks": True,
+    "eks_extended_support": False,
     "nat_gateway": True,
     "datanode_amis": [],
     "datanode_memory_mib": 4096,
