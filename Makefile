@@ -52,6 +52,11 @@ test: lint-fast ## the fast linters, the type checker and the unit tests; needs 
 	pytest tests/unit -m 'not system' --numprocesses $(WORKERS) --durations 10
 	@echo 'Not run: the unit tests that need root or system packages, ansible-lint, sanity and the lab. .ci/run adds them.'
 
+.PHONY: test-as-user
+test-as-user: venv ## as root: run `make test` as another user, with only the programs that the README installs
+	$(call heading,make test as another user)
+	@tools/as_new_user.sh make test WORKERS=$(WORKERS)
+
 .PHONY: test-all
 test-all: test-setup ## the shards of a release that have not passed on these files; SINCE=COMMIT or SHARDS='NAME ...' selects some
 	$(call heading,all shards)
