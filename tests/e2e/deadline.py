@@ -14,6 +14,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import po
 
 from lab.moto_fixes.identities import OPERATOR
 
+ADMINISTRATOR = {"AWS_ACCESS_KEY_ID": "administrator"}
+
 
 def create_policies(iam: Any, output: str) -> None:
     """Create the policies as the output of iam_policy.yml says, and attach those that are no boundary."""

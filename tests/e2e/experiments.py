@@ -9,6 +9,7 @@ from tests.e2e.site import CHECKOUT, Site
 
 EXPERIMENT = "playbooks/experiment.yml"
 ONE_SHORT_RUN = "repetitions: 1\nwarmups: 0\nsettings: {threads: 2, operations: 4, trials: 1}\n"
+SHORT_BENCHMARK = ("-e", "benchmark_threads=2 benchmark_operations=4 benchmark_trials=1 benchmark_heap_gib=1")
 FEW_FILES = "prepare: {subtree_depth: 0, threads: 2, operations: 4}\n"
 
 

@@ -11,7 +11,7 @@ import psutil
 import pytest
 
 from lab.faults import SHORTAGES
-from tests.e2e.deadline import Deadline, create_policies
+from tests.e2e.deadline import ADMINISTRATOR, Deadline, create_policies
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.scaling import group_sizes, running
 from tests.e2e.shell import extra_vars
@@ -22,7 +22,6 @@ from tests.e2e.writers import Writers
 pytestmark = pytest.mark.e2e
 
 INVOKERS = ("lambdafs_eks_invoker_instance_type=r5.4xlarge", "lambdafs_eks_invoker_count=2")
-ADMINISTRATOR = {"AWS_ACCESS_KEY_ID": "administrator"}
 
 
 @pytest.fixture(scope="module")

@@ -18,6 +18,7 @@ from lab.kubernetes import node_logs
 from tests.e2e.backups import DATA_NODES
 from tests.e2e.database import MANAGER
 from tests.e2e.drivers import DRIVER, on_driver
+from tests.e2e.experiments import SHORT_BENCHMARK
 from tests.e2e.faults import unreachable
 from tests.e2e.openwhisk import Platform
 from tests.e2e.shell import extra_vars
@@ -26,7 +27,6 @@ from tests.e2e.writers import ENSEMBLE
 
 pytestmark = pytest.mark.e2e
 
-SHORT = extra_vars("benchmark_threads=2 benchmark_operations=4 benchmark_trials=1 benchmark_heap_gib=1")
 ACTION_PODS = "--selector=user-action-pod=true"
 PASSPHRASE = "correct horse, battery"  # noqa: S105
 
@@ -147,7 +147,7 @@ def test_ssh_works_through_a_bastion_from_the_users_own_configuration(site, tmp_
 )
 def test_a_benchmark_stores_the_namenode_logs_of_its_run(site, platform, command):
     log_in_a_namenode(site, platform, "before-the-benchmark")
-    site.shell(command, *SHORT).succeeded()
+    site.shell(command, *SHORT_BENCHMARK).succeeded()
     results = max((site.state / "benchmarks").glob("2*"))
     logs = {path.stem: path.read_text(encoding="utf-8") for path in (results / "namenodes").iterdir()}
     pods = {pod["metadata"]["name"] for pod in platform.kubectl("get", "pods", ACTION_PODS)["items"]}

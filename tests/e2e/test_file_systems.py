@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import json
 import re
 
 import pytest
 
-from tests.e2e.database import MANAGER
-from tests.e2e.drivers import BENCHMARK, DRIVER
+from tests.e2e.database import DATABASE, MANAGER
+from tests.e2e.drivers import BENCHMARK, DRIVER, HOPSFS_DRIVER, formats, on_driver
 from tests.e2e.kubectl_releases import kubectl_releases
 from tests.e2e.links import (
     PORT,
@@ -18,7 +19,7 @@ from tests.e2e.links import (
     missing_action,
     wrong_password,
 )
-from tests.e2e.openwhisk import Platform
+from tests.e2e.openwhisk import Platform, action_names
 from tests.e2e.site import CLUSTER, COMPLETE, COMPLETE_DEPLOYMENTS, SECOND, TOKEN_HELPER
 
 pytestmark = pytest.mark.e2e
@@ -46,6 +47,14 @@ def platform(site):
 )
 def test_a_command_with_nothing_to_do_changes_nothing(site, command):
     site.shell(command).unchanged()
+
+
+def test_the_status_page_shows_release_api_and_deployments(site, platform):
+    site.shell("ansible-playbook playbooks/status.yml -e status_format=json").succeeded()
+    shown = json.loads((site.state / "status.json").read_text(encoding="utf-8"))["openwhisk"]
+    assert shown["release"]["status"] == "deployed"
+    assert shown["api_host"] == platform.host()
+    assert {item["name"] for item in shown["deployments"]} == action_names(COMPLETE_DEPLOYMENTS)
 
 
 def test_the_status_page_as_html_and_with_skipped_tiers(site):
@@ -140,6 +149,16 @@ def test_a_foreign_mysqld_stops_the_run_which_then_reports_its_costs(site):
     assert "1 x EKS" in result.rejected("systemctl disable --now mysql-other.service").cost_report
 
 
+def test_the_other_ansible_without_the_accelerator_changes_nothing_either(site):
+    second = site.with_second_ansible()
+    versions = [
+        re.search(r"core \d+\.\d+", one.shell("ansible-playbook --version").output)[0] for one in (site, second)
+    ]
+    assert versions[0] != versions[1]
+    result = second.shell("LAMBDAFS_ACCELERATOR=off ansible-playbook site.yml").unchanged(but=TOKEN_HELPER)
+    assert "[SUCCESS]" in result.output
+
+
 def test_the_second_ansible_with_the_accelerator_changes_nothing(site):
     (site.checkout / ".cache").symlink_to(SECOND.parents[1])
     site.shell(".cache/second-venv/bin/ansible-playbook site.yml").unchanged(but=TOKEN_HELPER)
@@ -155,3 +174,12 @@ def test_kubectl_on_the_driver_can_only_read_the_namespace_of_openwhisk(site, tm
         assert site.ssh(driver, f"! kubectl auth can-i {request}") == "no\n"
     token = site.ssh(driver, "kubectl config view --raw -o jsonpath={.users[0].user.token}")
     assert token not in result.output
+
+
+def test_a_file_system_in_use_is_not_formatted(site):
+    """Also with a confirmation, because the other system has the same database."""
+    assert "Permission denied" not in on_driver(site, "hdfs dfs -mkdir /used 2>&1")
+    site.play("site.yml", "-e", f"confirm_format={CLUSTER}").rejected("lambdafs_hopsfs_database", DATABASE)
+    assert formats(site, DRIVER, HOPSFS_DRIVER) == 1
+    assert "/used" in on_driver(site, "hdfs dfs -ls /")
+    on_driver(site, "hdfs dfs -rm -r /used")

@@ -6,12 +6,15 @@ The operator is not root, cannot write to the collection, and has a shell that w
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
 from tests.e2e import releases
+from tests.e2e.backups import BACKUP, insert
+from tests.e2e.database import sql
 from tests.e2e.drivers import DRIVER, on_driver
 from tests.e2e.links import ZOOKEEPER
 from tests.e2e.openwhisk import Platform
@@ -21,15 +24,17 @@ from tests.e2e.shell import as_typed
 from tests.e2e.site import Site, program, running_site
 from tests.e2e.takeover import CREATE_FILES, assert_serves_files, contents, volumes
 from tests.e2e.unprivileged import Operator, unprivileged_operator
+from tests.e2e.writers import Writers
 from tests.ssh_agent import add_key
 
 SETTINGS = {"lambdafs_size": "trial", "lambdafs_zookeeper_count": 1}
+ROWS = 900
 OTHER_WORK = {"HELM_DRIVER": "configmap", "HELM_KUBECONTEXT": "another", "GIT_DIR": "another.git"}
 
 
 @pytest.fixture
 def site(tmp_path: Path) -> Iterator[Site]:
-    with running_site("install", tmp_path) as created:
+    with running_site("install", tmp_path, f"backup_location={tmp_path}/backups") as created:
         yield created
 
 
@@ -76,14 +81,26 @@ def key_in_agent(operator: Operator) -> dict[str, str]:
 
 @pytest.fixture(params=["950276c2", "d2420cae", "53cfbba", "empty"])
 def earlier(request: pytest.FixtureRequest, site: Site, tmp_path: Path) -> object:
-    """The contents of a deployment of that release, with files; None for an empty account."""
+    """The contents of a deployment of that release, with files and a backup; None for an empty account."""
     if request.param == "empty":
         return None
     # The permission check of 0.2.0 fails against the IAM policy simulator
     settings = json.dumps(SETTINGS | {"preflight_check_rights": request.param != "53cfbba"})
-    releases.checked_out(site, request.param, tmp_path / "released").play("site.yml", "-e", settings).succeeded()
+    released = releases.checked_out(site, request.param, tmp_path / "released")
+    released.play("site.yml", "-e", settings).succeeded()
     on_driver(site, CREATE_FILES)
+    insert(site, "saved", ROWS)
+    released.play(BACKUP, "-e", settings).succeeded()
     return contents(site), volumes(site)
+
+
+def assert_backup_passes_the_drill(site: Site) -> None:
+    with Writers(site, site.state_root, [ZOOKEEPER]).writing():
+        drill = site.shell("ansible-playbook playbooks/restore.yml --tags drill").succeeded()
+    compared = re.findall(r"(\d+) rows", drill.of_task(Task("Report the result of the table comparison")))
+    assert compared, drill.output[-3000:]
+    assert int(compared[0]) > ROWS
+    assert sql(site, "SHOW DATABASES LIKE 'drill%'") == []
 
 
 def test_site_deploys_or_takes_over(
@@ -112,3 +129,6 @@ def test_site_deploys_or_takes_over(
     assert "\nok: " in third.of_task(Task("Check the metrics endpoint"))
     assert openwhisk.revisions() == [(1, "deployed")]
     assert openwhisk.actions() == actions
+
+    if earlier:
+        assert_backup_passes_the_drill(site)

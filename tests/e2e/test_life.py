@@ -1,4 +1,4 @@
-"""The whole life of a small, complete deployment: deployed, measured, operated under writers, and removed.
+"""The README's quick start, and each of its playbooks once in its plain form. Variants belong in other shards.
 
 The tests of this module share one lab and one pair of writers, and run in the order in which they stand.
 """
@@ -8,26 +8,28 @@ from __future__ import annotations
 import json
 import re
 import subprocess
+import tarfile
 from contextlib import nullcontext
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
+import yaml
 from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import read_role_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import session
 
 from lab import podman
 from tests.e2e import releases
-from tests.e2e.backups import CONFIRMED, DATA_NODES, RESTORE, advised_command, follow_advice, rows, stored
-from tests.e2e.database import DATABASE, MANAGER, password_file, sql
+from tests.e2e.backups import CONFIRMED, DATA_NODES, rows, stored
+from tests.e2e.database import MANAGER, password_file
+from tests.e2e.deadline import ADMINISTRATOR, Deadline, create_policies
 from tests.e2e.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
-from tests.e2e.experiments import FEW_FILES, ONE_SHORT_RUN, has_figure, save_experiment, table
+from tests.e2e.experiments import FEW_FILES, ONE_SHORT_RUN, SHORT_BENCHMARK, has_figure, save_experiment, table
 from tests.e2e.faults import container, play_with_fault
 from tests.e2e.openwhisk import Platform, action_names, command_lines
 from tests.e2e.resource_counts import account_summary
 from tests.e2e.result import Task
-from tests.e2e.scaling import group_sizes, running
-from tests.e2e.site import CLUSTER, COMPLETE, COMPLETE_DEPLOYMENTS, SECOND, TOKEN_HELPER, program, running_site
+from tests.e2e.scaling import CLIENTS, group_sizes, running
+from tests.e2e.site import CLUSTER, COMPLETE_DEPLOYMENTS, SECOND, program, running_site
 from tests.e2e.writers import ENSEMBLE, Writers
 
 pytestmark = pytest.mark.e2e
@@ -36,16 +38,29 @@ UNITS = dict.fromkeys(ENSEMBLE, "zookeeper") | dict.fromkeys(DATA_NODES, "ndb-da
 VMS = {*UNITS, DRIVER, HOPSFS_DRIVER}
 MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 51, 371, 70
 """Of a run that has nothing to do."""
+SETTINGS = "group_vars/all.yml"
 COMPOSED = ("instance_id", "lambdafs_cluster", "lambdafs_component", "lambdafs_index", "private_ip_address")
 
 
+def add_settings(site, lines):
+    with (site.checkout / SETTINGS).open("a", encoding="utf-8") as settings:
+        settings.writelines(f"{line}\n" for line in lines)
+
+
+def save_the_quick_starts_settings(site):
+    readme = (site.checkout / "README.md").read_text(encoding="utf-8")
+    commands = re.findall(rf"^echo .* >> {SETTINGS}.*", readme, re.MULTILINE)
+    subprocess.run(["bash", "-ec", "\n".join(commands)], cwd=site.checkout, check=True)
+
+
 def use_tildes_and_blanks(site):
-    """Leave every optional setting blank, and name paths relative to a home directory of the test."""
+    """Leave every other optional setting blank, and name paths relative to a home directory of the test."""
     home = site.state_root
     site.environment["HOME"] = str(home)
-    with (site.checkout / "group_vars" / "all.yml").open("a", encoding="utf-8") as settings:
-        for options in read_role_options(site.checkout / "roles").values():
-            settings.writelines(f"{name}:\n" for name, spec in options.items() if spec.get("default") == "")
+    roles = read_role_options(site.checkout / "roles").values()
+    optional = {name for options in roles for name, spec in options.items() if spec.get("default") == ""}
+    saved = yaml.safe_load((site.checkout / SETTINGS).read_text(encoding="utf-8"))
+    add_settings(site, (f"{name}:" for name in sorted(optional - saved.keys())))
     # The lab's inventory overrides these in the other file
     (home / "mine.yml").write_text(
         f"lambdafs_state_dir: ~/{site.state.relative_to(home)}\n"
@@ -59,9 +74,21 @@ def use_tildes_and_blanks(site):
 @pytest.fixture(scope="module")
 def empty_site(tmp_path_factory):
     root = tmp_path_factory.mktemp("life")
-    with running_site("life", root, *COMPLETE, "backup_location=~/backups", BASHRC="umask 077") as site:
+    with running_site("life", root, "backup_location=~/backups", BASHRC="umask 077") as site:
+        save_the_quick_starts_settings(site)
+        add_settings(site, ["lambdafs_eks_core_count: 1"])
         use_tildes_and_blanks(site)
+        policies = site.shell("ansible-playbook playbooks/iam_policy.yml", environment=ADMINISTRATOR).succeeded()
+        create_policies(site.client("iam"), policies.output)
         yield site, account_summary(site)
+
+
+def test_a_dry_run_in_an_empty_account_creates_nothing(empty_site):
+    site, before = empty_site
+    result = site.shell("ansible-playbook site.yml --check --diff").succeeded()
+    assert result.changed["localhost"] > 0
+    assert result.warnings_without_setting == []
+    assert (account_summary(site), Deadline(site.client("stepfunctions")).machines()) == (before, [])
 
 
 @pytest.fixture(scope="module")
@@ -97,6 +124,11 @@ def test_site_ends_with_a_file_system_that_responds(site, platform, first_run):
     assert {claim["status"]["phase"] for claim in platform.kubectl("get", "pvc")["items"]} == {"Bound"}
 
 
+def test_the_first_run_sets_the_deadline_and_warns_only_about_settings(site, first_run):
+    assert Deadline(site.client("stepfunctions")).timer().status == "RUNNING"
+    assert first_run[0].warnings_without_setting == []
+
+
 def is_private(path, root):
     """Whether a directory between a file and the root admits only its owner."""
     between = [parent for parent in path.parents if parent.is_relative_to(root)]
@@ -128,12 +160,10 @@ def test_the_defaults_use_the_software_of_upstreams_amis(site):
     assert on_driver(site, "echo $HADOOP_CONF_DIR; ls /opt").split() == [HADOOP_CONF]
 
 
-def test_the_status_page_shows_release_api_and_deployments(site, platform):
-    site.shell("ansible-playbook playbooks/status.yml -e status_format=json").succeeded()
-    shown = json.loads((site.state / "status.json").read_text(encoding="utf-8"))["openwhisk"]
-    assert shown["release"]["status"] == "deployed"
-    assert shown["api_host"] == platform.host()
-    assert {item["name"] for item in shown["deployments"]} == action_names(COMPLETE_DEPLOYMENTS)
+def test_the_status_page_shows_the_vms_and_openwhisk(site, platform):
+    result = site.shell("ansible-playbook playbooks/status.yml").unchanged()
+    page = result.output.partition(f"{CLUSTER} is available")[2].partition("PLAY RECAP")[0]
+    assert [name for name in (*VMS, platform.host()) if name not in page] == [], result.output[-6000:]
 
 
 def test_a_second_run_changes_nothing(site, platform):
@@ -155,16 +185,6 @@ def test_a_second_run_changes_nothing(site, platform):
     assert formats(site, DRIVER, HOPSFS_DRIVER) == 1
 
 
-def test_the_other_ansible_without_the_accelerator_changes_nothing_either(site):
-    second = site.with_second_ansible()
-    versions = [
-        re.search(r"core \d+\.\d+", one.shell("ansible-playbook --version").output)[0] for one in (site, second)
-    ]
-    assert versions[0] != versions[1]
-    result = second.shell("LAMBDAFS_ACCELERATOR=off ansible-playbook site.yml").unchanged(but=TOKEN_HELPER)
-    assert "[SUCCESS]" in result.output
-
-
 def inventory(ansible_inventory, site):
     """The members of each group, and what the inventory composes for each host."""
     listed = json.loads(subprocess.check_output([ansible_inventory, "--list"], cwd=site.checkout, env=site.environment))
@@ -179,12 +199,33 @@ def test_both_versions_of_ansible_see_the_same_vms(site):
     assert inventory(SECOND / "ansible-inventory", site.with_second_ansible()) == seen
 
 
-def test_a_file_system_in_use_is_not_formatted(site):
-    """Also with a confirmation, because the other system has the same database."""
-    assert "Permission denied" not in on_driver(site, "hdfs dfs -mkdir /kept 2>&1")
-    site.play("site.yml", "-e", f"confirm_format={CLUSTER}").rejected("lambdafs_hopsfs_database", DATABASE)
-    assert formats(site, DRIVER, HOPSFS_DRIVER) == 1
-    assert "/kept" in on_driver(site, "hdfs dfs -ls /")
+def root_entries(site):
+    return set(re.findall(r"/\w+$", on_driver(site, "hdfs dfs -ls /"), re.MULTILINE))
+
+
+def test_verify_keeps_the_files_of_a_file_system_in_use(site):
+    on_driver(site, "hdfs dfs -mkdir /kept")
+    before = root_entries(site)
+    assert site.shell("ansible-playbook playbooks/verify.yml").unchanged().changed.keys() == {"localhost", *VMS}
+    assert root_entries(site) == before >= {"/kept"}
+
+
+def test_a_support_bundle_has_every_vm(site):
+    site.shell("ansible-playbook playbooks/support_bundle.yml").unchanged()
+    (path,) = (site.state / "support").iterdir()
+    with tarfile.open(path) as archive:
+        assert {part for name in archive.getnames() for part in Path(name).parts} >= VMS
+
+
+def test_the_software_is_exported(site):
+    site.shell("ansible-playbook playbooks/export_software.yml").succeeded()
+    subprocess.run(["sha256sum", "--check", "SHA256SUMS"], cwd=site.state_root / "lambdafs-software", check=True)
+
+
+def test_a_benchmark_stores_a_valid_result(site):
+    site.shell("ansible-playbook playbooks/benchmark.yml -e benchmark_name=write", *SHORT_BENCHMARK).succeeded()
+    (manifest,) = site.state.glob("benchmarks/2*/manifest.json")
+    assert json.loads(manifest.read_text(encoding="utf-8"))["outcome"]["problems"] == []
 
 
 def test_an_experiment_with_one_system_ends_with_its_figure_and_no_client(site):
@@ -214,20 +255,7 @@ def before_backup(site, writers):
     return acknowledged
 
 
-def test_a_drill_proves_the_backup_beside_the_rows_in_use(site, writers, before_backup):
-    with writers.writing():
-        drill = site.shell("ansible-playbook playbooks/restore.yml --tags drill").succeeded()
-    compared = re.findall(r"(\d+) rows", drill.of_task(Task("Report the result of the table comparison")))
-    assert compared, drill.output[-3000:]
-    assert int(compared[0]) >= before_backup
-    assert sql(site, "SHOW DATABASES LIKE 'drill%'") == []
-
-
-def root_entries(site):
-    return set(re.findall(r"/\w+$", on_driver(site, "hdfs dfs -ls /"), re.MULTILINE))
-
-
-def test_a_restore_has_all_earlier_writes_and_its_way_back_all_later_ones(site, writers, before_backup):
+def test_a_restore_has_all_earlier_writes(site, writers, before_backup):
     first_znode = writers.znodes.acknowledged.read_text(encoding="ascii").split()[0]
     with session(writers.servers[0], 60) as client:
         client.delete(first_znode)
@@ -241,15 +269,13 @@ def test_a_restore_has_all_earlier_writes_and_its_way_back_all_later_ones(site, 
         return nullcontext()
 
     loaded = Task("Add the keys and compare every table with the backup")
-    restored = play_with_fault(site, loaded, no_namenode_starts, RESTORE, *CONFIRMED).succeeded()
+    play_with_fault(site, loaded, no_namenode_starts, "playbooks/restore.yml", *CONFIRMED).succeeded()
     assert before_backup <= rows(site) < writers.rows.count()
     assert writers.lost()[1] == 0
     assert len(stored(site, "before-restore-*")) == 1
     assert root_entries(site) == saved >= {"/kept"}
-
-    follow_advice(site, advised_command(restored), "-e", "backup_before_restore=false").succeeded()
+    writers.rows.keep_first(before_backup)
     assert writers.lost() == [0, 0]
-    assert root_entries(site) == {*saved, "/later"}
 
 
 def processes(site):
@@ -263,28 +289,19 @@ def test_a_rolling_restart(site, writers):
     assert processes(site) & before == set()
 
 
-def test_a_control_node_without_the_password_does_not_replace_it(site):
-    aside = password_file(site).rename(site.state_root / "password")
-    try:
-        site.play("site.yml", "--tags", "ndb").failed(f"confirm_new_password={CLUSTER}")
-        assert not password_file(site).exists()
-    finally:
-        aside.rename(password_file(site))
-
-
 def test_a_password_rotation(site, writers):
     before = password_file(site).read_bytes()
     with writers.writing():
-        site.shell("ansible-playbook playbooks/renew.yml -e renew_now=ndb_password").succeeded()
+        site.shell("ansible-playbook playbooks/renew.yml", "-e", "renew_password_days=0").succeeded()
     assert password_file(site).read_bytes() != before
     assert "/kept" in root_entries(site)
 
 
 def test_an_upgrade_of_zookeeper_after_a_backup(site, writers, tmp_path):
     settings = releases.zookeeper(tmp_path)
-    site.settings += tuple(settings)
+    add_settings(site, (setting.replace("=", ": ", 1) for setting in settings))
     with writers.writing():
-        site.play("playbooks/upgrade.yml", "--tags", "zookeeper").succeeded()
+        site.shell("ansible-playbook playbooks/upgrade.yml").succeeded()
     home = Path(settings[0].partition("=")[2]).name.removesuffix(".tar.gz")
     assert all(home in site.ssh(site.instance(vm), "systemctl show -p ExecStart zookeeper") for vm in ENSEMBLE)
     assert len(stored(site)) == 2
@@ -296,16 +313,31 @@ def test_a_stop_and_a_start(site, writers):
         podman.podman("exec", container(site, DATA_NODES[1]), "systemctl", "stop", "ssh.service")
         site.shell("ansible-playbook playbooks/stop.yml", "-e", "ansible_ssh_args='-o ControlPath=none'").succeeded()
         assert running(site) == []
-        forgetful = replace(site, settings=site.settings[len(COMPLETE) :])
-        started = forgetful.shell("ansible-playbook playbooks/start.yml").succeeded()
+        subprocess.run(["sed", "-i", "/^lambdafs_size:/d", site.checkout / SETTINGS], check=True)
+        started = site.shell("ansible-playbook playbooks/start.yml").succeeded()
     assert "[SUCCESS]" not in started.output, "the basic test does not run in a file system that is in use"
     assert len(running(site)) == len(VMS), "the deployment remembers its counts"
     assert "/kept" in root_entries(site)
 
 
+def test_monitoring_installs_the_exporters(site):
+    site.shell("ansible-playbook playbooks/monitoring.yml").succeeded()
+    assert (site.state / "monitoring" / "dashboard.json").exists()
+    for vm in VMS:
+        assert site.ssh(site.instance(vm), "systemctl is-active prometheus-node-exporter").strip() == "active"
+
+
+def test_a_client_is_added(site):
+    result = site.shell(
+        "ansible-playbook playbooks/scale.yml -e lambdafs_client_count=3", "-e", "lambdafs_client_count=1"
+    )
+    assert result.succeeded().warnings_without_setting == []
+    assert len(running(site, Component=CLIENTS)) == 1
+
+
 def test_teardown_leaves_only_backups_that_verify_without_a_database(site, empty_site):
     site.shell("ansible-playbook playbooks/teardown.yml -e confirm_teardown=lambdafs").succeeded()
-    assert account_summary(site) == empty_site[1]
+    assert (account_summary(site), Deadline(site.client("stepfunctions")).machines()) == (empty_site[1], [])
     assert [name for name in ("openwhisk", "kubeconfig") if (site.state / name).exists()] == []
     verified = site.shell("ansible-playbook playbooks/backup.yml --tags verify").succeeded()
     assert stored(site)[-1].name in verified.text

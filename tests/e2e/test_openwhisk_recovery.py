@@ -113,7 +113,7 @@ def test_a_changed_jar_replaces_every_namenode(site, platform):
 
 def test_a_password_rotation_leaves_no_namenode_with_the_old_password(site, platform):
     old = start_namenodes(platform)
-    result = site.play("playbooks/renew.yml", "-e", "renew_now=ndb_password").succeeded()
+    result = site.shell("ansible-playbook playbooks/renew.yml -e renew_now=ndb_password").succeeded()
     assert namenodes(platform) & old == set()
     assert "\nok: " in result.of_task(Task("Wait until ZooKeeper has dropped the stopped NameNodes"))
     assert works(platform)

@@ -8,7 +8,7 @@ from contextlib import ExitStack, nullcontext
 import pytest
 
 from tests.e2e.backups import DATA_NODES, SMALL, advised_command
-from tests.e2e.database import MANAGER, sql
+from tests.e2e.database import MANAGER, password_file, sql
 from tests.e2e.faults import full_root_volume, play_with_fault
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.result import Result, Task
@@ -142,3 +142,12 @@ def test_a_rerun_repairs_or_reports_what_was_damaged_on_the_vms(site):
         assert f"{drop_ins[vm]}/own.conf" in result.text
     assert re.search(r"zookeeper\.service [a-z ]+ /opt/zookeeper/lib/zookeeper-", result.text)
     assert re.search(r"ndb-datanode\.service [a-z ]+ /usr/local/bin/ndbmtd", result.text)
+
+
+def test_a_control_node_without_the_password_does_not_replace_it(site):
+    aside = password_file(site).rename(site.state_root / "password")
+    try:
+        site.play("site.yml", "--tags", "ndb").failed(f"confirm_new_password={CLUSTER}")
+        assert not password_file(site).exists()
+    finally:
+        aside.rename(password_file(site))

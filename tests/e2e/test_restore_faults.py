@@ -164,3 +164,10 @@ def test_a_fault_after_the_marker_is_removed_also_prints_the_command(site: Site)
     assert rows(site) == 500
     follow_advice(site, advised_command(result), "-e", "backup_before_restore=false").succeeded()
     assert_untouched(site)
+
+
+def test_a_successful_restore_prints_the_command_that_undoes_it(site: Site) -> None:
+    result = site.play(RESTORE, *CONFIRMED).succeeded()
+    assert rows(site) == 500
+    follow_advice(site, advised_command(result), "-e", "backup_before_restore=false").succeeded()
+    assert_untouched(site)

@@ -32,9 +32,9 @@ def nodes(path):
     return list(ast.walk(ast.parse(path.read_text(encoding="utf-8"))))
 
 
-def calls(*names):
-    """The calls of these functions or methods in all of the files."""
-    found = (node for path in FILES for node in nodes(path) if isinstance(node, ast.Call))
+def calls(*names, files=FILES):
+    """The calls of these functions or methods."""
+    found = (node for path in files for node in nodes(path) if isinstance(node, ast.Call))
     return [call for call in found if ast.unparse(call.func).rpartition(".")[2] in names]
 
 
@@ -56,6 +56,17 @@ def test_every_documented_command_is_run_or_listed_with_a_reason():
     documented = {command for page in pages for command in documented_commands(page.read_text(encoding="utf-8"))}
     assert "ansible-playbook site.yml" in documented
     assert documented - commands_that_run() == NOT_RUN.keys()
+
+
+def test_life_runs_the_quick_start_and_each_playbook_of_the_readme_in_its_plain_form():
+    readme = (ROOT / "README.md").read_text(encoding="utf-8")
+    runs = [ast.unparse(call) for call in calls("shell", "play_with_fault", files=[ROOT / "tests/e2e/test_life.py"])]
+    quick_start = documented_commands(readme.partition("## Use it on AWS")[2].partition("\n#")[0])
+    assert len(quick_start) >= 4
+    assert {command for command in quick_start if not any(repr(command) in run for run in runs)} == set()
+    plain = " ".join(run for run in runs if not re.search("--(tags|skip-tags|limit|check)", run))
+    listed = re.findall(r"^\| `([\w/]+\.yml)` \|", readme, re.MULTILINE)
+    assert [playbook for playbook in listed if playbook not in plain] == ["playbooks/awx.yml"]
 
 
 @pytest.mark.parametrize(
