@@ -61,12 +61,14 @@ def vms(folder: Path, name: str) -> int:
 
 
 def comparison(folder: Path, commit: str) -> Table:
-    """The reruns of this checkout, and their ratios to those of the base commit with the same accelerator setting."""
-    columns = ("run", "accelerator", *COLUMNS, f"seconds / {commit}", f"CPU / {commit}")
+    """The reruns of this checkout, relative to those of the base commit, or else to those with the accelerator."""
+    reference = commit or "on"
+    columns = ("run", "accelerator", *COLUMNS, f"seconds / {reference}", f"CPU / {reference}")
     table = Table(*columns, title="Reruns on one deployment", title_justify="left")
     for name, title in RERUNS.items():
         for accelerator in ("on", "off"):
-            base, one = read(folder, f"base-{accelerator}-{name}"), read(folder, f"{accelerator}-{name}")
+            base = read(folder, f"base-{accelerator}-{name}" if commit else f"on-{name}")
+            one = read(folder, f"{accelerator}-{name}")
             if base and one:
                 ratios = f"{one.median / base.median:.2f}", f"{one.processor / base.processor:.2f}"
                 table.add_row(title, accelerator, *one.cells(), *ratios)

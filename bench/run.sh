@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Times playbooks in a lab of its own, and counts their AWS requests.
-# 1. Reruns on one deployment: those of the commit BASE and of this checkout, each with the accelerator on and off.
+# 1. Reruns on one deployment: those of this checkout, and of the commit BASE if set, with the accelerator on and off.
 # 2. site.yml from an empty account with waits like AWS's, and a rerun without and with CLIENTS clients (200).
-# Usage: bench/run.sh [--quick] [RERUNS]   (3; --quick: part 1 for site.yml and status.yml, at trial size, once each)
+# Usage: bench/run.sh [--quick] [RERUNS]   (3; --quick: part 1 for site.yml and status.yml, at trial size)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-export BASE=${BASE:-d2420cae}
+export BASE=${BASE:-}
 quick='' settings=''
 # The permission check of 0.2.0 fails against the IAM policy simulator
 [[ $BASE != 53cfbba* ]] || settings='-e preflight_check_rights=false'
@@ -14,7 +14,7 @@ if [ "${1:-}" = --quick ]; then
   quick=1 settings+=' -e lambdafs_size=trial'
   shift
 fi
-reruns=${1:-$((quick ? 1 : 3))}
+reruns=${1:-3}
 clients=${CLIENTS:-200}
 results=$PWD/build/bench
 rm -rf "$results"
@@ -71,16 +71,18 @@ start() {
   eval "$environment"
 }
 
-git archive "$BASE" | tar -x -C "$base"
 (
   unset LAMBDAFS_LAB_{CLUSTER,EKS,NAT}_SECONDS
   start
-  export ANSIBLE_INVENTORY=$base/inventory/lab LAMBDAFS_LAB_CHARTS=$base/lab/charts # the same settings for both
-  deploy base-first "$base"
-  deploy base-warm-up "$base"
-  repeat_all base-on "$base"
-  LAMBDAFS_ACCELERATOR=off repeat_all base-off "$base"
-  deploy upgrade "$PWD" # also fills the accelerator's cache
+  if [ -n "$BASE" ]; then
+    git archive "$BASE" | tar -x -C "$base"
+    export ANSIBLE_INVENTORY=$base/inventory/lab LAMBDAFS_LAB_CHARTS=$base/lab/charts # the same settings for both
+    deploy base-first "$base"
+    deploy base-warm-up "$base"
+    repeat_all base-on "$base"
+    LAMBDAFS_ACCELERATOR=off repeat_all base-off "$base"
+  fi
+  deploy setup "$PWD" # also fills the accelerator's cache
   repeat_all on "$PWD"
   [ -n "$quick" ] || repeat ping 'ansible localhost --inventory , --module-name ping'
   LAMBDAFS_ACCELERATOR=off repeat_all off "$PWD"
