@@ -162,7 +162,7 @@ def test_the_defaults_use_the_software_of_upstreams_amis(site):
 
 def test_the_status_page_shows_the_vms_and_openwhisk(site, platform):
     result = site.shell("ansible-playbook playbooks/status.yml").unchanged()
-    page = result.output.partition(f"{CLUSTER} is available")[2].partition("PLAY RECAP")[0]
+    page = result.of_task(Task("Print the deployment status"))
     assert [name for name in (*VMS, platform.host()) if name not in page] == [], result.output[-6000:]
 
 
