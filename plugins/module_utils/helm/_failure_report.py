@@ -42,7 +42,7 @@ def report_failure(release: Release, directory: str = "", secrets: Sequence[str]
     can_redact = _read_secrets(release, evidence, _deadline()) is not None
     queries = {
         "pods": partial(release.select, "pods", own),
-        "jobs": partial(release.select, f"/apis/batch/v1/namespaces/{release.namespace}/jobs", own),
+        "jobs": partial(release.select, "jobs", own),
         "claims": partial(release.select, "persistentvolumeclaims", own),
         "events": partial(release.select, "events", ""),
     }

@@ -70,11 +70,9 @@ class Watch:
         listed = release.select("pods", f"{own},!user-action-pod")
         pods = [pod for pod in listed if not pod["metadata"].get("deletionTimestamp")]
         workloads = [
-            item
-            for kind in ("statefulsets", "daemonsets", "replicasets")
-            for item in release.select(f"/apis/apps/v1/namespaces/{release.namespace}/{kind}", own)
+            item for kind in ("statefulsets", "daemonsets", "replicasets") for item in release.select(kind, own)
         ]
-        jobs = release.select(f"/apis/batch/v1/namespaces/{release.namespace}/jobs", own)
+        jobs = release.select("jobs", own)
         current = [pod for pod in pods if not is_outdated(pod, workloads)]
         self.failure = self._prognosis.failure(current, jobs, time.monotonic())
         return current, [pod for pod in pods if blocks_rollout(pod, workloads)]

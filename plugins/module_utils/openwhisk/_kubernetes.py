@@ -15,6 +15,10 @@ _REQUEST_SECONDS = 30
 _PROXY_SECONDS = 5
 _NOT_FOUND = 404
 _CONFLICT = 409
+_APIS = {
+    **dict.fromkeys(("daemonsets", "deployments", "replicasets", "statefulsets"), "/apis/apps/v1"),
+    "jobs": "/apis/batch/v1",
+}
 
 
 class KubernetesError(Exception):
@@ -40,7 +44,7 @@ class Release:
         self.name = name
 
     def get(self, path: str) -> Object | None:
-        """The object at a path of the API, or None. A relative path is one of the namespace's core objects."""
+        """The object at a path of the API, or None. A relative path is a core object or workload of the namespace."""
         try:
             found: Object = self._request("GET", path)[0]
         except KubernetesError as error:
@@ -91,7 +95,8 @@ class Release:
         from kubernetes.client import ApiException
         from urllib3.exceptions import HTTPError
 
-        path = path if path.startswith("/") else f"/api/v1/namespaces/{self.namespace}/{path}"
+        if not path.startswith("/"):
+            path = f"{_APIS.get(path.partition('/')[0], '/api/v1')}/namespaces/{self.namespace}/{path}"
         options.setdefault("_request_timeout", _REQUEST_SECONDS)
         try:
             response = self._client.request(method, path, serialize=False, **options)

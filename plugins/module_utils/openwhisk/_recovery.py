@@ -46,10 +46,7 @@ def read_components(release: Release) -> Components:
     """Query the workloads and pods of a release."""
     names = {f"{release.name}-{component}": component for component in COMPONENTS}
     selector = f"name in ({','.join(names)})"
-    apps = _apps(release)
-    workloads = [
-        item for kind in ("deployments", "statefulsets") for item in release.select(f"{apps}/{kind}", selector)
-    ]
+    workloads = [item for kind in ("deployments", "statefulsets") for item in release.select(kind, selector)]
     pods: dict[str, list[Object]] = {}
     for pod in release.select("pods", selector):
         if pod.get("status", {}).get("phase") not in ("Failed", "Succeeded"):
@@ -110,7 +107,7 @@ def recover(release: Release, all_invokers: bool, timeout: float, check_mode: bo
             components.running(INVOKER) if all_invokers and component == INVOKER else components.stale(component),
         )
     if CONTROLLER in components.workloads and components.known_pools != components.pools and not check_mode:
-        release.annotate(f"{_apps(release)}/statefulsets/{release.name}-{CONTROLLER}", KNOWN_POOLS, components.pools)
+        release.annotate(f"statefulsets/{release.name}-{CONTROLLER}", KNOWN_POOLS, components.pools)
 
     def read_invokers() -> tuple[Components, Mapping[str, str] | None]:
         current = read_components(release)
@@ -124,10 +121,6 @@ def recover(release: Release, all_invokers: bool, timeout: float, check_mode: bo
     )
     restart(INVOKER, components.unhealthy_invokers(reported or {}))
     return result
-
-
-def _apps(release: Release) -> str:
-    return f"/apis/apps/v1/namespaces/{release.namespace}"
 
 
 def _wait_for_stores(release: Release, timeout: float) -> Components:
