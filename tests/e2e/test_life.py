@@ -29,7 +29,7 @@ from tests.e2e.openwhisk import Platform, action_names, command_lines
 from tests.e2e.resource_counts import account_summary
 from tests.e2e.result import Task
 from tests.e2e.scaling import CLIENTS, group_sizes, running
-from tests.e2e.site import CLUSTER, COMPLETE_DEPLOYMENTS, SECOND, program, running_site
+from tests.e2e.site import COMPLETE_DEPLOYMENTS, SECOND, program, running_site
 from tests.e2e.writers import ENSEMBLE, Writers
 
 pytestmark = pytest.mark.e2e
