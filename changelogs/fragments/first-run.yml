@@ -1,0 +1,9 @@
+---
+minor_changes:
+  - Cost estimates include the surcharge of EKS for a Kubernetes version in extended support.
+  - The README's quick start deploys the ``trial`` size, and ``docs/reference.md`` lists every setting.
+  - The control node no longer needs the Python package ``rich``.
+  - In a checkout, ``make bench`` compares with another commit only if ``BASE`` names one.
+bugfixes:
+  - A first run no longer prints warnings about ``iam_role`` and ``remote_tmp``.
+  - In a checkout, ``make test`` passes without Podman.
