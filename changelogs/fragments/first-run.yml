@@ -5,5 +5,5 @@ minor_changes:
   - The control node no longer needs the Python package ``rich``.
   - In a checkout, ``make bench`` compares with another commit only if ``BASE`` names one.
 bugfixes:
-  - A first run no longer prints warnings about ``iam_role`` and ``remote_tmp``.
+  - A first run no longer prints a warning about ``remote_tmp``, and the callback ``changes`` omits that of ``iam_role``.
   - In a checkout, ``make test`` passes without Podman.

@@ -14,6 +14,7 @@ author:
 description:
   - Prints one line for each play that runs a task, and one line for each changed task with its hosts or items.
   - Prints failures, warnings, diffs and debug output in the same way as P(ansible.builtin.default#callback).
+  - Omits the deprecation warning that M(amazon.aws.iam_role) returns for every call in this collection's roles.
   - Prints the name and elapsed time of a long-running task every 30 seconds.
   - Warns that C(--start-at-task) skips the playbooks' checks.
   - With C(-v) or higher, behaves like P(ansible.builtin.default#callback).
@@ -36,6 +37,7 @@ from ansible.plugins.callback.default import CallbackModule as Default
 
 _PAUSE = 30.0
 _MOST_NAMED = 6
+_UNUSED_RESULT = "iam_role.assume_role_policy_document_raw"
 _START_AT_TASK = (
     "--start-at-task skips the checks before that task, including those that set facts for later tasks; if a "
     "variable is undefined, use --tags instead, or run the whole playbook"
@@ -97,11 +99,13 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
     def v2_runner_on_ok(self, result: Any) -> None:
         if self._display.verbosity == 0 and isinstance(result.task, task_include.TaskInclude):
             return
+        self._drop_unavoidable_deprecation(result)
         if not self._is_noted(result):
             with self._hearing(result):
                 super().v2_runner_on_ok(result)
 
     def v2_runner_item_on_ok(self, result: Any) -> None:
+        self._drop_unavoidable_deprecation(result)
         if not self._is_noted(result):
             with self._hearing(result):
                 super().v2_runner_item_on_ok(result)
@@ -111,6 +115,12 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
         """The host and delegate names. Ansible has the delegate's address only as an unrendered template."""
         host, delegate = result.host.get_name(), result.task.delegate_to
         return f"{host} -> {delegate}" if delegate and delegate != host else str(host)
+
+    def _drop_unavoidable_deprecation(self, result: Any) -> None:
+        """The roles do not use that result, and ansible_deprecation_warnings has no effect on a module's warnings."""
+        is_ours = result.task.get_name().startswith("lambdafs.cluster.")
+        if self._display.verbosity == 0 and is_ours and all(_UNUSED_RESULT in str(one) for one in result.deprecations):
+            result.result.pop("deprecations", None)
 
     def _is_noted(self, result: Any) -> bool:
         """Record a change for the task's summary line, unless it has more output to print."""

@@ -11,6 +11,8 @@ from dataclasses import dataclass
 RECAP = re.compile(r"^(\S+)\s+: ok=(\d+)\s+changed=(\d+)\s+unreachable=(\d+)\s+failed=(\d+)", re.MULTILINE)
 # A task's result with its indented lines, or an error of Ansible without the source code that it quotes
 _ERROR = re.compile(r"^(?:fatal|failed): .*(?:\n+ .*)*|^\[ERROR\]: .*(?:\n(?!Origin: ).+)*", re.MULTILINE)
+# The tests use Ansible's default callback, which prints what the collection's own omits
+_OF_IAM_ROLE = "assume_role_policy_document_raw|deprecation_warnings=False"
 _SHOWN = 6000
 
 
@@ -66,7 +68,7 @@ class Result:
     def warnings_without_setting(self) -> list[str]:
         """The warnings and deprecations that name no setting which the user could change."""
         found = re.findall(r"^\[(?:DEPRECATION )?WARNING\]: .*", self.output, re.MULTILINE)
-        return [line for line in found if not re.search(r"\b(?:lambdafs|eks_openwhisk)_\w", line)]
+        return [line for line in found if not re.search(rf"\b(?:lambdafs|eks_openwhisk)_\w|{_OF_IAM_ROLE}", line)]
 
     @property
     def cost_report(self) -> str:

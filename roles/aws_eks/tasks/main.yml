@@ -16,9 +16,7 @@
             assume_role_policy_document: "{{ item.trust }}"
             boundary: "{{ __aws_eks_found_roles.boundary_arn }}"
             create_instance_profile: false
-            delete_instance_profile: false
-          vars:
-            ansible_deprecation_warnings: false # the module always warns about a return value that is not used here
+            delete_instance_profile: false # the module prints a deprecation warning if this is not set
           loop: "{{ __aws_eks_unbounded_roles }}"
           loop_control:
             label: "{{ item.name }}"

@@ -9,11 +9,9 @@
     purge_policies: false
     boundary: "{{ item.boundary or omit }}"
     create_instance_profile: false
-    delete_instance_profile: false
+    delete_instance_profile: false # the module prints a deprecation warning if this is not set
     tags: "{{ __lambdafs_tags }}"
     purge_tags: false
-  vars:
-    ansible_deprecation_warnings: false # the module always warns about a return value that is not used here
   loop: "{{ __aws_eks_pending_roles }}"
   loop_control:
     label: "{{ item.name }}"

@@ -9,11 +9,9 @@
         assume_role_policy_document: "{{ _deadline_plan.role.trust }}"
         boundary: "{{ _deadline_plan.role.boundary or omit }}"
         create_instance_profile: false
-        delete_instance_profile: false
+        delete_instance_profile: false # the module prints a deprecation warning if this is not set
         tags: "{{ _deadline_plan.role.tags }}"
         purge_tags: false
-      vars:
-        ansible_deprecation_warnings: false # the module always warns about a return value that is not used here
       when: _deadline_plan.role | length > 0
 
     - name: Allow the IAM role to stop the deployment

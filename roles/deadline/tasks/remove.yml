@@ -12,6 +12,4 @@
     name: "{{ _deadline_plan.role_name }}"
     state: absent
     create_instance_profile: false
-    delete_instance_profile: false
-  vars:
-    ansible_deprecation_warnings: false # the module always warns about a return value that is not used here
+    delete_instance_profile: false # the module prints a deprecation warning if this is not set

@@ -14,6 +14,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.callback import changes
+from moto.server import ThreadedMotoServer
 
 from tests.repository import ROOT
 
@@ -49,6 +50,17 @@ PLAY = """
     - {name: Second, ansible.builtin.raw: 'true'}
 """
 
+IAM_PLAY = """
+- hosts: localhost
+  gather_facts: false
+  module_defaults:
+    amazon.aws.iam_role: {endpoint_url: "http://127.0.0.1:%d", access_key: a-key, secret_key: a-key, region: us-east-1}
+  tasks:
+    - ansible.builtin.set_fact:
+        __aws_eks_pending_roles: [&role {name: a, description: a, trust: {}, policies: [], boundary: ""}, *role]
+    - ansible.builtin.import_role: {name: lambdafs.cluster.aws_eks, tasks_from: roles.yml}
+"""
+
 INVENTORY = """
 all:
   hosts:
@@ -59,9 +71,9 @@ all:
 """
 
 
-def run(folder: Path, *options: str) -> str:
+def run(folder: Path, *options: str, text: str = PLAY) -> str:
     play, inventory = folder / "play.yml", folder / "hosts.yml"
-    play.write_text(PLAY, encoding="utf-8")
+    play.write_text(text, encoding="utf-8")
     (folder / "more.yml").write_text("- {name: Is included, ansible.builtin.stat: {path: /}}\n", encoding="utf-8")
     inventory.write_text(INVENTORY, encoding="utf-8")
     done = subprocess.run(
@@ -153,3 +165,16 @@ def test_a_long_wait_is_told(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) ->
 def test_start_at_task_warns_that_checks_are_skipped(tmp_path: Path, short: str) -> None:
     assert "--start-at-task skips the checks" in run(tmp_path, "--start-at-task", "Second")
     assert "--start-at-task" not in short
+
+
+@pytest.mark.parametrize("options", [(), ("--diff",)])
+def test_the_deprecation_that_iam_role_always_returns_is_omitted(tmp_path, monkeypatch, options):
+    monkeypatch.delenv("AWS_PROFILE", raising=False)
+    server = ThreadedMotoServer("127.0.0.1", 0, verbose=False)
+    server.start()
+    try:
+        output = run(tmp_path, *options, text=IAM_PLAY % server.get_host_and_port()[1])
+    finally:
+        server.stop()
+    assert "ok=3" in output
+    assert "WARNING" not in output
