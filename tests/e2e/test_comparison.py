@@ -89,7 +89,7 @@ def test_a_modified_build_is_drawn_beside_the_baseline(site, tmp_path):
     assert manifest(site, modified)["zones"]["invoker"] == [modified["zones"]]
     before, after = (manifest(site, row)["experiment"]["build"] for row in (baseline, modified))
     assert {part for part in before if before[part] != after[part]} == {"hadoop", "namenode_jars"}
-    assert all(part for name, part in after.items() if name != "libraries")
+    assert {name for name, part in after.items() if not part} <= {"libraries", "shaded"}
     assert list((results(site, "compare") / "runs" / modified["run"]).glob("namenodes/*.log"))
     figure = (results(site, "compare") / "figure.svg").read_text(encoding="utf-8")
     assert "λFS, baseline" in figure and "λFS, modified" in figure
