@@ -126,6 +126,11 @@ class Site:
         assert done.returncode == 0, done.stdout + done.stderr
         return done.stdout
 
+    def requests(self) -> list[dict[str, Any]]:
+        """The AWS requests since the last `calls --reset`."""
+        log = Path(self.environment["LAMBDAFS_LAB_STATE"], "api.jsonl").read_text(encoding="utf-8")
+        return [json.loads(line) for line in log.splitlines()]
+
     def up(self) -> None:
         """Start the lab and take over its variables."""
         self.lab("up", "--subnet", self.subnet, "--port", str(self.port))

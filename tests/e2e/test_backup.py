@@ -5,7 +5,6 @@ The tests of this module share one lab and run in the order in which they stand.
 
 from __future__ import annotations
 
-import json
 import re
 import shutil
 import subprocess
@@ -251,5 +250,4 @@ def test_a_new_control_node_restores_into_a_new_deployment(site: Site, files: li
 
 def peers_of_rows(site: Site) -> set[str]:
     """The addresses that have read or written a part in S3."""
-    log = Path(site.environment["LAMBDAFS_LAB_STATE"], "api.jsonl").read_text(encoding="utf-8")
-    return {entry["peer"] for entry in map(json.loads, log.splitlines()) if "/ndb/" in entry["action"]}
+    return {entry["peer"] for entry in site.requests() if "/ndb/" in entry["action"]}

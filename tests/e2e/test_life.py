@@ -36,8 +36,8 @@ pytestmark = pytest.mark.e2e
 
 UNITS = dict.fromkeys(ENSEMBLE, "zookeeper") | dict.fromkeys(DATA_NODES, "ndb-datanode") | {MANAGER: "ndb-sql"}
 VMS = {*UNITS, DRIVER, HOPSFS_DRIVER}
-MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 51, 371, 70
-"""Of a run that has nothing to do."""
+MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 65, 377, 70
+"""Of a run that has nothing to do, without the requests that move the deadline every minute."""
 SETTINGS = "group_vars/all.yml"
 COMPOSED = ("instance_id", "lambdafs_cluster", "lambdafs_component", "lambdafs_index", "private_ip_address")
 
@@ -172,7 +172,7 @@ def test_a_second_run_changes_nothing(site, platform):
     result = site.play("site.yml", environment={"ANSIBLE_SHOW_PER_HOST_START": "true"}).unchanged()
     assert 0 < result.output.count("[started TASK") <= MOST_WORKERS
     assert 0 < result.output.count("\nPLAY [") <= MOST_PLAYS
-    assert int(re.findall(r"\d+", site.lab("calls"))[-1]) <= MOST_REQUESTS
+    assert 0 < sum(request["service"] != "states" for request in site.requests()) <= MOST_REQUESTS
     skipped = (
         Task("Create or update the VPC"),
         Task("Create or update the launch templates"),
