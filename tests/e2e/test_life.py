@@ -218,7 +218,7 @@ def test_a_support_bundle_has_every_vm(site):
 
 
 def test_the_software_is_exported(site):
-    site.shell("ansible-playbook playbooks/export_software.yml").succeeded()
+    site.shell("ansible-playbook playbooks/export_software.yml -e software_export_dir=~/lambdafs-software").succeeded()
     subprocess.run(["sha256sum", "--check", "SHA256SUMS"], cwd=site.state_root / "lambdafs-software", check=True)
 
 
