@@ -61,8 +61,8 @@ def test_a_build_replaces_the_fake_until_it_is_unset(
 ) -> None:
     given = builds / "hadoop-own"
     if is_archive:
-        given = builds / "own.tar.xz"
-        with tarfile.open(given, "w:xz") as packed:
+        given = builds / "own.tar.gz"
+        with tarfile.open(given, "w:gz") as packed:
             packed.add(builds / "hadoop-own", "hadoop-own")
     directory = builds / "archives"
     before = set(archives.write(directory))
