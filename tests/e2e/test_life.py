@@ -299,7 +299,7 @@ def test_a_password_rotation(site, writers):
 
 def test_an_upgrade_of_zookeeper_after_a_backup(site, writers, tmp_path):
     settings = releases.zookeeper(tmp_path)
-    add_settings(site, (setting.replace("=", ": ", 1) for setting in settings))
+    site.settings += tuple(settings)
     with writers.writing():
         site.shell("ansible-playbook playbooks/upgrade.yml").succeeded()
     home = Path(settings[0].partition("=")[2]).name.removesuffix(".tar.gz")

@@ -22,7 +22,7 @@ PATH = re.compile(rf"(?<![\w./<>$~:-])(?:{'|'.join(map(re.escape, sorted(DIRECTO
 TAGS = re.compile(r"--(?:skip-)?tags[ =]([\w,]+)")
 VARIABLE = re.compile(r"(?<![\w./<-])(?:[a-z]+_)+[a-z\d]+\b(?![\w/(<*…-]|\.\w)")
 TARGET = re.compile(r"\bmake ([a-z][a-z\d-]*)")
-SOURCES = ("roles", "plugins", "playbooks", "inventory", "group_vars", "lab", "tools", "sql_scripts")
+SOURCES = ("roles", "plugins", "playbooks", "inventory", "group_vars", "lab", "tools", "sql_scripts", "ansible.cfg")
 
 
 def anchors(page: Path) -> set[str]:
