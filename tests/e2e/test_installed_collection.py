@@ -64,6 +64,7 @@ def deploy(operator: Operator, collections: Path, log: Path, *arguments: str, **
     own = {"collection": str(collections / COLLECTION), "ANSIBLE_COLLECTIONS_PATH": str(collections)}
     # A connection that an earlier run left open would keep the VM's earlier environment
     own["ANSIBLE_SSH_CONTROL_PATH_DIR"] = str(operator.home / ".ssh" / log.stem)
+    own["ANSIBLE_PYTHON_INTERPRETER"] = "auto_silent"  # as in the README's ansible.cfg
     result = operator.run(command, **own | variables)
     log.write_text(result.output, encoding="utf-8")
     return result.succeeded()
