@@ -13,3 +13,4 @@ bugfixes:
   - Suggested ``kubectl`` commands name the deployment's kubeconfig.
   - The documented cron line for backups selects an AWS profile and keeps a log.
   - After the checkout has moved, ``make venv`` recreates the environment, and the kubeconfig finds the AWS CLI on ``PATH``.
+  - The suggested command for missing Python packages also works in an environment that uv created.

@@ -5,7 +5,9 @@
 from __future__ import annotations
 
 import shlex
+import shutil
 import sys
+from importlib.util import find_spec
 from pathlib import Path
 
 
@@ -22,6 +24,7 @@ def delete_node_group(arn: str) -> str:
 
 def pip_install(requirements: str) -> str:
     """The command that installs one of the collection's requirements files for this Python."""
-    return shlex.join(
-        [sys.executable, "-m", "pip", "install", "-r", str(Path(__file__).resolve().parents[2] / requirements)]
-    )
+    installer = [sys.executable, "-m", "pip", "install"]
+    if find_spec("pip") is None and (uv := shutil.which("uv")):  # uv creates environments without pip
+        installer = [uv, "pip", "install", "--python", sys.executable]
+    return shlex.join([*installer, "-r", str(Path(__file__).resolve().parents[2] / requirements)])
