@@ -66,9 +66,10 @@ class Result:
 
     @property
     def warnings_without_setting(self) -> list[str]:
-        """The warnings and deprecations that name no setting which the user could change."""
+        """All deprecations, and the warnings that name no setting which the user could change."""
         found = re.findall(r"^\[(?:DEPRECATION )?WARNING\]: .*", self.output, re.MULTILINE)
-        return [line for line in found if not re.search(rf"\b(?:lambdafs|eks_openwhisk)_\w|{_OF_IAM_ROLE}", line)]
+        allowed = rf"^\[WARNING.*\b(?:lambdafs|eks_openwhisk)_\w|{_OF_IAM_ROLE}"
+        return [line for line in found if not re.search(allowed, line)]
 
     @property
     def cost_report(self) -> str:

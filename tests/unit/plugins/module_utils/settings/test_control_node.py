@@ -26,6 +26,7 @@ def test_everything_missing_is_reported_with_each_remedy_once() -> None:
     assert ssh.startswith("the program ssh, the program ssh-keygen: install the package openssh-client")
     assert helm.startswith("the program helm: install Helm 3 or 4")
     assert pip.startswith("the program aws, the Python package not_installed: run ")
+    assert " pip install " in pip
     assert shlex.split(pip)[-2:] == ["-r", str(ROOT / "requirements.in")]
 
 
