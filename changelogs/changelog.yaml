@@ -996,3 +996,127 @@ releases:
       - structure.yml
       - test-tiers.yml
     release_date: '2026-12-31'
+  0.5.0:
+    changes:
+      breaking_changes:
+        - "eks_openwhisk - the defaults are now ``eks_openwhisk_invoker_image=openwhisk/invoker:ef725a6``\
+          \ and ``eks_openwhisk_scheduler=false``, because the invoker of \u03BBFS's\
+          \ fork exits at startup with the scheduler. Preflight rejects that pair.\
+          \ The next ``site.yml`` upgrades an existing release, whether it works or\
+          \ not. It keeps the actions, removes the scheduler and etcd, and restarts\
+          \ OpenWhisk and the NameNodes. Set ``eks_openwhisk_scheduler=true`` to keep\
+          \ the scheduler."
+      bugfixes:
+        - A blank setting, such as ``lambdafs_vpc_id:``, is empty if it is an optional
+          string, and is otherwise rejected by name.
+        - A deregistered AMI, or a deployed bundle that was deleted, fails only a
+          run that needs it for a new instance.
+        - A first run no longer prints a warning about ``remote_tmp``, and the callback
+          ``changes`` omits that of ``iam_role``.
+        - After the checkout has moved, ``make venv`` recreates the environment, and
+          the kubeconfig finds the AWS CLI on ``PATH``.
+        - For a new SSH key, preflight prints the command that authorizes it on the
+          existing VMs.
+        - For a node group that a capacity shortage has degraded, the message has
+          every step to another instance type.
+        - In a checkout, ``make test`` passes without Podman.
+        - Paths on the control node can start with ``~`` or ``$HOME`` in every setting,
+          and relative ones start at the working directory. Backups, archives, charts
+          and monitoring files that exist only relative to the playbook are still
+          found there.
+        - Playbooks no longer replace files that they did not write, such as ``~/.kube/config``
+          as ``lambdafs_kubeconfig``, or change the mode of your directories. This
+          also applies to ``lambdafs_state_dir``, ``status_file``, ``status_html``,
+          ``deployment_metrics_dir``, ``experiment_dir`` and ``software_export_dir``.
+          ``renew.yml`` replaces ``driver_vm_ssh_key`` only at its default path.
+        - Provisioning waits until EC2 lists a new instance, instead of failing with
+          "Found no running".
+        - Suggested ``kubectl`` commands name the deployment's kubeconfig.
+        - The command for a profile with MFA no longer needs AWS CLI 2, and keeps
+          the profile selected if it fails.
+        - The documented cron line for backups selects an AWS profile and keeps a
+          log.
+        - The suggested command for missing Python packages also works in an environment
+          that uv created.
+        - benchmark, experiment - NameNodes are killed and counted only during the
+          configured duration of the workload.
+        - benchmark, experiment - a run is valid only if every VM and worker finished,
+          the Spotify workload took the configured time, and the latencies exist.
+          A workload that timed out was reported with half its throughput and a latency
+          of 0. Stored runs of that kind are named, excluded from the figures, and
+          measured again.
+        - eks_openwhisk - a failed release, recovery, restart or test action reports
+          the crashed pods first, with their exit code, failed probe and the errors
+          in their log. This includes the two DaemonSets, whose pods the next run
+          restarts.
+        - eks_openwhisk - a rolling restart no longer takes the last heartbeat of
+          a deleted invoker for that of its successor.
+        - eks_openwhisk - liveness probes no longer kill Kafka, ZooKeeper, the controller
+          or the scheduler on a busy node.
+        - eks_openwhisk - preflight warns if an invoker gets more NameNode deployments
+          than its pool holds.
+        - eks_openwhisk - the credentials ``docker.registry`` in ``eks_openwhisk_values``
+          also reach the two DaemonSets, the pods of actions and the image check.
+          Without a ``name`` they are Docker Hub's, and the error for its pull limit
+          names them.
+        - eks_openwhisk - with ten or more invokers, all of them run NameNodes.
+        - eks_openwhisk - without the scheduler, the controllers are restarted when
+          the invokers' number or pool size changes.
+        - experiment - a library that is shaded into a new NameNode jar is no longer
+          reported as missing from the NameNodes.
+        - experiment - a reset no longer empties a directory that was moved out of
+          the experiment's tree meanwhile, and leaves no orphaned rows or wrong lease
+          counts. A ``subtree_root`` that NDB cannot store is rejected.
+        - experiment - axis labels no longer overlap, and ``workload_warmup_wait_ms``
+          is reported as having no effect.
+        - experiment - the VMs of an interrupted experiment are removed even if its
+          files cannot be deleted.
+        - file_system - after a reformat that was interrupted or skipped the tag ``openwhisk``,
+          the next ``site.yml`` restarts the NameNodes, which kept the erased namespace
+          in their caches.
+        - helm_release - an upgrade or rollback no longer times out on an old StatefulSet
+          pod that is not ready, and a Pod whose specification changes is recreated.
+        - teardown - OpenWhisk is no longer removed through the kubeconfig of another
+          cluster.
+        - whisk_probe - prefers Node.js, whose image the nodes already have, in whatever
+          order OpenWhisk lists its runtimes.
+      minor_changes:
+        - Cost estimates include the surcharge of EKS for a Kubernetes version in
+          extended support.
+        - If software is missing, preflight reports whether upstream's AMIs are still
+          visible, and suggests only what can work.
+        - In a checkout, ``make bench`` compares with another commit only if ``BASE``
+          names one.
+        - The README's quick start deploys the ``trial`` size, and ``docs/reference.md``
+          lists every setting.
+        - The control node no longer needs the Python package ``rich``.
+        - VMs are created by ``amazon.aws.ec2_instance`` again. A capacity shortage
+          ends the run after a few minutes of retries for one VM.
+        - experiment - results record whether OpenWhisk's scheduler ran, and each
+          mode is a series of its own. The ``autoscaling-*`` experiments turn the
+          scheduler on while they run.
+        - experiment - the timeline also marks when a killed NameNode left ZooKeeper
+          (``departed_namenodes``).
+        - helm_release - a lasting crash loop, a refused image or a failed Job ends
+          the wait early. The new option ``log_dir`` saves the logs and events, without
+          secrets, before a rollback or uninstall. ``eks_openwhisk`` saves them in
+          ``support/`` of the state directory.
+        - lab - ``LAMBDAFS_LAB_NODES=real`` runs the real OpenWhisk chart on real
+          kubelets, with the published images or the OCI archives in ``LAMBDAFS_LAB_IMAGES``.
+        - vm_files - the new option ``force`` of a file, if false, leaves an existing
+          path unchanged.
+      release_summary: This release replaces OpenWhisk defaults with which the invoker
+        could not start, reports why OpenWhisk's pods fail, rejects incomplete benchmark
+        runs, and adds a reference of all settings. It is tested against an emulated
+        AWS and has not run on real AWS. The next ``site.yml`` restarts OpenWhisk
+        and the NameNodes of an existing deployment, so read the porting guide first.
+    fragments:
+      - advice.yml
+      - first-run.yml
+      - openwhisk-defaults.yml
+      - openwhisk-failures.yml
+      - real-nodes.yml
+      - settings-as-typed.yml
+      - summary.yml
+      - valid-results.yml
+    release_date: '2027-01-01'
