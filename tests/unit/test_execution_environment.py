@@ -71,7 +71,7 @@ def test_pip_is_constrained_to_the_locked_versions(tmp_path: Path) -> None:
     assert all(re.fullmatch(r"==[\w.]+", str(Requirement(line).specifier)) for line in constraints)
     names = [one.name for one in on_the_image(constraints)]
     assert len(names) == len(set(names)), "pip cannot satisfy two versions of one package"
-    assert {name.lower() for name in required()} <= set(names)
+    assert {Requirement(name).name.lower() for name in required()} | {"awscrt"} <= set(names)
 
 
 @pytest.mark.parametrize("name", ["galaxy", "python", "system"])
