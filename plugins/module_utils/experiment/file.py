@@ -19,6 +19,7 @@ with suppress(ImportError):  # ansible-core requires it, but ansible-test import
     import yaml
 
 from ansible.module_utils.common.yaml import yaml_load
+from ansible_collections.lambdafs.cluster.plugins.module_utils._repeated_keys import repeated_key_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS, SYSTEMS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import BENCHMARKS, benchmark_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
@@ -147,6 +148,8 @@ def parsed(content: bytes, file_name: str) -> Mapping[str, Any]:
         raise ExperimentError([f"{file_name} is not YAML: {' '.join(str(error).split())}: correct it"]) from error
     if excess:
         raise ExperimentError([f"{file_name} {excess}: simplify it"])
+    if repeated := repeated_key_problems(text, file_name):
+        raise ExperimentError(repeated)
     if not isinstance(found, Mapping):
         kind = "nothing" if found is None else f"a {type(found).__name__}"
         raise ExperimentError([f"{file_name} holds {kind}, expected keys such as operations and clients: see the docs"])

@@ -13,6 +13,7 @@ from pathlib import Path
 from statistics import fmean
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._repeated_keys import repeated_key_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import aws_planned_costs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
@@ -105,15 +106,20 @@ def read_definition(folder: Path) -> dict[str, Any]:
     """What an experiment measures, as recorded in its directory.
 
     Raises:
-        ExperimentError: there is none.
+        ExperimentError: there is none, or it has a mistake. Users edit it to rename and drop builds.
     """
     file = folder / DEFINITION
     try:
-        found: dict[str, Any] = json.loads(file.read_text(encoding="utf-8"))
-    except (OSError, ValueError) as error:
+        text = file.read_text(encoding="utf-8-sig")
+        found: dict[str, Any] = json.loads(text)
+    except OSError as error:
         raise ExperimentError(
-            [f"{file} cannot be read, expected the file that playbooks/experiment.yml writes"]
+            [f"{file} cannot be read ({error.strerror}), expected the file that playbooks/experiment.yml writes"]
         ) from error
+    except ValueError as error:
+        raise ExperimentError([f"{file} is not JSON in UTF-8: {error}: correct it"]) from error
+    if repeated := repeated_key_problems(text, str(file)):
+        raise ExperimentError(repeated)
     return found
 
 

@@ -117,7 +117,7 @@ def key_of(labels: Mapping[str, Any]) -> str:
 def has_earlier_format(folder: Path) -> bool:
     """Whether the experiment was run by a version in which the system `hopsfs` had its cache on."""
     try:
-        return "format" not in json.loads((folder / DEFINITION).read_text(encoding="utf-8"))
+        return "format" not in json.loads((folder / DEFINITION).read_text(encoding="utf-8-sig"))
     except (OSError, ValueError, TypeError):
         return False
 

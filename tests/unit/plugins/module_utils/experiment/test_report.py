@@ -90,13 +90,24 @@ def test_a_failed_run_is_reported_and_excluded_from_the_mean(tmp_path: Path) -> 
 
 
 def test_a_directory_without_results_is_rejected(tmp_path: Path) -> None:
-    with pytest.raises(ExperimentError, match=r"experiment\.json cannot be read, expected"):
+    with pytest.raises(ExperimentError, match=r"experiment\.json cannot be read \(No such file"):
         report_of([tmp_path])
     directory = measured(tmp_path / "one", TEXT)
     for file in directory.glob("runs/*/manifest.json"):
         file.unlink()
     with pytest.raises(ExperimentError, match="has no run with a result, expected some"):
         report_of([directory])
+
+
+@pytest.mark.parametrize(
+    ("start", "expected"),
+    [('{"name": "two",\n', "repeats the key 'name' in lines 1 and 2"), ('{"name": "two"\n', "is not JSON.*line 2")],
+)
+def test_a_mistake_in_an_edited_definition_is_named_with_its_line(tmp_path: Path, start: str, expected: str) -> None:
+    file = measured(tmp_path / "one", TEXT) / "experiment.json"
+    file.write_text(start + file.read_text(encoding="utf-8")[1:], encoding="utf-8-sig")
+    with pytest.raises(ExperimentError, match=expected):
+        report_of([file.parent])
 
 
 def drawn(images: dict[str, bytes]) -> set[str]:
