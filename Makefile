@@ -71,6 +71,10 @@ shard: test-setup ## the shards in SHARDS='NAME ...', also if they have passed
 test-status: ## which shards have passed on these files; fails unless all have
 	@python3 -m tools.shards status $(or $(SHARDS),release) $(if $(SINCE),--since $(SINCE))
 
+.PHONY: unrun-tasks
+unrun-tasks: venv ## the tasks of roles and playbooks that no shard has executed
+	@python -m tools.unrun_tasks
+
 .PHONY: checks
 checks: second-venv system-test ## lint, build and sanity beside the unit tests
 	$(call heading,checks that need no lab)

@@ -1,11 +1,13 @@
-"""Which shard of the tests has passed on which files."""
+"""Which shard of the tests has passed on which files, and which tasks it executed."""
 
 from __future__ import annotations
 
 import hashlib
 import os
+import shutil
 import subprocess
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -26,6 +28,20 @@ def tree_hash() -> str:
         return subprocess.check_output(["git", "write-tree"], env=environment, text=True).strip()
 
 
+@contextmanager
+def task_recorder() -> Iterator[Path]:
+    """The file to which Ansible appends the tasks that it executes, if its directory is in ANSIBLE_CALLBACK_PLUGINS."""
+    with TemporaryDirectory() as directory:
+        callback, tasks = (
+            Path(shutil.copy(Path(__file__).with_name("task_recorder.py"), directory)),
+            Path(directory, "tasks"),
+        )
+        tasks.touch()
+        for path, mode in ((tasks.parent, 0o755), (callback, 0o644), (tasks, 0o666)):  # some tests run as another user
+            path.chmod(mode)
+        yield tasks
+
+
 @dataclass(frozen=True)
 class Pass:
     """One successful run of a shard."""
@@ -36,7 +52,7 @@ class Pass:
 
 @dataclass(frozen=True)
 class Records:
-    """A file SHARD/HASH for each pass, which holds its duration in seconds."""
+    """A file SHARD/HASH for each pass, which holds its duration in seconds, and SHARD.tasks for all its passes."""
 
     directory: Path
 
@@ -50,6 +66,16 @@ class Records:
         unfinished = self.directory / f"{shard}.{os.getpid()}"
         unfinished.write_text(f"{seconds:.0f}\n", encoding="ascii")
         unfinished.replace(self.directory / shard / files)
+
+    def add_tasks(self, shard: str, tasks: Path) -> None:
+        """Add the lines of a `task_recorder` to those of earlier passes."""
+        self.directory.mkdir(parents=True, exist_ok=True)
+        with (self.directory / f"{shard}.tasks").open("a+", encoding="utf-8") as known:
+            known.seek(0)
+            known.writelines(sorted(set(tasks.read_text(encoding="utf-8").splitlines(keepends=True)) - set(known)))
+
+    def tasks(self) -> set[str]:
+        return {line for file in self.directory.glob("*.tasks") for line in file.read_text("utf-8").splitlines()}
 
     def discard(self, files: str, shard: str) -> None:
         (self.directory / shard / files).unlink(missing_ok=True)

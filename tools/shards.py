@@ -14,10 +14,11 @@ import sys
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from pathlib import Path
 from threading import Event
 from time import monotonic
 
-from tools.shard_records import Records, tree_hash
+from tools.shard_records import Records, task_recorder, tree_hash
 from tools.shard_table import Shard, read_shards
 
 _CLEANUP_SECONDS = 120
@@ -50,13 +51,16 @@ def _stop(process: subprocess.Popen[bytes]) -> None:
         os.killpg(process.pid, signal.SIGKILL)
 
 
-def _execute(shard: Shard, timeout_minutes: float, interrupted: Event) -> str:
+def _execute(shard: Shard, callbacks: Path, timeout_minutes: float, interrupted: Event) -> str:
     """Run a shard into its log. Return why it did not pass, or an empty string."""
     deadline = monotonic() + 60 * timeout_minutes
     shard.log.parent.mkdir(exist_ok=True)
+    environment = os.environ | {"ANSIBLE_CALLBACK_PLUGINS": str(callbacks)}
     with (
         shard.log.open("wb") as log,
-        subprocess.Popen(shard.command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, process_group=0) as process,
+        subprocess.Popen(
+            shard.command, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log, process_group=0
+        ) as process,
     ):
         while process.poll() is None:
             if interrupted.wait(0.1) or monotonic() > deadline:
@@ -85,7 +89,10 @@ def _run(shards: Sequence[Shard], records: Records, jobs: int, timeout_minutes: 
             return
         files, began = shard.hash_of(tree_hash()), monotonic()
         print(f"{shard.name}: started, see {shard.log}", flush=True)
-        problem = problems[shard.name] = _execute(shard, timeout_minutes, interrupted)
+        with task_recorder() as tasks:
+            problem = problems[shard.name] = _execute(shard, tasks.parent, timeout_minutes, interrupted)
+            if not problem:
+                records.add_tasks(shard.name, tasks)
         seconds = monotonic() - began
         lines = [f"{shard.name}: {problem or 'passed'} after {seconds / 60:.1f} min"]
         if not problem:

@@ -14,6 +14,7 @@ import boto3
 import pytest
 
 from tests.e2e.lab_under_test import wait_for
+from tests.e2e.shell import TASK_RECORDER
 from tests.e2e.teardown_account import Account
 from tests.repository import ROOT
 
@@ -45,6 +46,7 @@ def environment(endpoint: str, tmp_path: Path) -> dict[str, str]:
     """The environment for ansible-playbook to use that API, and no other cluster's files."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith(("AWS_", "ANSIBLE_", "LAMBDAFS_"))}
     return kept | {
+        **TASK_RECORDER,
         "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
         "ANSIBLE_INVENTORY": os.devnull,
         "AWS_ACCESS_KEY_ID": "testing-key-id",

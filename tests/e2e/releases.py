@@ -41,4 +41,5 @@ def checked_out(site: Site, commit: str, directory: Path) -> Site:
     subprocess.run(["tar", "-x", "-C", str(directory)], input=archive.stdout, check=True)
     released = site.of_checkout(directory)
     released.environment["LAMBDAFS_LAB_CHARTS"] = str(directory / "lab" / "charts")
+    released.environment.pop("ANSIBLE_CALLBACK_PLUGINS", None)  # its tasks have the names of today's
     return released

@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+import os
 import shlex
 import subprocess
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from tests.e2e.result import Result
+
+TASK_RECORDER = {name: value for name, value in os.environ.items() if name == "ANSIBLE_CALLBACK_PLUGINS"}
+"""What an environment needs so that the shard records the tasks of its runs."""
 
 
 def run(command: Sequence[str], directory: Path, environment: Mapping[str, str]) -> Result:

@@ -73,7 +73,7 @@ def unprivileged_operator(site: Site, **settings: object) -> Iterator[Operator]:
         # The site's own checks use the operator's state directory
         site.state.parent.mkdir(exist_ok=True)
         site.state.symlink_to(home / _STATES / site.cluster)
-        yield Operator(home, _python(root), lab | shell_variables)
+        yield Operator(home, _python(root), lab | shell_variables | shell.TASK_RECORDER)
 
 
 def _create_home(home: Path, site: Site, settings: dict[str, object]) -> dict[str, str]:

@@ -46,9 +46,9 @@ def checkout(tmp_path):
     return directory
 
 
-def start(checkout, *arguments):
+def start(checkout, *arguments, program="tools.shards"):
     environment = os.environ | {"PYTHONPATH": str(ROOT), "XDG_STATE_HOME": str(checkout.parent / "state")}
-    command = [sys.executable, "-m", "tools.shards", *arguments]
+    command = [sys.executable, "-m", program, *arguments]
     options = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "text": True}
     return subprocess.Popen(command, cwd=checkout, env=environment, **options)
 
@@ -135,6 +135,73 @@ def test_an_unknown_name_is_rejected_before_any_shard_runs(checkout):
 
 def test_the_names_are_listed_for_a_matrix(checkout):
     assert json.loads(shards(checkout, "list")[1]) == ["bad", "good", "editing", "stuck"]
+
+
+PLAYBOOK = """\
+- name: Play
+  hosts: localhost
+  gather_facts: false
+  tasks:
+    - name: Import
+      ansible.builtin.import_role: {name: one}
+    - name: Skipped end
+      ansible.builtin.meta: end_play
+      when: false
+    - &anchor
+      name: End
+      ansible.builtin.meta: end_play
+    - &other
+      name: Not reached
+      ansible.builtin.debug:
+    - *other
+"""
+ROLE = """\
+- name: Greet {{ inventory_hostname }}
+  ansible.builtin.debug:
+- name: Twice
+  ansible.builtin.debug:
+  when: first | default(false)
+- name: Block
+  block:
+    - name: Fail
+      ansible.builtin.fail:
+  rescue:
+    - name: Twice
+      ansible.builtin.include_tasks: other.yml
+- name: No item
+  ansible.builtin.debug:
+  loop: [1]
+  when: item == 2
+- name: Preview
+  ansible.builtin.debug:
+  when: ansible_check_mode
+"""
+
+
+def unrun_tasks(checkout):
+    return start(checkout, program="tools.unrun_tasks").communicate(timeout=60)[0].splitlines()
+
+
+def test_the_tasks_that_no_pass_of_any_clone_or_commit_has_executed_are_listed(checkout):
+    run = "ANSIBLE_CONFIG=ansible.cfg ansible-playbook -i localhost, playbooks/play.yml"
+    for name, text in {
+        "ansible.cfg": "[defaults]\nroles_path = roles\n",
+        "playbooks/play.yml": PLAYBOOK,
+        "roles/one/tasks/main.yml": ROLE,
+        "roles/one/tasks/other.yml": "- name: Included\n  ansible.builtin.debug:\n",
+        "Makefile": f"good: ; {run}\nbad: ; {run} -e '{{first: true}}' && false\n",
+    }.items():
+        (checkout / name).parent.mkdir(parents=True, exist_ok=True)
+        (checkout / name).write_text(text)
+    assert shards(checkout, "run", "quick")[1].endswith("Not passed: bad\n")
+    moved = checkout.rename(checkout.with_name("clone"))
+    (moved / "roles/one/tasks/main.yml").write_text(f"# Other lines\n{ROLE}")
+    never = ["playbooks/play.yml: Skipped end", "playbooks/play.yml: Not reached"]
+    never += [f"roles/one/tasks/main.yml: {name}" for name in ("Twice", "No item")]
+    assert unrun_tasks(moved) == [*never, "roles/one/tasks/main.yml: Preview", "5 of 10 tasks have not run"]
+    (moved / "Makefile").write_text(f"good: ; {run} --check\n")
+    assert shards(moved, "run", "good")[0] == 0
+    assert unrun_tasks(moved)[:-1] == [*never, "roles/one/tasks/main.yml: Preview (only in check mode)"]
 
 
 def test_only_a_covered_file_affects_a_shard_and_voids_its_pass(checkout):
