@@ -51,7 +51,7 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
     def v2_runner_on_ok(self, result: Any) -> None:
         self._record(result.task)
 
-    def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
+    def v2_runner_on_failed(self, result: Any, **_options: Any) -> None:
         self._record(result.task)
 
     def v2_runner_on_skipped(self, result: Any) -> None:
