@@ -80,6 +80,11 @@ def tasks_of(playbook: Path, inherited: frozenset[str] = frozenset(), place: str
             marked = {f"{condition} # import {place}/{number}" for condition in _conditions(play)}
             yield from tasks_of(playbook.parent / imported, inherited | marked, f"{place}/{number}")
             continue
-        roles = [role | {"ansible.builtin.import_role": {"name": role["role"]}} for role in play.get("roles", [])]
-        entries = [*play.get("pre_tasks", []), *roles, *play.get("tasks", []), *play.get("post_tasks", [])]
-        yield from _expand(entries, Task(playbook, {}, inherited))
+        yield from tasks_of_play(playbook, play, inherited)
+
+
+def tasks_of_play(playbook: Path, play: dict[str, Any], inherited: frozenset[str] = frozenset()) -> Iterator[Task]:
+    """The tasks of one play of the playbook."""
+    roles = [role | {"ansible.builtin.import_role": {"name": role["role"]}} for role in play.get("roles", [])]
+    entries = [*play.get("pre_tasks", []), *roles, *play.get("tasks", []), *play.get("post_tasks", [])]
+    yield from _expand(entries, Task(playbook, {}, inherited))
