@@ -47,6 +47,9 @@ build_ignore:
   - changelogs/fragments
   - collections
   - docs/pictures
+  # The user's settings and secrets, and the link to them
+  - group_vars/all
+  - inventory/group_vars/all/01-all
   - inventory/lab
   - lab
   - molecule

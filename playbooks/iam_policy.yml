@@ -14,5 +14,8 @@
   become_user: root
   strategy: ansible.builtin.linear
   gather_facts: false
+  pre_tasks:
+    - name: Check that no setting is ignored
+      lambdafs.cluster.validate_sources:
   roles:
     - role: lambdafs.cluster.iam_policy

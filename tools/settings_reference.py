@@ -14,8 +14,8 @@ PAGE = ROOT / "docs" / "reference.md"
 _HEADER = """\
 # Settings reference
 
-Set any of these in `group_vars/all.yml`, in your inventory, or with `-e`. [Settings](settings.md) explains the sizes
-and lists the [confirmations](settings.md#confirmations).
+Set any of these in `group_vars/all/settings.yml`, in your inventory, or with `-e`. [Settings](settings.md) explains the
+sizes and lists the [confirmations](settings.md#confirmations).
 `make settings` generates this page from the roles' argument specs.
 """
 

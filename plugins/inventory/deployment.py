@@ -21,7 +21,8 @@ description:
     variables of the group C(all), unless they are set elsewhere. AWX would store those as settings, so
     C(ansible-inventory --list) exports them in one internal variable, which the playbooks apply.
   - Skips the nodes of EKS, which carry the same tags as the VMs, so the file needs no C(exclude_filters).
-  - Fails if EC2 cannot be queried. Set C(any_unparsed_is_failed) to have that end the run.
+  - Fails if EC2 cannot be queried, or if Ansible skips a file with settings, such as C(all.yml) next to a directory
+    C(all). Set C(any_unparsed_is_failed) to have that end the run.
 options:
   plugin:
     description: Name of this plugin. All other options are those of P(amazon.aws.aws_ec2#inventory).
@@ -67,6 +68,7 @@ from ansible_collections.lambdafs.cluster.plugins.plugin_utils._remembered_sizin
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.inventory_errors import query_problem, unreadable_file
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import (
     CONNECTION_SETTINGS,
+    hidden_settings,
     stray_arguments,
 )
 
@@ -173,10 +175,10 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
     def _given_settings(self, path: str) -> dict[str, Any]:
         """All variables that the user has set for every host, as a playbook of this run sees them."""
         extra = load_extra_vars(self.loader)
-        for problem in stray_arguments(extra):
+        sources = context.CLIARGS.get("inventory") or [path]
+        for problem in (*stray_arguments(extra), *hidden_settings(self.loader, sources)):
             raise AnsibleParserError(problem)
         everyone = self.inventory.groups["all"]
-        sources = context.CLIARGS.get("inventory") or [path]
         try:
             beside = get_vars_from_inventory_sources(self.loader, sources, [everyone], "task")
         except AnsibleError as error:

@@ -12,8 +12,10 @@ short_description: Check that no setting is defined where it would be ignored
 version_added: 0.2.0
 description:
   - Fails if a C(group_vars) or C(host_vars) file has settings of this collection and is in a directory where Ansible
-    does not read it, or if C(-e) has text outside of a value.
-  - Warns if a setting for the whole deployment is set for one group or host only.
+    does not read it, or is hidden by another, as C(all.yml) is by a directory C(all). Also fails if C(-e) has text
+    outside of a value.
+  - Warns if a setting for the whole deployment is set for one group or host only, if two files in the checkout's
+    C(group_vars) set it, and if Ansible skips a file that is encrypted or has an unknown extension.
   - M(lambdafs.cluster.validate_settings) includes these checks.
 author:
   - lambdafs.cluster developers (@lambdafs)
@@ -39,7 +41,7 @@ problems:
   type: list
   elements: str
 warnings:
-  description: One line for each file whose settings apply to only some hosts.
+  description: One line for each file whose settings may be ignored, or apply to only some hosts.
   returned: always
   type: list
   elements: str

@@ -10,15 +10,21 @@ from pathlib import Path
 from typing import Any
 
 from ansible import context
-from ansible.errors import AnsibleError
 from ansible.module_utils.parsing.convert_bool import boolean
+from ansible.parsing.vault import is_encrypted_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import kubernetes_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import SETTINGS as UPSTREAM_SETTINGS
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._variable_files import (
+    SUFFIXES,
+    VariablesFile,
+    preferred_entry,
+    variables_files,
+    variables_in,
+)
 
 COLLECTION = Path(__file__).resolve().parents[2]
 INVENTORY = COLLECTION / "inventory" / "lambdafs.aws_ec2.yml"
 SETTINGS_PREFIX = "lambdafs_"
-# The file extensions that Ansible reads
-SUFFIXES = {"", ".yml", ".yaml", ".json"}
 CONNECTION_SETTINGS = (
     "lambdafs_bastion",
     "lambdafs_cluster_name",
@@ -36,11 +42,19 @@ CONNECTION_SETTINGS = (
 def check_sources(loader: Any, variables: Mapping[str, Any], templar: Any) -> tuple[list[str], list[str]]:
     """The problems and warnings about where this run's settings are defined, from the variables of a task."""
     inventories, playbooks = variables.get("ansible_inventory_sources", []), context.CLIARGS.get("args", [])
-    problems = [*stray_arguments(variables), *misplaced_settings(loader, inventories, playbooks)]
+    problems = [
+        *stray_arguments(variables),
+        *hidden_settings(loader, inventories),
+        *misplaced_settings(loader, inventories, playbooks),
+    ]
     overrides = kubernetes_problems(os.environ)
     if overrides and boolean(templar.template(variables.get("lambdafs_eks", True)), strict=False):
         problems += overrides
-    return problems, [*partial_settings(loader, inventories, CONNECTION_SETTINGS)]
+    return problems, [
+        *partial_settings(loader, inventories, CONNECTION_SETTINGS),
+        *_skipped_files(loader, inventories, playbooks),
+        *_overridden_settings(loader, inventories),
+    ]
 
 
 def stray_arguments(variables: Mapping[str, Any]) -> Iterator[str]:
@@ -57,18 +71,39 @@ def partial_settings(loader: Any, inventories: Iterable[str], by_host: Collectio
         inventories: the inventory sources, as passed with `-i`.
         by_host: settings that may differ between hosts; all others are meant for the whole deployment.
     """
-    for directory in _directories(inventories):
-        for entity, file in _files(directory):
-            ours = [name for name in _names(loader, file, (SETTINGS_PREFIX,)) if name not in by_host]
-            if entity != "all" and ours:
+    for file in _files(loader, _directories(inventories)):
+        if file.is_read and file.entity != "all":
+            names = variables_in(loader, file.path) or {}
+            if ours := [name for name in names if str(name).startswith(SETTINGS_PREFIX) and name not in by_host]:
                 yield (
-                    f"{file} sets {ours[0]} for {entity} only, expected one value for the whole deployment: move it "
-                    "to group_vars/all.yml"
+                    f"{file.path} sets {ours[0]} for {file.entity} only, expected one value for the whole deployment: "
+                    "move it to the settings of the group all"
                 )
 
 
+def hidden_settings(loader: Any, inventories: Iterable[str]) -> Iterator[str]:
+    """A message for each file that Ansible skips for another of the same group or host, as ``all.yml`` for ``all/``.
+
+    Args:
+        loader: Ansible's loader, which has already cached most of the files.
+        inventories: the inventory sources, as passed with `-i`.
+    """
+    for file in _unread(loader, inventories):
+        preferred = preferred_entry(file.entry.parent, file.entity)
+        if file.path.suffix not in SUFFIXES or preferred in (None, file.entry):
+            continue
+        names = variables_in(loader, file.path)
+        if file.path.resolve() == COLLECTION / "inventory" / "group_vars" / "aws_ec2.yml":
+            advice = f"move your settings into {COLLECTION / 'group_vars' / 'all'}/, and remove {preferred}"
+        elif names is None or _settings_in(loader, file.path) or names.keys() & UPSTREAM_SETTINGS:
+            advice = _move_advice(file, file.entry.parents[1])
+        else:
+            continue
+        yield f"{file.path} is ignored because {preferred} exists, expected Ansible to read its settings: {advice}"
+
+
 def misplaced_settings(loader: Any, inventories: Iterable[str], playbooks: Iterable[str]) -> Iterator[str]:
-    """A message for each file whose settings would be silently ignored.
+    """A message for each file with settings in a directory that Ansible does not read.
 
     Ansible reads ``group_vars`` and ``host_vars`` next to an inventory, and next to the playbook that contains the
     play. For our plays that is a directory of the collection, not the one with ``site.yml`` or the user's playbook.
@@ -78,25 +113,71 @@ def misplaced_settings(loader: Any, inventories: Iterable[str], playbooks: Itera
         inventories: the inventory sources, as passed with `-i`.
         playbooks: the playbooks on the command line.
     """
-    prefixes = (SETTINGS_PREFIX, *(f"{path.parent.name}_" for path in COLLECTION.glob("roles/*/defaults")))
+    for file, advice in _misplaced(loader, inventories, playbooks):
+        if ours := _settings_in(loader, file):
+            yield f"{file} sets {ours[0]} where Ansible does not read it, expected it next to the inventory: {advice}"
+
+
+def _skipped_files(loader: Any, inventories: Collection[str], playbooks: Iterable[str]) -> Iterator[str]:
+    """A message for each ignored file that may be a backup, or may have no settings."""
+    for file in _unread(loader, inventories):
+        if file.path.suffix not in SUFFIXES and (_settings_in(loader, file.path) or _is_encrypted(file.path)):
+            yield (
+                f"{file.path.resolve()} is ignored because of its extension, expected .yml: rename it if its settings "
+                "should apply, or else move it to another directory"
+            )
+    for path, advice in _misplaced(loader, inventories, playbooks):
+        if variables_in(loader, path) is None:
+            yield f"{path} is encrypted or invalid, and Ansible does not read it there; if it has settings, {advice}"
+
+
+def _overridden_settings(loader: Any, inventories: Iterable[str]) -> Iterator[str]:
+    """A message for each setting that is in two files of the checkout's ``group_vars``."""
+    read = (file.path.resolve() for file in _files(loader, _directories(inventories)) if file.is_read)
+    earlier: dict[str, Path] = {}
+    for path in dict.fromkeys(path for path in read if path.is_relative_to(COLLECTION / "group_vars")):
+        for name in variables_in(loader, path) or {}:
+            if name in earlier:
+                yield f"{path} overrides {name} of {earlier[name]}, expected it in one file: remove one of the two"
+            earlier[name] = path
+
+
+def _misplaced(loader: Any, inventories: Iterable[str], playbooks: Iterable[str]) -> Iterator[tuple[Path, str]]:
+    """Each file next to a playbook that the run does not read, with the advice for it."""
     read = _directories(inventories)
     if not all(directory.is_relative_to(COLLECTION) for directory in read):
         return  # a user's inventory has its settings next to it; other files may belong to another deployment
-    known = {file.resolve() for directory in read for _entity, file in _files(directory)}
+    known = _read_paths(loader, read)
     # A playbook given by name runs from the current directory. A user's playbook may have plays that read its own
     beside = {(path.parent if path.is_file() else Path()).resolve() for path in map(Path, playbooks) if _is_ours(path)}
-    for directory in sorted(beside - {*read, COLLECTION / "playbooks"}):
-        for _entity, file in _files(directory):
-            if file.resolve() not in known and (ours := _names(loader, file, prefixes)):
-                if not directory.is_relative_to(COLLECTION):
-                    advice = f"pass it with -e @{file}"
-                elif read:
-                    advice = f"move it to {min(read) / file.relative_to(directory)}"
-                else:
-                    advice = f"pass -i {INVENTORY}"
-                yield (
-                    f"{file} sets {ours[0]} where Ansible does not read it, expected it next to the inventory: {advice}"
-                )
+    for file in _files(loader, sorted(beside - {*read, COLLECTION / "playbooks"})):
+        if file.path.suffix not in SUFFIXES or file.path.resolve() in known:
+            continue
+        known.add(file.path.resolve())
+        if not file.path.is_relative_to(COLLECTION):
+            yield file.path, f"pass it with -e @{file.path}"
+        elif not read:
+            yield file.path, f"pass -i {INVENTORY}"
+        elif file.entity in {"all", "aws_ec2"} and _links_own_settings(min(read)):
+            yield file.path, f"move it into {COLLECTION / 'group_vars' / 'all'}/"
+        else:
+            yield file.path, _move_advice(file, min(read))
+
+
+def _links_own_settings(inventory: Path) -> bool:
+    """Whether an inventory directory includes the checkout's ``group_vars/all/``, which an installation lacks."""
+    return any(path.resolve() == COLLECTION / "group_vars" / "all" for path in inventory.glob("group_vars/all/*"))
+
+
+def _move_advice(file: VariablesFile, directory: Path) -> str:
+    """How to get a file read in a directory, without hiding or overwriting another."""
+    kind = directory / file.entry.parent.name
+    target = preferred_entry(kind, file.entity)
+    if target is None:
+        return f"move it to {kind / file.path.relative_to(file.entry.parent)}"
+    if target.is_dir() and not (target / file.path.name).exists():
+        return f"move it into {target}/"
+    return f"merge it into {target / file.path.name if target.is_dir() else target}"
 
 
 def _is_ours(playbook: Path) -> bool:
@@ -110,17 +191,31 @@ def _directories(inventories: Iterable[str]) -> list[Path]:
     )
 
 
-def _files(directory: Path) -> Iterator[tuple[str, Path]]:
-    """Each variables file in a directory, with the group or host that it applies to."""
-    for kind in ("group_vars", "host_vars"):
-        for file in sorted((directory / kind).rglob("*")):
-            if file.is_file() and file.suffix in SUFFIXES:
-                yield Path(file.relative_to(directory / kind).parts[0]).stem, file
+def _files(loader: Any, directories: Iterable[Path]) -> list[VariablesFile]:
+    return [file for directory in directories for file in variables_files(loader, directory)]
 
 
-def _names(loader: Any, file: Path, prefixes: tuple[str, ...]) -> list[str]:
+def _read_paths(loader: Any, directories: Iterable[Path]) -> set[Path]:
+    """The files that Ansible reads in these directories, and those passed with `-e @`."""
+    passed = [Path(text[1:]).expanduser() for text in context.CLIARGS.get("extra_vars") or () if text.startswith("@")]
+    return {path.resolve() for path in (*passed, *(file.path for file in _files(loader, directories) if file.is_read))}
+
+
+def _unread(loader: Any, inventories: Iterable[str]) -> list[VariablesFile]:
+    """The files that Ansible skips in the directories that it reads."""
+    directories = [*_directories(inventories), COLLECTION / "playbooks"]
+    known = _read_paths(loader, directories)
+    return [file for file in _files(loader, directories) if file.path.resolve() not in known]
+
+
+def _settings_in(loader: Any, path: Path) -> list[str]:
+    prefixes = (SETTINGS_PREFIX, *(f"{role.parent.name}_" for role in COLLECTION.glob("roles/*/defaults")))
+    return [name for name in variables_in(loader, path) or {} if str(name).startswith(prefixes)]
+
+
+def _is_encrypted(path: Path) -> bool:
     try:
-        content = loader.load_from_file(str(file), trusted_as_template=True)  # shares the run's cache
-    except AnsibleError:  # such as a vaulted file without its password; Ansible reports that if the file is needed
-        return []
-    return [name for name in content if str(name).startswith(prefixes)] if isinstance(content, dict) else []
+        with path.open("rb") as file:
+            return bool(is_encrypted_file(file))
+    except OSError:
+        return False

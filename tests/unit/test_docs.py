@@ -22,6 +22,7 @@ PATH = re.compile(rf"(?<![\w./<>$~:-])(?:{'|'.join(map(re.escape, sorted(DIRECTO
 TAGS = re.compile(r"--(?:skip-)?tags[ =]([\w,]+)")
 VARIABLE = re.compile(r"(?<![\w./<-])(?:[a-z]+_)+[a-z\d]+\b(?![\w/(<*…-]|\.\w)")
 TARGET = re.compile(r"\bmake ([a-z][a-z\d-]*)")
+USERS_FILES = {"group_vars/all/settings.yml", "group_vars/all/vault.yml"}
 SOURCES = ("roles", "plugins", "playbooks", "inventory", "group_vars", "lab", "tools", "sql_scripts", "ansible.cfg")
 
 
@@ -77,7 +78,7 @@ def test_link_targets_exist(page: Path) -> None:
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
 def test_names_in_code_spans_exist(page: Path, words: set[str]) -> None:
     code = "\n".join(CODE.findall(text_of(page)))
-    missing = {name for name in PATH.findall(code) if not (ROOT / name).exists()}
+    missing = {name for name in PATH.findall(code) if not (ROOT / name).exists()} - USERS_FILES
     missing |= {tag for given in TAGS.findall(code) for tag in given.split(",")} - tags_of_playbooks()
     missing |= set(TARGET.findall(code)) - set(re.findall(r"^([a-z\d-]+):", text_of(ROOT / "Makefile"), re.MULTILINE))
     missing |= set(VARIABLE.findall(code)) - words

@@ -43,7 +43,7 @@ def identity_problem(sought: Mapping[str, str] | None, wanted: Mapping[str, str]
     expected = ", ".join(f"lambdafs_{key}={wanted[key]}" for key in differing)
     return (
         f"The inventory {sought.get('path')} searched for the VMs of {found}, but the playbook targets {expected}; "
-        "expected one deployment: set it where both read it, with -e, in group_vars/all.yml next to an inventory "
+        "expected one deployment: set it where both read it, with -e, in group_vars/all next to an inventory "
         "passed with -i, or in an inventory passed before that one; in AWX, synchronize the inventory with the same "
         "settings"
     )

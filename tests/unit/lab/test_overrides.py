@@ -51,8 +51,8 @@ def load(path):
 
 
 def test_the_lab_has_no_other_files_of_settings():
-    found = {str(path.relative_to(SETTINGS.parent)) for path in SETTINGS.parent.rglob("*.yml")}
-    assert found == {"all/deployment.yml", "all/lab.yml", "all/reset.yml", "aws_ec2.yml"}
+    found = {str(path.relative_to(SETTINGS.parent)) for path in (*SETTINGS.parent.iterdir(), *SETTINGS.iterdir())}
+    assert found == {"all", "all/deployment.yml", "all/deployment_files", "all/lab.yml", "all/reset.yml", "aws_ec2.yml"}
     assert (SETTINGS.parent / "aws_ec2.yml").resolve() == ROOT / "inventory/group_vars/aws_ec2.yml"
 
 

@@ -125,6 +125,13 @@ def test_settings_that_cannot_be_read_are_named(
     assert f"{tmp_path}/group_vars/{reason}" in refused(monkeypatch, tmp_path / FILE.name)
 
 
+def test_hidden_settings_do_not_select_another_deployment(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    shutil.copy(FILE, tmp_path / FILE.name)
+    (tmp_path / "group_vars" / "all").mkdir(parents=True)
+    (tmp_path / "group_vars" / "all.yml").write_text("lambdafs_cluster_name: prod", encoding="utf-8")
+    assert f"{tmp_path}/group_vars/all.yml is ignored" in refused(monkeypatch, tmp_path / FILE.name)
+
+
 # Before the account is there, whose credentials hold for the rest of the module
 def test_without_credentials_the_inventory_fails(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     for name in ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_PROFILE", "AWS_SESSION_TOKEN"):
