@@ -64,6 +64,14 @@ options:
     type: bool
     default: false
     version_added: 0.2.0
+  expected_ids:
+    description:
+      - IDs of resources of O(kinds) that are known to exist, such as those that an earlier task has created.
+      - AWS is eventually consistent, so the listing is repeated until it has them. The task fails after two minutes.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.6.0
 extends_documentation_fragment:
   - lambdafs.cluster.deployment
   - lambdafs.cluster.deployment.eks_cluster
@@ -138,6 +146,7 @@ ARGUMENT_SPEC = {
     "kinds": {"type": "list", "elements": "str", "choices": list(KIND_NAMES)},
     "eks_support": {"type": "bool", "default": False},
     "instance_stores": {"type": "bool", "default": False},
+    "expected_ids": {"type": "list", "elements": "str", "default": []},
 }
 
 

@@ -108,4 +108,21 @@
             cidr_ip: 0.0.0.0/0
         tags: "{{ __aws_network_group_plan.tags }}"
         purge_tags: false
+      register: __aws_network_group
       when: _aws_network_steps.security_group
+
+# Later roles use this listing. One of their own might lack a new resource again
+- name: Wait until EC2 lists the new subnets and security group
+  lambdafs.cluster.aws_deployment_info:
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    region: "{{ lambdafs_region }}"
+    kinds: [subnets, security_groups]
+    expected_ids: >-
+      {{ __aws_network_plan.public.subnet_ids + __aws_network_plan.private.subnet_ids
+         + [__aws_network_group.group_id | default(__aws_network_own_group.id)] }}
+  register: _aws_network_listed
+  when:
+    - not ansible_check_mode
+    - _aws_network_steps.subnets | length > 0 or _aws_network_steps.security_group
+  tags: [configure]

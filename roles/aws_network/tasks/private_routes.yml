@@ -6,9 +6,11 @@
 - name: Wait until the NAT gateway is available
   amazon.aws.ec2_vpc_nat_gateway_info:
     region: "{{ lambdafs_region }}"
-    nat_gateway_ids: ["{{ __aws_network_plan.nat_gateway.id }}"]
+    # Unlike a request by ID, this does not fail for a gateway that is not listed yet
+    filters:
+      nat-gateway-id: "{{ __aws_network_plan.nat_gateway.id }}"
   register: __aws_network_nat_state
-  until: __aws_network_nat_state.result[0].state != 'pending'
+  until: __aws_network_nat_state is failed or __aws_network_nat_state.result | rejectattr('state', 'eq', 'pending') is any
   retries: "{{ (lambdafs_nat_gateway_timeout | int) // 5 }}"
   delay: 5
   when: __aws_network_private_steps.wait

@@ -52,7 +52,8 @@ __aws_scaling_network:
        | default(__aws_scaling_placeholder_id) }}
   key_name: "{{ lambdafs_key_name }}"
 __aws_scaling_is_planned: >-
-  {{ __aws_scaling_found is defined and __aws_scaling_network.security_group != __aws_scaling_placeholder_id }}
+  {{ __aws_scaling_found is defined and __aws_scaling_network.security_group != __aws_scaling_placeholder_id
+     and _aws_network_listed.resources is not defined }}
 # The steps of groups.yml, each with its pending items
 _aws_scaling_steps: >-
   {{ _aws_scaling_plan | dict2items

@@ -145,9 +145,10 @@ __lambdafs_tier_names: >-
 __lambdafs_aws_beside: "{{ ansible_playbook_python | dirname }}/aws"
 __lambdafs_aws: "{{ __lambdafs_aws_beside if __lambdafs_aws_beside is file else 'aws' }}"
 
-# The resources that the roles preflight and aws_compute have listed in this run, and whether the network existed then
+# What the roles preflight, aws_compute and aws_network have listed in this run, and whether the network existed then
 __lambdafs_listed: >-
-  {{ [_preflight_account | default({}), _aws_compute_found | default({})] | map(attribute='resources', default={}) | combine }}
+  {{ [_preflight_account | default({}), _aws_compute_found | default({}), _aws_network_listed | default({})]
+     | map(attribute='resources', default={}) | combine }}
 __lambdafs_has_network: >-
   {{ (__lambdafs_private_subnet_cidrs + __lambdafs_public_subnet_cidrs)
      is subset(__lambdafs_listed.subnets | default([]) | map(attribute='cidr_block'))

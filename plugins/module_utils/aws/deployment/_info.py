@@ -6,27 +6,45 @@ from __future__ import annotations
 
 from typing import Any
 
+from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._instance_stores import with_instance_stores
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import KIND_NAMES
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import KIND_NAMES, Resources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import (
     connect,
     list_resources,
     owner_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import with_support
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll_problems
+
+_EXPECTED_TIMEOUT = 120
 
 
 def deployment_info(task: Any) -> dict[str, Any]:
     """List the resources for a module or an AwsTask.
 
     Raises:
-        AnsibleAWSError: a kind cannot be listed.
+        AnsibleAWSError: a kind cannot be listed, or an expected resource is not.
     """
     kinds = task.params["kinds"] or list(KIND_NAMES)
     clients = connect(task, kinds)
-    resources = list_resources(clients, kinds, owner_of(task))
+    resources, unlisted = poll_problems(
+        lambda: list_resources(clients, kinds, owner_of(task)),
+        lambda found: _unlisted(task.params["expected_ids"], found),
+        _EXPECTED_TIMEOUT,
+        interval=3,
+    )
+    if unlisted:
+        raise AnsibleAWSError(
+            f"AWS has not listed {', '.join(unlisted)} with the deployment's tags for {_EXPECTED_TIMEOUT} s; expected "
+            "what this run has created: repeat this command, which creates it again if it was deleted"
+        )
     if task.params["eks_support"] and resources.get("eks_clusters"):
         resources["eks_clusters"] = with_support(clients["eks"], resources["eks_clusters"])
     if task.params["instance_stores"] and resources.get("instances"):
         resources["instances"] = with_instance_stores(clients["ec2"], resources["instances"])
     return {"changed": False, "resources": resources, "total": sum(map(len, resources.values()))}
+
+
+def _unlisted(ids: list[str], resources: Resources) -> list[str]:
+    return sorted(set(ids) - {one["id"] for found in resources.values() for one in found})

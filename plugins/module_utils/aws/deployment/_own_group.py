@@ -10,17 +10,24 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import select_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import OWNER_SPEC, Owner, Resource
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import LISTING_TIMEOUT
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 MAX_TAGS = 50
 """EC2's limit for one resource."""
 GROUP_SPEC: dict[str, dict[str, Any]] = {**OWNER_SPEC, "group_name": {"type": "str", "required": True}}
 
 
-def own_group(ec2: Any, params: Mapping[str, Any]) -> Resource | None:
-    """The group that the options of GROUP_SPEC name, if it exists.
+def own_group(ec2: Any, params: Mapping[str, Any], may_be_new: bool = False) -> Resource | None:
+    """The group that the options of GROUP_SPEC name, if it exists. One that may be new is awaited, as listings lag.
 
     Raises:
         AnsibleAWSError: EC2 cannot be queried.
     """
-    found = list_resources({"ec2": ec2}, ["security_groups"], Owner(params["cluster_name"], params["project"]))
-    return dict(select_group(found["security_groups"], params["group_name"], params["cluster_name"])) or None
+    owner = Owner(params["cluster_name"], params["project"])
+
+    def read() -> Resource:
+        found = list_resources({"ec2": ec2}, ["security_groups"], owner)["security_groups"]
+        return dict(select_group(found, params["group_name"], params["cluster_name"]))
+
+    return poll(read, bool, LISTING_TIMEOUT if may_be_new else 0) or None

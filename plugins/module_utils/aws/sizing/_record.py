@@ -22,7 +22,7 @@ def record_sizing(task: Any) -> dict[str, Any]:
     if not changed_tags(params["stage"], params["settings"], params["known_tags"], params["pending"]):
         return {"changed": False}
     ec2 = task.client("ec2")
-    group = own_group(ec2, params)
+    group = own_group(ec2, params, may_be_new=not task.check_mode)
     if group is None:
         return {"changed": False}
     try:
