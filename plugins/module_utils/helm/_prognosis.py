@@ -26,13 +26,13 @@ _UNEXCUSED_CRASHES = 2
 _CRASHES_WITHOUT_PROGRESS = 8
 """A pod that runs for this long without becoming ready probably waits for the one that crashes."""
 _STARTUP_CRASHES = 2
+# containerd also says "not found" of its own content and snapshots, which the next pull repairs
 _REFUSED = re.compile(
-    r"InvalidImageName|ErrImageNeverPull|pull rate limit|: not found|no match for platform|pull access denied"
-    r"|401 Unauthorized|403 Forbidden"
+    r"failed to resolve (image|reference \S+): \S+: not found|from remote: not found|pull rate limit"
+    r"|no match for platform|pull access denied|401 Unauthorized|403 Forbidden"
 )
+_NEVER_PULLED = ("InvalidImageName", "ErrImageNeverPull")
 _REFUSED_SECONDS = 60
-# A pod from before the wait may not try new credentials until its longest pause has ended
-_OLD_POD_REFUSED_SECONDS = 360
 _STABLE_SECONDS = (10, 120)
 
 _Key = tuple[str, str]
@@ -46,6 +46,7 @@ class Prognosis:
         self._progress: set[tuple[str, str]] = set()
         self._crashes_at_progress: dict[_Key, int] = {}
         self._excused: dict[_Key, int] = {}
+        self._reasons: dict[_Key, str] = {}
         self._refused_since: dict[_Key, float] = {}
 
     def failure(self, pods: Sequence[Object], jobs: Sequence[Object], now: float) -> str:
@@ -57,23 +58,26 @@ class Prognosis:
             now: a monotonic time.
         """
         if self._existing is None:
-            self._existing = {_uid(item) for item in [*pods, *jobs]}
+            self._existing = set(map(_uid, jobs))
         failed = [job for job in jobs if condition(job, "Failed") and _uid(job) not in self._existing]
         found = [
             *(f"Job {name_of(job)} has failed" for job in failed),
-            *self._refused_images(pods, self._existing, now),
+            *self._refused_images(pods, now),
             *self._crash_loops(pods),
         ]
         return found[0] if found else ""
 
-    def _refused_images(self, pods: Sequence[Object], existing: set[str], now: float) -> Iterator[str]:
+    def _refused_images(self, pods: Sequence[Object], now: float) -> Iterator[str]:
+        """A container shows its last error during the next pull too, so only a return to ErrImagePull is a new one."""
         for key, pod, container in _containers(pods):
             waiting = obstacle(container)
-            if "Image" in waiting.get("reason", "") and _REFUSED.search(" ".join(waiting.values())):
-                limit = _OLD_POD_REFUSED_SECONDS if _uid(pod) in existing else _REFUSED_SECONDS
-                if now - self._refused_since.setdefault(key, now) >= limit:
+            reason = waiting.get("reason", "")
+            is_new, self._reasons[key] = reason != self._reasons.get(key), reason
+            is_refused = reason == "ErrImagePull" and _REFUSED.search(waiting.get("message", ""))
+            if reason in _NEVER_PULLED or (is_refused and is_new):
+                if now - self._refused_since.setdefault(key, now) >= _REFUSED_SECONDS:
                     yield f"pod {name_of(pod)} cannot pull its image"
-            elif waiting.get("reason") != "ImagePullBackOff":
+            elif not is_refused and reason != "ImagePullBackOff":
                 self._refused_since.pop(key, None)
 
     def _crash_loops(self, pods: Sequence[Object]) -> Iterator[str]:

@@ -52,11 +52,51 @@ def test_crashes_before_the_wait_do_not_end_it() -> None:
     assert ends_at([crashed("it", times)] for times in (100, 100, 101, 101, 102)) == 5
 
 
-@pytest.mark.parametrize(("message", "step"), [(PULL_LIMIT, 4), ("a:1: not found", 4), ("503 Unavailable", None)])
-def test_only_a_refused_image_ends_the_wait(message: str, step: int | None) -> None:
-    tries = [[waiting("it", "ErrImagePull", message)], [waiting("it", "ImagePullBackOff", "Back-off")]] * 5
-    assert ends_at([[], *tries]) == step
-    assert ends_at(tries) is None, "a pod from before the wait may not have tried the new credentials yet"
+PULL = 'rpc error: code = NotFound desc = failed to pull and unpack image "docker.io/a/b:1": '
+
+
+def failed_pull(message: str, pauses: int = 1) -> list[list[Object]]:
+    """The kubelet keeps the last state while it pulls again."""
+    pause = waiting("it", "ImagePullBackOff", f'Back-off pulling image "a/b:1": ErrImagePull: {message}')
+    return [[waiting("it", "ErrImagePull", message)], *[[pause]] * pauses]
+
+
+@pytest.mark.parametrize(
+    ("message", "step"),
+    [
+        (PULL_LIMIT, 3),
+        (f'{PULL}failed to resolve reference "docker.io/a/b:1": docker.io/a/b:1: not found', 3),
+        (f"{PULL}failed to resolve image: docker.io/a/b:1: not found", 3),
+        (f"{PULL}failed to unpack image on snapshotter overlayfs: content digest sha256:0c18: not found", None),
+        (f"{PULL}parent snapshot sha256:0c18 does not exist: not found", None),
+        ("503 Unavailable", None),
+    ],
+)
+def test_only_refusals_by_the_registry_end_the_wait(message: str, step: int | None) -> None:
+    assert ends_at(failed_pull(message) * 9) == step
+
+
+@pytest.mark.parametrize(
+    "pulls",
+    [
+        failed_pull(PULL_LIMIT, 40),
+        failed_pull(PULL_LIMIT, 0) * 40,
+        failed_pull(PULL_LIMIT) + failed_pull("i/o timeout") + failed_pull(PULL_LIMIT, 40),
+    ],
+)
+def test_a_slow_pull_after_one_refusal_does_not_end_the_wait(pulls: list[list[Object]]) -> None:
+    assert ends_at([[], *pulls]) is None
+
+
+def test_refusals_in_quick_succession_do_not_end_the_wait() -> None:
+    prognosis = Prognosis()
+    pulls = failed_pull(PULL_LIMIT) * 2 + failed_pull(PULL_LIMIT, 100)
+    assert not any(prognosis.failure(pods, [], 10 * step) for step, pods in enumerate(pulls))
+
+
+@pytest.mark.parametrize("reason", ["InvalidImageName", "ErrImageNeverPull"])
+def test_an_image_that_the_kubelet_does_not_request_ends_the_wait(reason: str) -> None:
+    assert ends_at([[], *[[waiting("it", reason)]] * 9]) == 4
 
 
 def test_only_a_job_of_this_wait_ends_it() -> None:
