@@ -8,6 +8,7 @@ import re
 from pathlib import Path
 
 from ansible.module_utils.common.yaml import yaml_load
+from ansible_collections.lambdafs.cluster.plugins.module_utils._repeated_keys import repeated_key_problems
 
 _MAX_BYTES = 2**24
 _CACHE = r'\A\{"region": "[^"]*", "since": '
@@ -62,21 +63,33 @@ def output_problems(path: str, setting: str, kind: str = "", cluster: str = "") 
 
 def kubeconfig_problems(path: str, state_dir: str, region: str, cluster: str) -> list[str]:
     """The same for `lambdafs_kubeconfig`. Outside the state directory, it could be that of another deployment."""
-    required = "" if Path(path).parent == Path(state_dir) else f"{region}/{cluster}"
-    return output_problems(path, "lambdafs_kubeconfig", "kubeconfig", required)
+    if Path(path).parent != Path(state_dir):
+        return output_problems(path, "lambdafs_kubeconfig", "kubeconfig", f"{region}/{cluster}")
+    if not is_foreign(Path(path), "kubeconfig"):
+        return []
+    return [
+        f"{path} has content that lambdafs.cluster did not write; expected only entries for the EKS cluster {cluster}; "
+        "move the file away or set lambdafs_kubeconfig to an unused path; site.yml --tags eks and start.yml write it"
+    ]
 
 
 def _is_own_kubeconfig(text: str, required: str) -> bool:
-    """Compares the structure, because kubectl drops comments when it sets a namespace. The AWS CLI uses ARNs."""
+    """Whether it has our entries, and otherwise only names for the same cluster, as kubectl and the AWS CLI add them.
+
+    Compares the structure, because both drop comments. The AWS CLI calls its entries by the cluster's ARN.
+    """
     try:
         config = yaml_load(text)
-        (cluster,), (user,), (context,) = config["clusters"], config["users"], config["contexts"]
-        option, region, *command = user["user"]["exec"]["args"]
-        name = cluster["name"]
+        servers = {one["name"]: one["cluster"]["server"] for one in config["clusters"]}
+        users = {one["name"]: tuple(one["user"]["exec"]["args"][:6]) for one in config["users"]}
+        ((option, region, *command, name),) = set(users.values())
         return (
-            name == user["name"] == context["name"]
-            and [option, *command[:4]] == ["--region", "eks", "get-token", "--cluster-name", name]
+            [option, *command] == ["--region", "eks", "get-token", "--cluster-name"]
+            and name in servers.keys() & users.keys()
+            and len(set(servers.values())) == 1
+            and all(one["context"]["cluster"] in servers for one in config["contexts"])
             and required in ("", f"{region}/{name}")
+            and not repeated_key_problems(text, "")
         )
     except Exception:  # any other structure; the type of a syntax error depends on the YAML library
         return False

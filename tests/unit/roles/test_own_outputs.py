@@ -5,6 +5,9 @@ from __future__ import annotations
 import json
 import os
 import subprocess
+import sys
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from threading import Thread
 
 import pytest
 import yaml
@@ -40,6 +43,71 @@ def test_our_kubeconfig_stays_ours_after_kubectl_has_set_a_namespace(tmp_path, k
     config["contexts"][0]["context"]["namespace"] = "openwhisk"
     config["users"][0]["user"]["exec"]["command"] = "aws"  # as before the token helper
     assert accepts(tmp_path, yaml.safe_dump(config))
+
+
+@pytest.fixture
+def update_kubeconfig(tmp_path):
+    """Runs the AWS CLI's command on the file, against an EKS API that has a cluster of each name."""
+
+    class Handler(BaseHTTPRequestHandler):
+        def do_GET(self):
+            name = self.path.rpartition("/")[2]
+            cluster = {
+                "name": name,
+                "arn": f"arn:aws:eks:eu-west-1:123456789012:cluster/{name}",
+                "status": "ACTIVE",
+                "endpoint": f"https://127.0.0.1:{9 if name == 'ours' else 10}",
+                "certificateAuthority": {"data": "AAAA"},
+            }
+            self.send_response(200)
+            self.end_headers()
+            self.wfile.write(json.dumps({"cluster": cluster}).encode())
+
+    def run(text, *arguments):
+        (tmp_path / "config").write_text(text)
+        environment = {
+            "HOME": str(tmp_path),
+            "KUBECONFIG": str(tmp_path / "config"),
+            "AWS_ACCESS_KEY_ID": "testing",
+            "AWS_SECRET_ACCESS_KEY": "testing",
+            "AWS_EC2_METADATA_DISABLED": "true",
+            "AWS_ENDPOINT_URL": f"http://127.0.0.1:{server.server_port}",
+        }
+        command = [sys.executable, "-m", "awscli", "eks", "update-kubeconfig", "--region", "eu-west-1", *arguments]
+        subprocess.run(command, env=environment, check=True)
+        return (tmp_path / "config").read_text()
+
+    with HTTPServer(("127.0.0.1", 0), Handler) as server:
+        Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        yield run
+        server.shutdown()
+
+
+def test_the_aws_cli_may_add_our_cluster_to_our_kubeconfig(tmp_path, kubeconfig, update_kubeconfig):
+    updated = update_kubeconfig(kubeconfig, "--name", "ours")
+    assert accepts(tmp_path, updated)
+    assert not accepts(tmp_path, updated.replace("127.0.0.1:9", "127.0.0.1:10", 1)), "that name in another account"
+    assert not accepts(tmp_path, update_kubeconfig("", "--name", "ours")), "the user's own file"
+
+
+def test_a_kubeconfig_in_the_state_directory_with_another_cluster_must_be_moved(
+    tmp_path, kubeconfig, update_kubeconfig
+):
+    update_kubeconfig(kubeconfig, "--name", "theirs")
+    (problem,) = kubeconfig_problems(str(tmp_path / "config"), str(tmp_path), "eu-west-1", "ours")
+    assert "move the file away" in problem
+
+
+def test_our_kubeconfig_stays_ours_with_a_renamed_context(tmp_path, kubeconfig):
+    config = yaml.safe_load(kubeconfig)
+    config["current-context"] = config["contexts"][0]["name"] = "short"
+    assert accepts(tmp_path, yaml.safe_dump(config))
+    config["contexts"][0]["context"]["cluster"] = "in-another-file"
+    assert not accepts(tmp_path, yaml.safe_dump(config))
+
+
+def test_two_joined_kubeconfigs_are_not_ours(tmp_path, kubeconfig):
+    assert not accepts(tmp_path, kubeconfig.replace('"ours"', '"theirs"') + kubeconfig)
 
 
 @pytest.mark.parametrize("section", ["clusters", "contexts", "users"])
