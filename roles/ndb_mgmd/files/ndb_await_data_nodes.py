@@ -68,7 +68,7 @@ def main() -> None:
     """Wait, and report the outcome on standard error."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--manager", required=True, help="HOST:PORT of this VM's management server")
-    parser.add_argument("--calm-seconds", type=float, default=30)
+    parser.add_argument("--grace-seconds", type=float, default=30)
     parser.add_argument("--seconds", type=float, required=True)
     arguments = parser.parse_args()
     address = parse_connectstring(arguments.manager)[0]
