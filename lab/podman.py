@@ -48,6 +48,7 @@ class NewContainer:
     address: str
     hostname: str
     authorized_key: str
+    journals: Path
 
     @property
     def name(self) -> str:
@@ -160,6 +161,7 @@ def create_command(new: NewContainer) -> list[str]:
         f"--label={INSTANCE_LABEL}={new.instance_id}",
         f"--label={ADDRESS_LABEL}={new.address}",
         "--systemd=always",
+        f"--volume={new.journals}:/var/log/journal",  # instead of podman's tmpfs, which a stop would empty
         "--cap-add=IPC_LOCK",
         "--cap-add=SYS_PTRACE",  # root in a VM must see the open files of every process, as needrestart does
         "--pull=never",
@@ -171,6 +173,7 @@ def create_command(new: NewContainer) -> list[str]:
 
 def create(new: NewContainer) -> None:
     """Create a container that is not yet started, with the operator's key for user `ubuntu` in place."""
+    new.journals.mkdir(exist_ok=True)
     podman(*create_command(new))
     files = {".ssh/authorized_keys": new.authorized_key, ".bashrc": os.environ.get("LAMBDAFS_LAB_BASHRC", "")}
     for name in filter(files.get, files):

@@ -188,6 +188,7 @@ class Reconciler(threading.Thread):
             address=vm.address,
             hostname=vm.hostname,
             authorized_key=vm.authorized_key,
+            journals=self._settings.files.journals,
         )
         podman.create(new)
         if vm.image_id in upstream_amis.NAMES:

@@ -120,6 +120,11 @@ class LabFiles:
         return self.state_dir / "images"
 
     @property
+    def journals(self) -> Path:
+        """The /var/log/journal of all VMs, in which each has a directory. It outlives them."""
+        return self.state_dir / "journals"
+
+    @property
     def namenode_jar(self) -> Path:
         return self.state_dir / "namenode.jar"
 

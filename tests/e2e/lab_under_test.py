@@ -21,6 +21,7 @@ from botocore.config import Config
 
 from lab.kubernetes import addresses
 from lab.names import HOSTS, mark
+from tests.e2e.journals import check_lab
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 REGION = "us-east-1"
@@ -151,7 +152,7 @@ def known_hosts_of(ec2: Any, instance_id: str, address: str, file: Path) -> Path
 
 @contextmanager
 def started(subnet: str, state_root: Path) -> Iterator[Lab]:
-    """A running lab; checks that it leaves nothing behind when it goes down."""
+    """A running lab; checks its journals, and that it leaves nothing behind when it goes down."""
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
         port = probe.getsockname()[1]
@@ -159,6 +160,7 @@ def started(subnet: str, state_root: Path) -> Iterator[Lab]:
     try:
         under_test.up()
         yield under_test
+        check_lab(under_test.state_dir)
     finally:
         done = under_test.command("down")
         assert done.returncode == 0, done.stderr

@@ -21,6 +21,7 @@ import psutil
 
 from lab.api import LIMITED_KEY
 from tests.e2e.checkouts import copy_checkout
+from tests.e2e.journals import check_lab
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.result import Result, Task
 from tests.e2e.shell import as_typed, extra_vars, run
@@ -241,7 +242,7 @@ class Site:
 
 @contextmanager
 def running_site(name: str, root: Path, *settings: str, ndb: bool = True, **lab_variables: str) -> Iterator[Site]:
-    """A site with its own copy of the checkout. Its lab is removed at the end, with everything in it."""
+    """A site with its own copy of the checkout. At the end its journals are checked, and its lab is removed."""
     with free_subnet() as subnet:
         site = Site(f"{name}-{os.getpid()}", subnet, free_port(), root, settings, lab_variables=lab_variables)
         try:
@@ -249,6 +250,7 @@ def running_site(name: str, root: Path, *settings: str, ndb: bool = True, **lab_
                 site.lab("ndb-archive")  # before the lab, whose environment names the archive
             site.up()
             yield site.of_checkout(copy_checkout(root / "checkout"))
+            check_lab(site.key.parent)
         finally:
             site.lab("down")
             for directory in ("lambdafs-lab", "checkout"):

@@ -20,6 +20,7 @@ from tests.e2e.database import MANAGER
 from tests.e2e.drivers import DRIVER, on_driver
 from tests.e2e.experiments import SHORT_BENCHMARK
 from tests.e2e.faults import unreachable
+from tests.e2e.journals import failing
 from tests.e2e.openwhisk import Platform
 from tests.e2e.shell import extra_vars
 from tests.e2e.site import COMPLETE
@@ -199,6 +200,7 @@ def test_the_bundle_has_no_secret_even_in_base64(leaky):
     assert not re.search(r"\bevidence\W+eJ", printed), "the packed results hold the secrets"
 
 
+@failing("zookeeper")
 def test_a_damaged_zookeeper_server_explains_itself_and_the_documented_repair_works(site):
     damage = "echo 0 | sudo tee /data/zookeeper/version-2/currentEpoch"
     ssh(site, ENSEMBLE[1], f"sudo systemctl stop zookeeper && {damage}")
@@ -210,7 +212,7 @@ def test_a_damaged_zookeeper_server_explains_itself_and_the_documented_repair_wo
 
 
 @contextmanager
-def failing(site, host, unit, override):
+def unable_to_start(site, host, unit, override):
     """The service is stopped, and cannot start because of a line in its unit."""
     directory = f"/run/systemd/system/{unit}.service.d"
     write = f"printf '[Service]\\n%s\\n' \"{override}\" | sudo tee {directory}/fault.conf"
@@ -234,21 +236,25 @@ def test_the_wait_for_an_sql_node_that_hangs_ends(site):
 @pytest.mark.parametrize(
     ("host", "unit"), [(MANAGER, "ndb-sql"), (MANAGER, "ndb-mgmd"), (DATA_NODES[1], "ndb-datanode")]
 )
+@failing("ndb-*")
 def test_an_ndb_node_that_does_not_start_explains_itself(site, host, unit):
     override = f"ExecStart=\n$(grep ^ExecStart= /etc/systemd/system/{unit}.service) --no-such-option"
     timeouts = extra_vars(
         f"{unit.replace('-', '_')}_start_timeout=15 ndb_mgmd_verify_timeout=5 ndb_sql_verify_timeout=5"
     )
-    with failing(site, host, unit, override):
+    with unable_to_start(site, host, unit, override):
         for _run in range(2 if unit == "ndb-sql" else 1):  # the second run finds the service restarting
             site.play("site.yml", "--tags", "ndb", *timeouts).failed(host, unit, "no-such-option")
         site.play("playbooks/verify.yml", "--tags", "ndb", *timeouts).failed(host, unit, "no-such-option")
 
 
+@failing("hopsfs-namenode", "ndb-sql")
 def test_a_namenode_that_does_not_start_explains_itself(site):
     site.play("site.yml", "--tags", "ndb").succeeded()  # mysqld exits for good if it starts without a management server
     host = hopsfs_namenode(site)
-    with failing(site, host, "hopsfs-namenode", "Environment=JAVA_HOME=/no-such-path HADOOP_CONF_DIR=/no-such-path"):
+    with unable_to_start(
+        site, host, "hopsfs-namenode", "Environment=JAVA_HOME=/no-such-path HADOOP_CONF_DIR=/no-such-path"
+    ):
         result = site.play("site.yml", "--tags", "driver", "-e", "hopsfs_namenode_start_timeout=15")
     result.failed(host, "/no-such-path")
 

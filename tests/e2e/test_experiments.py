@@ -14,6 +14,7 @@ from tests.e2e.backups import follow_advice
 from tests.e2e.drivers import HOPSFS_DRIVER, driver_properties, on_driver
 from tests.e2e.experiments import EXPERIMENT, FEW_FILES, ONE_SHORT_RUN, has_figure, results, save_experiment, table
 from tests.e2e.faults import play_with_fault, unreachable
+from tests.e2e.journals import failing
 from tests.e2e.openwhisk import Platform, action_names
 from tests.e2e.result import Task
 from tests.e2e.scaling import group_sizes
@@ -90,6 +91,7 @@ def test_an_interrupted_experiment_restores_the_release_of_openwhisk(site, platf
     assert [row["axis_value"] for row in table(site, "cpu")] == ["500", "1500"]
 
 
+@failing("lambdafs-benchmark-*")
 def test_an_interrupted_experiment_is_resumed_and_plotted(site):
     """Two systems and two numbers of clients; the kill is in λFS's second measured run."""
     wanted = save_experiment(site, "small", f"clients: [1, 2]\noperations: [stat]\n{ONE_SHORT_RUN}{FEW_FILES}")
@@ -116,6 +118,7 @@ def test_an_interrupted_experiment_is_resumed_and_plotted(site):
     site.play(EXPERIMENT, *wanted).unchanged()
 
 
+@failing("lambdafs-benchmark-*")
 def test_a_failed_experiment_of_hopsfs_alone_reports_its_vms_and_the_printed_command_finishes_it(site):
     runs = "operations: [write]\naxis: {threads: 3}\n" + ONE_SHORT_RUN.replace("threads: 2, ", "")
     wanted = save_experiment(site, "baseline", f"systems: [hopsfs]\nclients: 1\n{runs}{FEW_FILES}")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ipaddress
 import os
+import shutil
 import signal
 import socket
 from collections import Counter
@@ -16,6 +17,7 @@ import pytest
 from botocore.exceptions import ClientError
 
 from lab import network
+from tests.e2e.journals import check_lab, failing
 from tests.e2e.lab_under_test import REGION, Lab, known_hosts_of, run, started, traces, wait_for
 
 SUBNET = ipaddress.IPv4Network("10.1.0.0/16")
@@ -298,6 +300,28 @@ def test_terminate_removes_the_container(lab: Lab, ec2: Any, vm: str) -> None:
     ec2.terminate_instances(InstanceIds=[vm])
     in_state(ec2, vm, "terminated")
     assert f"{lab.name}-{vm}" not in run(["podman", "ps", "-a", "--format", "{{.Names}}"]).stdout.split()
+
+
+def test_an_undeclared_failure_is_found_after_its_vm_was_stopped_and_removed(
+    lab: Lab, ec2: Any, image_id: str, vpc: Vpc
+) -> None:
+    vm = launch(ec2, image_id, vpc)
+    in_state(ec2, vm, "running")
+
+    def start(unit: str, *command: str) -> None:
+        run(["podman", "exec", f"{lab.name}-{vm}", "systemd-run", f"--unit={unit}", *command], env=lab.environment)
+
+    with failing("declared"):
+        start("declared", "--wait", "false")
+    check_lab(lab.state_dir)
+    start("at-shutdown", "--remain-after-exit", "--property=ExecStop=python3 -c 1/0", "true")
+    ec2.stop_instances(InstanceIds=[vm])
+    in_state(ec2, vm, "stopped")
+    ec2.terminate_instances(InstanceIds=[vm])
+    in_state(ec2, vm, "terminated")
+    with pytest.raises(AssertionError, match=r"(?s)at-shutdown.service failed.*a traceback.*ZeroDivisionError"):
+        check_lab(lab.state_dir)
+    shutil.rmtree(lab.state_dir / "journals")
 
 
 def test_up_recovers_from_a_killed_server(lab: Lab, ec2: Any, image_id: str, vpc: Vpc) -> None:

@@ -10,6 +10,7 @@ import pytest
 from tests.e2e.backups import DATA_NODES, SMALL, advised_command
 from tests.e2e.database import MANAGER, password_file, sql
 from tests.e2e.faults import full_root_volume, play_with_fault
+from tests.e2e.journals import failing
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.result import Result, Task
 from tests.e2e.scaling import identities, running
@@ -39,6 +40,7 @@ def test_a_type_that_is_too_small_for_the_running_configuration_is_rejected_and_
     assert remembered(site, "ndb_datanode") == before
 
 
+@failing("ndb-datanode")
 def test_parameters_with_which_a_data_node_cannot_start_are_rolled_back(site, tmp_path):
     saved = (site.state / "ndb_config.ini").read_text(encoding="utf-8")
     with Writers(site, tmp_path).writing():

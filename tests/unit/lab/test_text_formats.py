@@ -115,8 +115,8 @@ def test_network_is_read_from_both_forms_of_podman() -> None:
     assert (device_of(netavark), subnets_of(netavark)) == ("podman1", ["10.0.0.0/16"])
 
 
-def test_container_is_created_with_address_and_labels() -> None:
-    new = NewContainer("one", "net", "image", "i-1", "10.0.0.4", "ip-10-0-0-4", "ssh-ed25519 AAAA")
+def test_container_is_created_with_address_and_labels(tmp_path) -> None:
+    new = NewContainer("one", "net", "image", "i-1", "10.0.0.4", "ip-10-0-0-4", "ssh-ed25519 AAAA", tmp_path)
     command = create_command(new)
     assert command[-2:] == ["image", "/sbin/init"]
     assert {"--name=one-i-1", "--ip=10.0.0.4", "--hostname=ip-10-0-0-4", "--systemd=always"} <= set(command)
