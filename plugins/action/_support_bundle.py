@@ -14,6 +14,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import plain, read_role_options
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._bundle import (
     archive,
     bundle_files,
@@ -59,7 +60,8 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 write(path.parent, path.name, archive(path.name.removesuffix(".tar.gz"), files))
         except OSError as error:
             expected = "expected a readable lambdafs_state_dir and a writable support_bundle_dir"
-            return result | {"failed": True, "msg": f"Could not write {path} ({error}), {expected}: correct them"}
+            advice = file_advice(error, "correct them")
+            return result | {"failed": True, "msg": f"Could not write {path} ({error}), {expected}: {advice}"}
         return result | {"missing": missing}
 
     def _settings(self, variables: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:

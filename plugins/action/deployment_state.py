@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import request_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state import directory as state_directory
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state import lock as state_lock
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.parameters import OUTLIVES_TEARDOWN, ParameterStore
@@ -65,11 +66,9 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 return result | self._remove(store)
             return result | self._sync(store, directory)
         except (BotoCoreError, ClientError) as error:
-            return result | {
-                "failed": True,
-                "msg": f"Parameter Store request for {given['path']} failed: {error}; expected the ssm permissions "
-                "listed in docs/aws.md",
-            }
+            advice = request_advice(error, "allow the ssm actions that docs/aws.md lists")
+            found = f"Parameter Store request for {given['path']} failed: {error}"
+            return result | {"failed": True, "msg": f"{found}; expected it to succeed: {advice}"}
         except TooLong as error:
             return result | {"failed": True, "msg": str(error)}
 

@@ -1,14 +1,28 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Commands for messages. Each names its target, because the reader's shell may select another cluster or region."""
+"""Advice for messages. A command names its target, because the reader's shell may select another cluster or region."""
 
 from __future__ import annotations
 
+import errno
 import shlex
 import shutil
 import sys
 from importlib.util import find_spec
 from pathlib import Path
+
+_FILE_ADVICE = {
+    (errno.EACCES, errno.EPERM): "run as its owner, or correct the permissions of the file and its directories",
+    (errno.ENOSPC, errno.EDQUOT): "free some space on its file system",
+    (errno.EROFS,): "mount its file system writable",
+    (errno.EIO, errno.ESTALE, errno.ENOTCONN): "check its disk or mount",
+}
+
+
+def file_advice(error: BaseException, otherwise: str) -> str:
+    """What to do about a failed access to a file. `otherwise` is the advice if its path or content is at fault."""
+    number = getattr(error, "errno", None) if type(error).__module__ == "builtins" else None  # ssl has its own numbers
+    return next((advice for numbers, advice in _FILE_ADVICE.items() if number in numbers), otherwise)
 
 
 def kubectl(kubeconfig: str, arguments: str) -> str:

@@ -11,6 +11,8 @@ from typing import Any
 
 from ansible import constants
 from ansible.utils.display import Display
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import request_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import damage_warnings
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import Backup
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._s3 import S3Store
@@ -46,9 +48,10 @@ def with_store(given: Mapping[str, str], base: str, work: Callable[[Store], dict
     except (BackupError, PartError) as error:
         message = str(error)
     except (BotoCoreError, ClientError) as error:
-        message = f"{location}: {error}; expected a bucket with the permissions in docs/backup.md"
+        advice = request_advice(error, "allow the actions in docs/backup.md on the bucket")
+        message = f"{location}: {error}; expected to read and write backups there: {advice}"
     except OSError as error:
-        message = f"{error}; expected to read and write backups there: check backup_location and its free space"
+        message = f"{error}; expected to read and write backups there: {file_advice(error, 'check backup_location')}"
     return {"failed": True, "msg": message}
 
 

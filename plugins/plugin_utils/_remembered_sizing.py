@@ -9,6 +9,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner, Resource
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._live import KINDS, live_sizing
@@ -54,7 +55,8 @@ def _saved_sizing(state_dir: Path) -> Sizing:
             if file.exists() and (value := read(file.read_text(encoding="utf-8"))):
                 found[name] = int(value)
         except (OSError, ValueError) as error:
-            raise ValueError(f"{file} cannot be read ({error}): restore it, or move it away and set {name}") from None
+            advice = file_advice(error, f"restore it, or move it away and set {name}")
+            raise ValueError(f"{file} cannot be read ({error}): {advice}") from None
     return found
 
 

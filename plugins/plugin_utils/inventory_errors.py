@@ -15,6 +15,7 @@ def query_problem(finder: Any, region: str, error: Exception) -> str:
     """Why the plugin amazon.aws.aws_ec2 failed. Region and credentials are diagnosed as the preflight does it."""
     # Imported here, so that the inventory plugin can report a missing amazon.aws
     from ansible_collections.amazon.aws.plugins.plugin_utils.botocore import get_aws_connection_info
+    from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import request_advice
     from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
 
     with suppress(Exception):  # a diagnosis that fails must not hide the error
@@ -23,10 +24,8 @@ def query_problem(finder: Any, region: str, error: Exception) -> str:
             Account(region, endpoint_url, connection).identify()
         except AwsCallError as failure:
             return str(failure)
-    return (
-        f"{' '.join(str(error).split())}; expected the instances in {region}: check the permission "
-        "ec2:DescribeInstances, the network and the options in the inventory file"
-    )
+    advice = request_advice(error, "allow ec2:DescribeInstances for these credentials")
+    return f"{' '.join(str(error).split())}; expected the instances in {region}: {advice}"
 
 
 def unreadable_file(error: BaseException | None) -> str:

@@ -16,6 +16,7 @@ except ImportError:
     pass  # AnsibleAWSModule reports it
 
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import request_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import (
     CREDENTIALS_ADVICE,
     disabled_region_problem,
@@ -26,6 +27,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.prefli
 OFFERS = ("describe_availability_zones", "describe_instance_type_offerings", "describe_instance_types")
 # For each partition, a region that is enabled in every account
 HOME_REGIONS = {"aws": "us-east-1", "aws-cn": "cn-north-1", "aws-us-gov": "us-gov-west-1"}
+# GetCallerIdentity needs no permission, so a denial is that of the profile's role
+_ASSUME_ROLE = "allow the profile's source credentials to assume its role"
 
 
 class AwsCallError(Exception):
@@ -51,8 +54,9 @@ class Account:
             self._session: Any = boto3.session.Session(profile_name=options.pop("profile_name", None))
             given = options.get("aws_access_key_id") or self._session.get_credentials()
         except BotoCoreError as error:
+            advice = request_advice(error, _ASSUME_ROLE)
             raise AwsCallError(
-                f"AWS credentials cannot be read ({error}); expected a key or a role; {CREDENTIALS_ADVICE}"
+                f"AWS credentials cannot be read ({error}); expected a key or a role; {advice}"
             ) from error
         if not given:
             raise AwsCallError(f"no AWS credentials were found; expected a key or a role; {CREDENTIALS_ADVICE}")
@@ -87,17 +91,17 @@ class Account:
             identity = self._client("sts", self.region).get_caller_identity()
             self.caller = str(identity["Arn"])
             return str(identity["Account"])
-        except ClientError as error:
+        except (ClientError, BotoCoreError) as error:
+            advice = request_advice(error, _ASSUME_ROLE)
+            if advice != CREDENTIALS_ADVICE:
+                raise AwsCallError(
+                    f"AWS did not identify the caller ({_words(error)}); expected an account; {advice}"
+                ) from error
             home = HOME_REGIONS.get(self.partition, self.region)
             if home != self.region:
                 self._refuse_disabled_region(home)
             raise AwsCallError(
-                f"AWS rejected the credentials ({_words(error)}); expected valid credentials; {CREDENTIALS_ADVICE}"
-            ) from error
-        except BotoCoreError as error:
-            raise AwsCallError(
-                f"could not reach AWS ({_words(error)}); expected a response; check the network, proxy and "
-                "AWS_ENDPOINT_URL"
+                f"AWS rejected the credentials ({_words(error)}); expected valid credentials; {advice}"
             ) from error
 
     def _refuse_disabled_region(self, home: str) -> None:
@@ -140,9 +144,9 @@ class Account:
             return self._answers[query]
         except (ClientError, BotoCoreError) as error:
             call = "".join(part.title() for part in operation.split("_"))
+            advice = request_advice(error, "allow this action for these credentials")
             raise AwsCallError(
-                f"{service}:{call} failed ({_words(error)}); expected it to succeed; allow this action for these "
-                "credentials"
+                f"{service}:{call} failed ({_words(error)}); expected it to succeed; {advice}"
             ) from error
 
     def find(self, service: str, operation: str, key: str, **request: Any) -> Any:

@@ -30,7 +30,7 @@ def describe(backups: Sequence[Backup], cluster: str) -> list[str]:
 
     def line(backup: Backup) -> str:
         if backup.problem:
-            return f"{backup.name}: DAMAGED: {backup.problem}"
+            return f"{backup.name}: {'DAMAGED' if backup.is_accessible else 'UNREADABLE'}: {backup.problem}"
         notes = [f"belongs to {backup.cluster}"] if backup.cluster != cluster else []
         if backup.name in collapsed:
             notes.append(f"COLLAPSE: {collapsed[backup.name].name} has {collapsed[backup.name].rows} rows")
@@ -67,6 +67,8 @@ def choose(backups: Sequence[Backup], name: str, cluster: str, url: str, origin:
             f"{url} has no backup {f'named {name}' if name else f'of {cluster} with a timestamp name'}, expected one: "
             f"set backup_location, backup_cluster or backup_name{listing}"
         )
+    if not chosen.is_accessible:
+        raise BackupError(f"{url}/{chosen.name} cannot be read: {chosen.problem}{listing}")
     if chosen.problem:
         raise BackupError(
             f"{url}/{chosen.name} is damaged ({chosen.problem}), expected all files to be intact: choose another "

@@ -17,6 +17,7 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils._checksums import stream_sha256
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import SUMS, BackupError, Store
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import ARCHIVE
@@ -47,6 +48,7 @@ class Backup:
         ndb: what M(lambdafs.cluster.ndb_backup) returned, with `id` and `part_bytes`; empty without NDB.
         files: `size` and `sha256` by path.
         origin: account, region and project of its deployment; empty before format 3.
+        is_accessible: false if the problem is that its files may not be read, so that it may well be intact.
     """
 
     name: str
@@ -60,6 +62,7 @@ class Backup:
     ndb: Mapping[str, Any] = field(default_factory=dict)
     files: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     origin: str = ""
+    is_accessible: bool = True
 
     @property
     def rows(self) -> int:
@@ -103,12 +106,16 @@ def format_sums(sums: Mapping[str, str]) -> str:
 def load(store: Store, name: str, sizes: Mapping[str, int]) -> Backup:
     """Load a backup, with any `problem` that its manifest and file sizes reveal."""
     absent = [file for file in (SUMS, MANIFEST) if file not in sizes]
-    if absent:
+    if absent and sizes:  # a directory that may not be listed also has no files
         return Backup(name, f"{' and '.join(absent)} missing")
     try:
         with store.open(name, SUMS) as sums, store.open(name, MANIFEST) as manifest:
             return parse(name, sums.read(), manifest.read(), sizes)
-    except (BackupError, OSError) as error:
+    except BackupError as error:
+        return Backup(name, str(error), is_accessible=False)
+    except PermissionError as error:
+        return Backup(name, f"{error}, expected to read it: {file_advice(error, '')}", is_accessible=False)
+    except OSError as error:
         return Backup(name, str(error))
 
 

@@ -8,7 +8,6 @@ import base64
 import re
 import shutil
 from collections.abc import Iterable, Mapping
-from http import HTTPStatus
 from pathlib import Path
 from typing import IO, Any, Literal
 
@@ -33,7 +32,13 @@ except ImportError:
 _LOCATION = re.compile(r"s3://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9])(?:/(.*))?")
 _URL_SECONDS = 12 * 3600
 _DELETED_AT_ONCE = 1000
-_ARCHIVED = "InvalidObjectState"
+# The errors that concern one object. Others, such as expired credentials, say nothing about a backup
+_OBJECT_ADVICE = {
+    "AccessDenied": "check its permissions",
+    "InvalidObjectState": "restore it from its archive storage class",
+    "KMS": "check its KMS key",
+    "NoSuchKey": "run again, because it was deleted during this run",
+}
 
 
 def _client(bucket: str, region: str) -> Any:
@@ -93,10 +98,10 @@ class S3Store:
         try:
             body: IO[bytes] = self._client.get_object(**self._object(name, file))["Body"]
         except ClientError as error:
-            if error.response["ResponseMetadata"]["HTTPStatusCode"] >= HTTPStatus.INTERNAL_SERVER_ERROR:
-                raise
             code = error.response["Error"]["Code"]
-            advice = "restore it from its archive storage class" if code == _ARCHIVED else "check its permissions"
+            advice = _OBJECT_ADVICE.get(code.partition(".")[0])
+            if not advice:
+                raise
             raise BackupError(f"S3 returned {code} for {name}/{file}, expected to read it: {advice}") from error
         return body
 

@@ -144,7 +144,7 @@ class DirectoryStore:
 
 
 def _readable_sizes(backup: Path) -> dict[str, int]:
-    """A backup that cannot be read has no files, and is therefore listed as damaged."""
+    """A backup that cannot be listed has no files; the attempt to open its manifest reports the cause."""
     try:
         return file_sizes(backup)
     except OSError:

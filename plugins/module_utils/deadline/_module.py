@@ -10,6 +10,7 @@ from typing import Any
 from uuid import UUID
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import request_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions import Simulation, request
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._duration import parse_duration
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._plan import plan
@@ -42,12 +43,11 @@ def perform(task: Any) -> dict[str, Any]:
     except ValueError as error:
         raise AnsibleAWSError(str(error)) from None
     except (AnsibleAWSError, BotoCoreError, ClientError) as error:
-        advice = (
-            "expected the deadline's policy: attach the one that playbooks/iam_policy.yml generates with this setting"
-            if "AccessDenied" in str(error)
-            else "expected an answer from AWS: run the playbook again"
+        advice = request_advice(
+            error, "attach the deadline's policy, which playbooks/iam_policy.yml generates with this setting"
         )
-        raise AnsibleAWSError(f"A request for the deadline of lambdafs_stop_after failed: {error}; {advice}") from None
+        found = f"A request for the deadline of lambdafs_stop_after failed: {error}"
+        raise AnsibleAWSError(f"{found}; expected it to succeed: {advice}") from None
 
 
 def _move(task: Any, found: Resources) -> dict[str, Any]:

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config import ConfigError, read_config
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import UnreadableFile, parse
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import DATABASE_NAME, Login
@@ -70,7 +71,8 @@ def read_file(path: Path, file_format: str) -> dict[str, str]:
             raise WrongConfig(f"{path} is missing, expected the file: run the configure stage")
         return parse(text, file_format)
     except (ConfigError, OSError, UnreadableFile) as error:
-        raise WrongConfig(f"{path} cannot be read ({error}), expected {file_format}: correct it") from error
+        advice = file_advice(error, "correct it")
+        raise WrongConfig(f"{path} cannot be read ({error}), expected {file_format}: {advice}") from error
 
 
 def ndb_config_path(conf_dir: Path, hdfs_site: Mapping[str, str]) -> Path:

@@ -18,6 +18,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files i
 
 _PAUSES = (1.0, 2.0, 4.0, 8.0, 16.0, 32.0)
 _SILENT_SECONDS = 60
+_ADVICE = {
+    # Also the code for a presigned URL that has expired
+    "AccessDenied": "check the permissions in docs/backup.md, and run again",
+    "ExpiredToken": "renew the credentials of the control node, and run again",
+}
 _TRANSIENT_CODES = ("RequestTimeout", "BadDigest", "IncompleteBody")
 
 
@@ -65,10 +70,8 @@ def _retry(transfer: Callable[[], None], action: str) -> None:
             code = "".join(re.findall(r"<Code>(\w+)</Code>", error.read().decode("ascii", "replace"))[:1])
             found = f"S3 returned {error.code} {code}".strip()
             if error.code < http.client.INTERNAL_SERVER_ERROR and code not in _TRANSIENT_CODES:
-                raise PartError(
-                    f"could not {action}: {found}, expected success: check the permissions in docs/backup.md, and"
-                    " that the credentials of the control node have not expired"
-                ) from None
+                advice = _ADVICE.get(code, "check the bucket of backup_location, and run again")
+                raise PartError(f"could not {action}: {found}, expected success: {advice}") from None
         except (OSError, http.client.HTTPException) as error:
             found = str(error)
         else:

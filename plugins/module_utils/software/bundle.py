@@ -8,6 +8,7 @@ import codecs
 import re
 from collections.abc import Mapping
 from difflib import get_close_matches
+from http import HTTPStatus
 from http.client import HTTPException
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -15,12 +16,14 @@ from urllib.parse import urlsplit
 from ansible.module_utils.urls import ConnectionError as UrlError
 from ansible.module_utils.urls import open_url
 from ansible_collections.lambdafs.cluster.plugins.module_utils import _checksums
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 
 CHECKSUMS = "SHA256SUMS"
 SYSTEMS = ("lambdafs", "hopsfs")
 _ARCHIVES = ("hadoop", "jdk", "ndb_client", "benchmark")
 PARTS = (*_ARCHIVES, "basic_test")
 _MAX_BYTES = 1 << 20
+_UNANSWERED = "check the network, the proxy, and the server that lambdafs_software names"
 _TIMEOUT = 30
 # The output of sha256sum and shasum, and that of `sha256sum --tag` and BSD's sha256
 _LINES = (
@@ -138,9 +141,11 @@ def _read(origin: str) -> bytes:
         with open_url(origin, timeout=_TIMEOUT) if is_url(origin) else Path(origin).open("rb") as stream:
             content: bytes = stream.read(_MAX_BYTES + 1)
     except (OSError, HTTPException, UrlError) as error:
+        is_refused = getattr(error, "code", HTTPStatus.BAD_GATEWAY) < HTTPStatus.INTERNAL_SERVER_ERROR
+        advice = "correct lambdafs_software" if is_refused or not is_url(origin) else _UNANSWERED
         raise BundleError(
             f"{origin} cannot be read ({getattr(error, 'strerror', None) or error}), expected the checksum file of a "
-            "software bundle: correct lambdafs_software"
+            f"software bundle: {file_advice(error, advice)}"
         ) from error
     if len(content) > _MAX_BYTES:
         raise BundleError(f"{origin} is larger than 1 MiB, expected a checksum file: correct lambdafs_software")

@@ -118,7 +118,11 @@ def _missing(wanted: Wanted, system: str, images: Mapping[str, str], inspect: bo
     if bare and not parts["hadoop"]["source"]:
         with_jar = " with the NameNode jar" if needs_jar else ""
         yield missing("hadoop", f"the Hadoop distribution of {title}{with_jar}", bare)
-    members = _members(parts["hadoop"]["source"]) if bare and inspect else None
+    try:
+        members = _members(parts["hadoop"]["source"]) if bare and inspect else None
+    except (tarfile.TarError, EOFError, OSError) as error:
+        members = None
+        yield f"{parts['hadoop']['source']} cannot be unpacked ({' '.join(str(error).split())}), expected a tar archive"
     if members is not None:
         for pattern in ("bin/hdfs", *([_NAMENODE_JAR] if needs_jar else [])):
             if not any(fnmatchcase(member, pattern) for member in members):
@@ -140,8 +144,5 @@ def _members(source: str) -> set[str] | None:
     path = Path(source).expanduser()
     if not path.is_absolute() or path.suffix == ".zst":
         return None
-    try:
-        with tarfile.open(path, "r|*") as archive:
-            return {member.name.partition("/")[2] for member in archive}
-    except (tarfile.TarError, EOFError, OSError):
-        return set()
+    with tarfile.open(path, "r|*") as archive:
+        return {member.name.partition("/")[2] for member in archive}

@@ -10,6 +10,7 @@ from collections.abc import Collection
 from dataclasses import asdict, dataclass, fields
 from pathlib import Path
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import is_foreign
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.sync import IDENTITY_FILE
@@ -59,9 +60,10 @@ def read_record(directory: Path) -> Identity | None:
     except FileNotFoundError:
         return None
     except (OSError, ValueError, KeyError, TypeError) as error:
+        advice = file_advice(error, "delete it so that the next run finds the deployment again")
         raise IdentityError(
             f"{file} cannot be read ({error!r}); expected the account, region, project and cluster_name of a "
-            "deployment as JSON: correct its permissions, or delete it so that the next run finds the deployment again"
+            f"deployment as JSON: {advice}"
         ) from None
 
 
@@ -75,8 +77,8 @@ def write_record(directory: Path, identity: Identity) -> None:
         write(directory, IDENTITY_FILE, f"{json.dumps(asdict(identity), indent=2)}\n".encode("ascii"))
     except OSError as error:
         raise IdentityError(
-            f"Could not write to {directory} ({error.strerror}); expected a writable state directory: correct its "
-            "permissions, or set lambdafs_state_dir"
+            f"Could not write to {directory} ({error.strerror}); expected a writable state directory: "
+            f"{file_advice(error, 'correct lambdafs_state_dir')}"
         ) from None
 
 

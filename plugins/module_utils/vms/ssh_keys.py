@@ -16,6 +16,8 @@ import subprocess
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+
 try:
     from cryptography.exceptions import UnsupportedAlgorithm
     from cryptography.hazmat.primitives import serialization
@@ -41,7 +43,7 @@ class KeyFile:
     """The content and permission bits of a file, or why it cannot be read.
 
     A public key that is given as a string has no path. ``refusal`` is ssh's error for a private key that it cannot
-    load, and ``encrypted`` whether it needs a passphrase.
+    load, and ``encrypted`` whether it needs a passphrase. ``advice`` is set if the path is not the cause of ``error``.
     """
 
     path: str
@@ -50,6 +52,7 @@ class KeyFile:
     error: str = ""
     refusal: str = ""
     encrypted: bool = False
+    advice: str = ""
 
 
 def read_key_file(path: str) -> KeyFile:
@@ -61,7 +64,7 @@ def read_key_file(path: str) -> KeyFile:
         content = file.read_bytes()
         mode = stat.S_IMODE(file.stat().st_mode)
     except OSError as error:
-        return KeyFile(str(file), error=error.strerror or str(error))
+        return KeyFile(str(file), error=error.strerror or str(error), advice=file_advice(error, ""))
     # Keep line endings and any byte-order mark, because ssh rejects Windows line endings and all such marks
     encodings = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
     return KeyFile(str(file), content.decode(encodings.get(content[:2], "utf-8"), errors="replace"), mode)
@@ -143,10 +146,8 @@ def public_key_of(private_text: str) -> PublicKey | None:
 def _private_problems(private: KeyFile) -> list[str]:
     name = f"lambdafs_ssh_private_key_file {private.path}"
     if private.error:
-        return [
-            f"{name} cannot be read ({private.error}); expected the private SSH key for the VMs; correct the path, or "
-            "create a key pair with ssh-keygen -t ed25519"
-        ]
+        advice = private.advice or "correct the path, or create a key pair with ssh-keygen -t ed25519"
+        return [f"{name} cannot be read ({private.error}); expected the private SSH key for the VMs; {advice}"]
     problems = []
     if private.mode & (stat.S_IRWXG | stat.S_IRWXO):
         problems.append(
@@ -193,7 +194,7 @@ def _public_advice(public: KeyFile, private: KeyFile) -> str:
 
 
 def _public_problems(public: KeyFile, private: KeyFile) -> list[str]:
-    name, advice = _public_name(public), _public_advice(public, private)
+    name, advice = _public_name(public), public.advice or _public_advice(public, private)
     if public.error and not private.path:
         return [
             "lambdafs_ssh_private_key_file is empty, so the key comes from ssh-agent, and "

@@ -16,6 +16,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Protocol
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+
 if TYPE_CHECKING:
     from kazoo.client import KazooClient
 
@@ -78,6 +80,8 @@ def load(path: Path) -> list[Znode]:
         with gzip.open(path, "rt", encoding="ascii") as stream:
             return [_znode(json.loads(line)) for line in stream]
     except (OSError, EOFError, ValueError, KeyError, TypeError) as error:
+        if advice := file_advice(error, ""):
+            raise DamagedCopy(f"{path} cannot be read ({error}), expected a copy of a znode tree: {advice}") from error
         raise DamagedCopy(
             f"{path} is not a complete copy of a znode tree ({error}), expected a file written by zookeeper_copy"
         ) from error

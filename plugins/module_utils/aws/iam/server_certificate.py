@@ -11,6 +11,7 @@ from typing import Any
 from ansible.module_utils.common.warnings import warn
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import ansible_dict_to_boto3_tag_list
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import (
     Item,
     Result,
@@ -60,7 +61,7 @@ def read_file(path: str) -> str:
         return Path(path).read_text(encoding="utf-8")
     except OSError as error:
         raise AnsibleAWSError(
-            f"{path} cannot be read: {error.strerror}; expected a PEM file; correct the path"
+            f"{path} cannot be read: {error.strerror}; expected a PEM file; {file_advice(error, 'correct the path')}"
         ) from error
 
 

@@ -29,7 +29,7 @@ from tests.repository import ROOT
 FILE = ROOT / "inventory" / "lambdafs.aws_ec2.yml"
 HERE, THERE = ("lambdafs", "us-east-1"), ("prod", "eu-west-1")
 VMS = {"ZooKeeperVM": 2, "NDB_DataNodeVM": 1}
-REFUSAL = b"<Response><Errors><Error><Code>AuthFailure</Code><Message>Denied</Message></Error></Errors></Response>"
+REFUSAL = b"<Response><Errors><Error><Code>%s</Code><Message>Denied</Message></Error></Errors></Response>"
 IDENTITY = (
     b"<GetCallerIdentityResponse><GetCallerIdentityResult><Arn>arn:aws:iam::123456789012:user/operator</Arn>"
     b"<Account>123456789012</Account></GetCallerIdentityResult></GetCallerIdentityResponse>"
@@ -147,7 +147,7 @@ def test_without_credentials_the_inventory_fails(monkeypatch: pytest.MonkeyPatch
     ("refusing", "region", "reason"),
     [
         (b"Action=", "us-east-1", "AWS rejected the credentials"),
-        (b"Action=DescribeInstances", "us-east-1", "check the permission ec2:DescribeInstances"),
+        (b"Action=DescribeInstances", "us-east-1", "allow ec2:DescribeInstances"),
         (b"Action=", "us-east-9", "us-east-9 is not a region"),
     ],
     ids=["credentials", "permission", "region"],
@@ -160,7 +160,8 @@ def test_a_refused_query_fails_with_its_cause(
             is_refused = refusing in self.rfile.read(int(self.headers["Content-Length"]))
             self.send_response(403 if is_refused else 200)
             self.end_headers()
-            self.wfile.write(REFUSAL if is_refused else IDENTITY)
+            code = b"InvalidClientTokenId" if refusing == b"Action=" else b"UnauthorizedOperation"
+            self.wfile.write(REFUSAL % code if is_refused else IDENTITY)
 
     with HTTPServer(("127.0.0.1", 0), Api) as server:
         Thread(target=server.serve_forever, daemon=True).start()

@@ -167,9 +167,11 @@ def test_a_damaged_backup_is_reported_and_kept_and_affects_no_other(place, file,
     good, damaged = write(place, NOW), write(place, NOW + 1)
     repair = damage(store, damaged.name, file, kind)
     backups = read_catalog(store)
-    assert [line.split(":")[0] for line in describe(backups, "own") if "DAMAGED" in line] == [damaged.name]
+    is_archived = isinstance(store, S3Store) and kind == "unreadable"
+    label, verdict = ("UNREADABLE", "cannot be read") if is_archived else ("DAMAGED", "is damaged")
+    assert [line.split(":")[0] for line in describe(backups, "own") if label in line] == [damaged.name]
     assert damaged.name in damage_warnings(backups, "")[0]
-    with pytest.raises(BackupError, match=f"{damaged.name} is damaged"):
+    with pytest.raises(BackupError, match=f"{damaged.name} {verdict}"):
         choose(backups, "", "own", "")
     assert choose(backups, good.name, "own", "") == good
 

@@ -87,7 +87,7 @@ def test_damaged_and_missing_files_are_listed_once(directory):
     ("content", "lacks"),
     [
         (packing.tarball("top", {"bin/hdfs": packing.Entry(b"")}), ["share/hadoop/hdfs/hadoop-hdfs-[0-9]*.jar,"]),
-        (b"no archive", ["bin/hdfs,", "share/hadoop/hdfs/hadoop-hdfs-[0-9]*.jar,"]),
+        (b"no archive", ["unpacked"]),
     ],
     ids=["no jar", "no archive"],
 )

@@ -335,4 +335,4 @@ def test_an_unknown_profile() -> None:
 def test_no_response() -> None:
     account = Account("us-east-1", "http://127.0.0.1:1", CONNECTION)
     (problem,) = examine(account, WANTED).problems
-    assert "could not reach AWS (Could not connect to the endpoint URL" in problem
+    assert "(Could not connect to the endpoint URL" in problem and "AWS_ENDPOINT_URL" in problem
