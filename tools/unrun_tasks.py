@@ -15,8 +15,8 @@ _SECTIONS = ("pre_tasks", "tasks", "post_tasks", "block", "rescue", "always")
 _STATIC = {"hosts", "block", *(f"ansible.builtin.import_{kind}" for kind in ("playbook", "role", "tasks"))}
 
 
-def _task_lines(entries: yaml.Node) -> Iterator[int]:
-    for entry in entries.value:
+def _task_lines(entries: yaml.Node | None) -> Iterator[int]:
+    for entry in entries.value if entries else ():
         keywords = {key.value: value for key, value in entry.value}
         if _STATIC.isdisjoint(keywords):
             yield entry.start_mark.line + 1
