@@ -13,6 +13,8 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.plugins.action import ActionBase
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._job_settings import names_for_jobs
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._repository import RECORD, pushed_settings_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import is_optional, or_empty
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import kubeconfig_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path
@@ -43,7 +45,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys impo
 )
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._blank_settings import blank_settings
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, options_of
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import check_sources
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import COLLECTION, check_sources
 
 SETTINGS_ROLE = "settings"
 # AWX gives each job variables such as awx_job_id
@@ -72,10 +74,10 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         variables = task_vars or {}
         result: dict[str, Any] = super().run(tmp, variables)
         specs = read_role_options(ROLES)
-        known = {name for options in specs.values() for name in options}
-        prefixes = [SETTINGS_PREFIX, *(f"{role}_" for role in specs if role not in FOREIGN_PREFIXES)]
         names = {*_names_of_all_hosts(variables)}
-        problems = unknown_name_problems(names - NAMES, known, prefixes)
+        problems = unknown_settings(names, specs)
+        if RECORD in variables:
+            problems += pushed_settings_problems(COLLECTION, names_for_jobs(specs)[0], variables[RECORD])
         ignored, warnings = check_sources(self._loader, variables, self._templar)
         blanks = blank_settings(variables)
         problems += [*ignored, *blanks.values()]
@@ -142,6 +144,13 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             else:
                 settings[name] = outcome.validated_parameters[name]
         return settings, problems
+
+
+def unknown_settings(names: set[str], specs: Mapping[str, Options]) -> list[str]:
+    """A message for each variable that looks like a setting, but is none."""
+    known = {name for options in specs.values() for name in options}
+    prefixes = [SETTINGS_PREFIX, *(f"{role}_" for role in specs if role not in FOREIGN_PREFIXES)]
+    return unknown_name_problems(names - NAMES, known, prefixes)
 
 
 def _literal_problems(options: Options, variables: Mapping[str, Any]) -> Iterator[str]:

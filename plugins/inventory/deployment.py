@@ -15,7 +15,8 @@ description:
     plugin alone does not offer.
   - A setting such as C(lambdafs_cluster_name) comes, in order of precedence, from C(-e), from C(group_vars/all) beside
     any inventory of the run, from the group C(all) of an inventory that was read before this one, and from the default
-    of the role C(lambdafs.cluster.settings), which reads the environment.
+    of the role C(lambdafs.cluster.settings), which reads the environment. AWX passes no variables to an inventory, so
+    C(LAMBDAFS_INVENTORY_PROJECT) in the environment replaces the default of C(lambdafs_project).
   - Records which deployment it queried, so that playbooks can reject the inventory of another one.
   - Sets the sizing that the deployment remembers, such as C(lambdafs_size) and the counts and types of its VMs, as
     variables of the group C(all), unless they are set elsewhere. AWX would store those as settings, so
@@ -130,6 +131,7 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
         defaults = combine_vars(
             *(loader.load_from_file(str(file), trusted_as_template=True) for file in (DEFAULTS, _VARS))
         )
+        defaults["lambdafs_project"] = os.environ.get("LAMBDAFS_INVENTORY_PROJECT") or defaults["lambdafs_project"]
         given = self._given_settings(path)
         variables = combine_vars(defaults, given)
         settings = _Settings(loader=loader, variables=variables)
@@ -151,11 +153,12 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
             inventory.set_variable("all", "__lambdafs_listed_sizing", sizing)
             return
         # Plays have all defaults from a role, `ansible HOST -m MODULE` has not
-        for name in CONNECTION_SETTINGS:
-            if name not in inventory.groups["all"].vars:
-                inventory.set_variable("all", name, defaults[name])
-        for name, value in still_valid(sizing, given, _value(settings, SIZE)).items():
+        implied = {name: defaults[name] for name in CONNECTION_SETTINGS if name not in inventory.groups["all"].vars}
+        implied |= still_valid(sizing, given, _value(settings, SIZE))
+        for name, value in implied.items():
             inventory.set_variable("all", name, value)
+        # So that awx.yml does not take them for the user's settings
+        inventory.set_variable("all", "__lambdafs_implied", implied)
 
     def _sizing(
         self, finder: Any, sought: Mapping[str, str], defaults: Mapping[str, Any], state_dir: Path | None

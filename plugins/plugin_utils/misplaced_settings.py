@@ -81,6 +81,19 @@ def partial_settings(loader: Any, inventories: Iterable[str], by_host: Collectio
                 )
 
 
+def files_of_some_hosts(loader: Any, inventories: Iterable[str]) -> Iterator[tuple[VariablesFile, list[str]]]:
+    """Each file next to an inventory that applies to only some VMs, with the names of its settings."""
+    for file in _files(loader, _directories(inventories)):
+        if file.is_read and file.entity not in {"all", "localhost"}:
+            yield file, _settings_in(loader, file.path)
+
+
+def encrypted_names(loader: Any, inventories: Iterable[str]) -> set[str]:
+    """The variables in the files of this run that Ansible Vault has encrypted."""
+    paths = filter(_is_encrypted, _read_paths(loader, _directories(inventories)))
+    return {name for path in paths for name in variables_in(loader, path) or {}}
+
+
 def hidden_settings(loader: Any, inventories: Iterable[str]) -> Iterator[str]:
     """A message for each file that Ansible skips for another of the same group or host, as ``all.yml`` for ``all/``.
 

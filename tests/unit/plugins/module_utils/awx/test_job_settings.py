@@ -1,0 +1,48 @@
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+from __future__ import annotations
+
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._job_settings import (
+    OF_A_JOB,
+    job_settings,
+    names_for_jobs,
+)
+
+from tests.unit.roles.test_settings_as_typed import LOCAL_PATHS, OPTIONS
+
+READABLE, SECRET = names_for_jobs(OPTIONS)
+
+
+@pytest.mark.parametrize("name", sorted(LOCAL_PATHS & READABLE))
+def test_no_path_of_the_control_node_reaches_a_job(name):
+    found = job_settings({name: "~/files"}, {}, (), ())
+    assert found.variables == OF_A_JOB
+    assert name == "backup_location" or name in found.problems[0]
+
+
+@pytest.mark.parametrize(
+    "given",
+    [
+        {"lambdafs_software": "https://files.example/bundle"},
+        {"lambdafs_software": "none"},
+        {"zookeeper_archive": ""},
+        {"ndb_common_archive": "{{ urls[ansible_architecture] }}"},
+        {"eks_openwhisk_namenode_jar": "/only/on/the/driver.jar"},
+        {"zookeeper_data_dir": "/data"},
+    ],
+)
+def test_other_values_do(given):
+    found = job_settings(given, {}, (), ())
+    assert (found.variables, found.problems) == (given | OF_A_JOB, [])
+
+
+@pytest.mark.parametrize("name", ["teardown_confirm", "backup_confirm_restore", "awx_aws_secret_key"])
+def test_confirmations_and_the_settings_of_the_role_stay_here(name):
+    assert name not in READABLE | SECRET
+
+
+def test_secrets_stay_out_of_the_inventory():
+    given = {"password": 1234, "blank": None, "values": {"token": "x"}}
+    found = job_settings(given, {}, {"password", "blank"}, {"password", "values"})
+    assert (found.variables, found.secrets) == (OF_A_JOB, {"password": "1234"})
+    assert [problem.split()[0] for problem in found.problems] == ["values"]
