@@ -33,13 +33,18 @@ def _packed(home: Path, role: str, digest: str) -> list[str]:
     return [f"{role}_archive={archive}", f"{role}_archive_checksum={checksum}"]
 
 
-def checked_out(site: Site, commit: str, directory: Path) -> Site:
-    """The same lab, used from a checkout of the release with its own inventory and chart."""
-    directory.mkdir()
+def extract_release(commit: str, directory: Path) -> Path:
+    """Write the files of a release to a directory, and return it."""
+    directory.mkdir(exist_ok=True)
     archive = subprocess.run(["git", "archive", commit], cwd=CHECKOUT, capture_output=True, check=False)
     assert archive.returncode == 0, f"expected a clone with the full history: {archive.stderr.decode()}"
     subprocess.run(["tar", "-x", "-C", str(directory)], input=archive.stdout, check=True)
-    released = site.of_checkout(directory)
+    return directory
+
+
+def checked_out(site: Site, commit: str, directory: Path) -> Site:
+    """The same lab, used from a checkout of the release with its own inventory and chart."""
+    released = site.of_checkout(extract_release(commit, directory))
     released.environment["LAMBDAFS_LAB_CHARTS"] = str(directory / "lab" / "charts")
     released.environment.pop("ANSIBLE_CALLBACK_PLUGINS", None)  # its tasks have the names of today's
     return released
