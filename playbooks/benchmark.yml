@@ -44,6 +44,9 @@
     __builds_hosts: "driver_{{ benchmark_system | default('lambdafs') }}"
   tags: [benchmark]
 
+- name: Prepare the cost report of a failed run
+  ansible.builtin.import_playbook: _cost_report.yml
+
 - name: Run a benchmark from the driver
   hosts: "driver_{{ benchmark_system | default('lambdafs') }}[0]"
   become: false

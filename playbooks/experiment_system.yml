@@ -23,8 +23,9 @@
   vars:
     __drivers_skipped: "{{ _experiment_system not in hostvars['localhost'].__systems_to_run }}"
 
+# A playbook ends when a play has lost all of its hosts, so this one includes the control node
 - name: Run the benchmarks from the system's driver
-  hosts: "driver_{{ _experiment_system | default('lambdafs') | replace('_cache', '') }}[0]"
+  hosts: "localhost:driver_{{ _experiment_system | default('lambdafs') | replace('_cache', '') }}[0]"
   become: false
   become_user: root
   strategy: ansible.builtin.linear
@@ -32,6 +33,7 @@
   gather_facts: false
   tags: [benchmark]
   vars:
+    ansible_ssh_retries: "{{ __lambdafs_ssh_retries }}"
     benchmark_environment: "{{ _driver_vm_environment }}"
   roles:
     - role: lambdafs.cluster.members
@@ -39,6 +41,9 @@
     - name: End the play if the system has no remaining runs
       ansible.builtin.meta: end_play
       when: _experiment_system not in hostvars['localhost'].__systems_to_run
+    - name: Skip the control node
+      ansible.builtin.meta: end_host
+      when: inventory_hostname == 'localhost'
     - name: Locate Hadoop and Java
       ansible.builtin.import_role:
         name: lambdafs.cluster.driver_vm
@@ -49,3 +54,24 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.experiment
         tasks_from: measure.yml
+    - name: Record that the driver has ended the series
+      ansible.builtin.set_fact:
+        __last_system: "{{ _experiment_system }}"
+      delegate_to: localhost
+      connection: local
+      delegate_facts: true
+
+- name: End an experiment that has lost a VM
+  hosts: localhost
+  connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
+  gather_facts: false
+  tags: [benchmark]
+  tasks:
+    - name: Remove the added VMs and fail
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.experiment
+        tasks_from: abort.yml
+      when: _experiment_system in __systems_to_run and __last_system | default('') != _experiment_system

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
-from ansible.plugins.action import ActionBase
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._wait_action import WaitAction
 
 SCRIPTS = Path(__file__).resolve().parents[2] / "sql_scripts"
 KINDS = (".sql", ".sql.template")
@@ -32,21 +32,19 @@ def read_directory(folder: Path) -> list[dict[str, str]]:
     return files
 
 
-class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
+class ActionModule(WaitAction):
     """Run the task's module with the contents of the scripts."""
 
-    TRANSFERS_FILES = False
+    _supports_async = False
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    def execute(self) -> dict[str, Any]:
         """The module's result.
 
         Raises:
             AnsibleActionFail: the scripts cannot be read.
         """
-        result: dict[str, Any] = super().run(tmp, task_vars)
         given = dict(self._task.args)
         directory = given.pop("scripts", None)
         given["files"] = read_directory(Path(directory).expanduser() if directory else SCRIPTS)
         name = f"lambdafs.cluster.{self._task.action.rpartition('.')[2]}"
-        result.update(self._execute_module(module_name=name, module_args=given, task_vars=task_vars))
-        return result
+        return dict(self._execute_module(module_name=name, module_args=given, task_vars=self._variables))

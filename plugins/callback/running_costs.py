@@ -15,7 +15,8 @@ description:
   - When a playbook that can add billed resources fails, loses a host or is interrupted, lists the deployment's billed
     AWS resources with their cost per hour, and the commands to continue, stop or tear down. The report goes to standard
     error.
-  - These playbooks are C(site), C(start), C(scale), C(experiment), C(upgrade) and C(renew).
+  - These playbooks are C(site), C(start), C(scale), C(experiment), C(upgrade) and C(renew). It also reports on
+    C(benchmark).
   - Prints nothing after a successful run, in check mode, for other playbooks, or if nothing is billed.
   - Queries AWS only after a failure, with the credentials of the control node's environment.
   - The commands repeat the run's inventory and extra variables. Values that may be secret are replaced by shell

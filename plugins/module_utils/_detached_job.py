@@ -7,7 +7,6 @@ A VM runs one job at a time. A job with a new name first kills the one that an i
 
 from __future__ import annotations
 
-import fcntl
 import json
 import os
 import signal
@@ -17,6 +16,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import try_lock
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 if TYPE_CHECKING:
@@ -76,7 +76,8 @@ def poll_job(directory: Path, name: str, work: Work, seconds: float) -> dict[str
                 return {"failed": True, "msg": f"{found}, expected it to exit: check the disks of the VM"}
             _start(directory, name, work)
     with (directory / "lock").open("a") as lock:
-        if not poll(lambda: _try_lock(lock), bool, seconds, 0.2):
+        # The job's process holds the lock for as long as it lives
+        if not poll(lambda: try_lock(lock.fileno()), bool, seconds, 0.2):
             return {"changed": False, "running": True, "progress": _read(directory / "progress")}
     result: dict[str, Any] = json.loads(_read(directory / "result") or "{}")
     lost = "the job was killed before it finished, expected a result: check journalctl -k for an out-of-memory kill"
@@ -96,18 +97,9 @@ def _write(path: Path, text: str) -> None:
     partial.replace(path)
 
 
-def _try_lock(lock: IO[str]) -> bool:
-    """The job's process holds the lock for as long as it lives."""
-    try:
-        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except BlockingIOError:
-        return False
-    return True
-
-
 def _kill_previous(directory: Path, lock: IO[str]) -> bool:
     def attempt() -> bool:
-        if _try_lock(lock):
+        if try_lock(lock.fileno()):
             return True
         pid = _read(directory / "pid")
         if pid:

@@ -79,6 +79,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import one_at_a_time
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._inodes import Inodes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._workspace import (
     Workspace,
@@ -142,7 +143,8 @@ def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     require_pymysql(module)
     try:
-        module.exit_json(**_apply(module))
+        with one_at_a_time(module, module.params["environment"]["HADOOP_CONF_DIR"]):
+            module.exit_json(**_apply(module))
     except (CannotStart, SqlError, WorkspaceError, WrongConfig) as error:
         module.fail_json(msg=str(error))
 

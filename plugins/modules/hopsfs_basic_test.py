@@ -84,6 +84,7 @@ output:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import one_at_a_time
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_basic_test import (
     MAIN_CLASS,
     TestFailed,
@@ -113,7 +114,8 @@ def main() -> None:
     if not 1 <= module.params["files"] <= MOST_FILES:
         module.fail_json(msg=f"files is {module.params['files']}, expected 1 to {MOST_FILES}: correct it")
     try:
-        result = run_module(module)
+        with one_at_a_time(module, module.params["jar"]):
+            result = run_module(module)
     except (CannotStart, TestFailed) as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=False, **result)

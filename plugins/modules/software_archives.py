@@ -46,6 +46,12 @@ options:
     description: The user who owns the temporary directory and can therefore download the archives.
     type: str
     required: true
+  directory:
+    description:
+      - An existing temporary directory to use instead of a new one, so that the caller can remove it even if the
+        connection is lost. It is given to O(owner), and is not used in check mode.
+    type: path
+    version_added: 0.6.0
 attributes:
   check_mode:
     description: Can run in check mode.
@@ -86,6 +92,7 @@ import tempfile
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import one_at_a_time
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software import packing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import SYSTEMS, BundleError, sha256_of
 
@@ -100,6 +107,7 @@ def main() -> None:
             **{name: {"type": "path", "required": True} for name in _PATHS},
             "library_path": {"type": "list", "elements": "path", "default": []},
             "owner": {"type": "str", "required": True},
+            "directory": {"type": "path"},
         },
         supports_check_mode=True,
     )
@@ -109,20 +117,23 @@ def main() -> None:
         library_path=[*map(Path, given["library_path"])],
         **{name: Path(given[name]) for name in _PATHS},
     )
+    callers = None if module.check_mode else given["directory"]
     # Not /tmp, which may be in memory
-    directory = Path(tempfile.mkdtemp(prefix="lambdafs-software-", dir="/var/tmp"))
+    directory = Path(callers or tempfile.mkdtemp(prefix="lambdafs-software-", dir="/var/tmp"))
     try:
-        contents, warnings = packing.plan(driver)
-        for name, content in contents.items():
-            packing.write(content, directory / name)
-        for path in (directory, *directory.iterdir()):
-            shutil.chown(path, given["owner"])
+        with one_at_a_time(module, callers):
+            contents, warnings = packing.plan(driver)
+            for name, content in contents.items():
+                packing.write(content, directory / name)
+            for path in (directory, *(directory / name for name in contents)):
+                shutil.chown(path, given["owner"])
+            archives = {name: sha256_of(directory / name) for name in contents}
     except (BundleError, OSError, LookupError) as error:
-        shutil.rmtree(directory)
+        if not callers:
+            shutil.rmtree(directory)
         module.fail_json(msg=f"could not pack the driver's software: {error}")
     for warning in warnings:
         module.warn(warning)
-    archives = {name: sha256_of(directory / name) for name in contents}
     if module.check_mode:
         shutil.rmtree(directory)
         module.exit_json(changed=False, archives=archives)

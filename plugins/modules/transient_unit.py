@@ -13,6 +13,8 @@ description:
   - The unit is created with C(systemd-run). It remains after the program exits, until O(state=stopped), so that the
     exit status can be read.
   - The program runs for at most O(seconds).
+  - After a lost connection, the task reconnects for up to C(lambdafs_ssh_timeout) seconds, except with
+    O(state=started). An unreachable host fails the task, unless C(ignore_unreachable) is set.
   - M(ansible.builtin.systemd_service) manages existing units only, and cannot create transient ones.
 author:
   - lambdafs.cluster developers (@lambdafs)

@@ -72,6 +72,7 @@ probe:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import one_at_a_time
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import WhiskError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.module import CONNECTION, client_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.probe import run_probe
@@ -93,7 +94,8 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        result = run_probe(client_of(module.params), module.params, module.check_mode)
+        with one_at_a_time(module, module.params["ca_file"]):
+            result = run_probe(client_of(module.params), module.params, module.check_mode)
     except (WhiskError, ValueError) as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=False, **result)

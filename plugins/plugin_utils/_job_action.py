@@ -16,6 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import po
 _T = TypeVar("_T")
 _RECONNECT_SECONDS = 300
 _RECONNECT_INTERVAL = 8.0
+_MAX_RECONNECTS = 20
 
 
 class JobFailed(Exception):
@@ -44,8 +45,12 @@ class JobAction(ActionBase):  # type: ignore[misc] # ansible-core has no types
     def perform(self) -> dict[str, Any]:
         """The result of the task's module."""
         if not self._task.args.get("job"):
-            return dict(self._execute_module(task_vars=self._variables, wrap_async=bool(self._task.async_val)))
+            return self.execute()
         return self.call(self._task.action.rpartition(".")[2], self._task.args)
+
+    def execute(self) -> dict[str, Any]:
+        """The result of one run of the task's module."""
+        return dict(self._execute_module(task_vars=self._variables, wrap_async=bool(self._task.async_val)))
 
     def call(self, module: str, arguments: Mapping[str, Any]) -> dict[str, Any]:
         """The result of a module of the collection, when its job has ended.
@@ -72,24 +77,32 @@ class JobAction(ActionBase):  # type: ignore[misc] # ansible-core has no types
         Raises:
             JobFailed: the host stays unreachable.
         """
-        failures: list[AnsibleConnectionFailure] = []
-
-        def attempt() -> list[_T]:
+        for _attempt in range(_MAX_RECONNECTS):
             try:
-                return [action()]
+                return action()
             except AnsibleConnectionFailure as error:
-                if not failures:
-                    self.report("connection lost, reconnecting")
-                failures.append(error)
-                return []
+                self.report("connection lost, reconnecting")
+                cause = str(error).strip()
+            seconds = int(self._templar.template(self._variables.get("lambdafs_ssh_timeout", _RECONNECT_SECONDS)))
+            if problem := poll(self._connection_problem, lambda found: not found, seconds, _RECONNECT_INTERVAL):
+                raise self.lost(f"has been unreachable for {seconds} s ({problem})")
+        raise self.lost(f"has lost the connection {_MAX_RECONNECTS} times ({cause})")
 
-        seconds = int(self._templar.template(self._variables.get("lambdafs_ssh_timeout", _RECONNECT_SECONDS)))
-        # The time counts from the failure, which can come late in a long transfer
-        done = attempt() or poll(attempt, bool, seconds, _RECONNECT_INTERVAL)
-        if not done:
-            found = f"{self._target} has been unreachable for {seconds} s ({str(failures[-1]).strip()})"
-            raise JobFailed({"failed": True, "msg": f"{found}, expected SSH to work: check the VM and run again"})
-        return done[0]
+    def lost(self, found: str) -> JobFailed:
+        """The failure of a task whose host cannot be reached."""
+        advice = "check the VM and run again. The deployment's VMs are billed until playbooks/stop.yml stops them"
+        return JobFailed({"failed": True, "msg": f"{self._target} {found}, expected SSH to work: {advice}"})
+
+    def connect(self) -> None:
+        """Raise AnsibleConnectionFailure unless the host can be reached."""
+        self._connection.exec_command("true", sudoable=False)
+
+    def _connection_problem(self) -> str:
+        try:
+            self.connect()
+        except AnsibleConnectionFailure as error:
+            return str(error).strip()
+        return ""
 
     def cleanup(self, force: bool = False) -> None:
         """Remove the temporary directory, if the host can be reached."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import subprocess
+import threading
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 
@@ -33,6 +34,15 @@ def unreachable(site: Site, vm: str) -> Iterator[None]:
         yield
     finally:
         podman.podman("exec", name, "systemctl", "start", "ssh.service")
+
+
+@contextmanager
+def outage(site: Site, vm: str) -> Iterator[None]:
+    """The VM is unreachable for ten seconds."""
+    with ExitStack() as stack:
+        stack.enter_context(unreachable(site, vm))
+        threading.Timer(10, stack.close).start()
+        yield
 
 
 @contextmanager

@@ -8,10 +8,7 @@ from __future__ import annotations
 import re
 import shutil
 import subprocess
-import threading
 import time
-from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
 from dataclasses import replace
 from pathlib import Path
 
@@ -20,7 +17,7 @@ import pytest
 from tests.e2e import releases
 from tests.e2e.backups import BACKUP, CONFIRMED, DATA_NODES, RESTORE, SMALL, TABLE, insert, rows, stored
 from tests.e2e.database import DATABASE, password_file, sql
-from tests.e2e.faults import killed, play_with_fault, unreachable
+from tests.e2e.faults import killed, outage, play_with_fault, unreachable
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.result import Result, Task
 from tests.e2e.site import CLUSTER, Site
@@ -71,17 +68,10 @@ def test_the_next_backup_cleans_up_after_a_killed_run_and_a_drill(site: Site) ->
 
 
 def test_the_new_backup_stays_under_its_own_cluster_and_survives_a_lost_connection(site: Site) -> None:
-    @contextmanager
-    def outage(_pid: int) -> Iterator[None]:
-        with ExitStack() as stack:
-            stack.enter_context(unreachable(site, DATA_NODES[0]))
-            threading.Timer(10, stack.close).start()
-            yield
-
     began, (earlier,) = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime()), stored(site)
     site.environment["TZ"] = "Asia/Tokyo"
     given = ("-e", "backup_keep=1", "-e", "backup_cluster=prod")
-    result = play_with_fault(site, STORING, outage, BACKUP, *given).succeeded()
+    result = play_with_fault(site, STORING, lambda _pid: outage(site, DATA_NODES[0]), BACKUP, *given).succeeded()
     assert re.search(rf"{DATA_NODES[0]}: .*reconnect", result.output)
     (kept,) = stored(site)
     assert earlier.name < began < kept.name <= time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())

@@ -13,7 +13,7 @@ import pytest
 from tests.e2e.backups import follow_advice
 from tests.e2e.drivers import HOPSFS_DRIVER, driver_properties, on_driver
 from tests.e2e.experiments import EXPERIMENT, FEW_FILES, ONE_SHORT_RUN, has_figure, results, save_experiment, table
-from tests.e2e.faults import play_with_fault, unreachable
+from tests.e2e.faults import outage, play_with_fault, unreachable
 from tests.e2e.journals import failing
 from tests.e2e.openwhisk import Platform, action_names
 from tests.e2e.result import Task
@@ -132,6 +132,18 @@ def test_a_failed_experiment_of_hopsfs_alone_reports_its_vms_and_the_printed_com
     (row,) = table(site, "baseline")
     assert (row["system"], row["clients"], row["axis_value"]) == ("hopsfs", "1", "3")
     assert has_figure(site, "baseline")
+    assert group_sizes(site) == [0, 0, 0]
+
+
+def test_an_experiment_removes_its_vms_if_its_driver_stays_away_and_survives_an_outage(site):
+    wanted = save_experiment(site, "outage", f"systems: [hopsfs]\nclients: 1\n{SHORT_WRITE}")
+    wait, impatient = Task("Wait for the leader to finish"), ("-e", "lambdafs_ssh_timeout=30")
+    lost = play_with_fault(site, wait, lambda _pid: unreachable(site, HOPSFS_DRIVER), EXPERIMENT, *wanted, *impatient)
+    assert lost.failed(HOPSFS_DRIVER).cost_report
+    assert group_sizes(site) == [0, 0, 0]
+    resumed = play_with_fault(site, wait, lambda _pid: outage(site, HOPSFS_DRIVER), EXPERIMENT, *wanted).succeeded()
+    assert not resumed.of_task(Task("Retry the benchmark"))
+    assert len(table(site, "outage")) == 1
     assert group_sizes(site) == [0, 0, 0]
 
 

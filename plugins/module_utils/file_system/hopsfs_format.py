@@ -7,7 +7,6 @@ The command exits with 0 after most errors, so success is determined from its ou
 
 from __future__ import annotations
 
-import fcntl
 import os
 import re
 import time
@@ -17,6 +16,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import try_lock
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_classes import namenode_command
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_client_config import (
     HDFS_SITE,
@@ -212,16 +212,8 @@ def held_file(path: Path, timeout: float) -> Iterator[int]:
         Refused: another process held it for `timeout` seconds.
     """
     descriptor = os.open(path, os.O_RDWR | os.O_CREAT, 0o600)
-
-    def locked() -> bool:
-        try:
-            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            return False
-        return True
-
     try:
-        if not poll(locked, bool, timeout):
+        if not poll(lambda: try_lock(descriptor), bool, timeout):
             raise Refused(
                 f"{path} is still locked by another format after {timeout:g} s, expected it to be free: wait for that "
                 "format to finish, then run again; nothing was changed"

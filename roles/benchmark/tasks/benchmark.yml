@@ -4,6 +4,8 @@
     __benchmark_begin: "{{ now(utc=true, fmt='%Y-%m-%dT%H%M%SZ') }}"
 
 - name: Run the benchmark and always fetch its output
+  vars:
+    ansible_ssh_retries: "{{ __lambdafs_ssh_retries }}"
   block:
     - name: Prepare the VMs for the run
       ansible.builtin.include_tasks: prepare.yml
@@ -18,6 +20,8 @@
         environment: "{{ __benchmark_environment }}"
         output: "{{ __benchmark_run_dir }}/leader.log"
         seconds: "{{ benchmark_timeout }}"
+      vars:
+        ansible_ssh_retries: 0 # a second start could run the benchmark twice
       become: true
 
     - name: Wait until the leader listens
@@ -62,6 +66,17 @@
            + ([__benchmark_follower_unit] | product(benchmark_followers) | map('list') | list) }}
       delegate_to: "{{ item.1 }}"
       become: true
+      register: __benchmark_stopped
+      ignore_unreachable: true # the other VMs still have to stop, and have output
+
+    - name: Check that the results can be fetched from the leader
+      ansible.builtin.assert:
+        that: inventory_hostname not in __benchmark_lost
+        fail_msg: >-
+          {{ inventory_hostname }} cannot be reached over SSH, expected to fetch the results from it. Its benchmark may run
+          for {{ benchmark_timeout }} s, and logs to {{ __benchmark_run_dir }}/leader.log, which the next benchmark deletes.
+          When the VM answers, copy that file if you need it, and run again
+        quiet: true
 
     - name: Fetch the results
       ansible.builtin.include_tasks: fetch.yml

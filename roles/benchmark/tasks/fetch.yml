@@ -39,7 +39,7 @@
     dest: "{{ __benchmark_results }}/follower-{{ item }}.log"
     flat: true
     fail_on_missing: false
-  loop: "{{ benchmark_followers }}"
+  loop: "{{ benchmark_followers | difference(__benchmark_lost) }}"
   delegate_to: "{{ item }}"
 
 - name: Check that the logs show a complete run
@@ -100,6 +100,6 @@
   ansible.builtin.file:
     path: "{{ __benchmark_run_dir }}"
     state: absent
-  loop: "{{ __benchmark_hosts }}"
+  loop: "{{ __benchmark_hosts | difference(__benchmark_lost) }}"
   delegate_to: "{{ item }}"
   become: true

@@ -120,6 +120,7 @@ __benchmark_plan: >-
 __benchmark_unreachable: >-
   {{ __benchmark_pings.results | selectattr('unreachable', 'defined') | selectattr('unreachable')
      | map(attribute='item') }}
+__benchmark_lost: "{{ __benchmark_stopped.results | select('unreachable') | map(attribute='item.1') }}"
 __benchmark_missing: >-
   {{ __benchmark_jars.results | rejectattr('stat.exists') | map(attribute='item') }}
 __benchmark_running: "{{ __benchmark_found.results | subelements('units') | selectattr('1.state', 'eq', 'running') }}"

@@ -24,6 +24,8 @@
         url: "https://{{ lambdafs_openwhisk_api_host }}/api/v1"
         ca_path: "{{ __eks_openwhisk_new_ca.path }}"
         use_proxy: false
+      vars:
+        ansible_ssh_retries: "{{ __lambdafs_ssh_retries }}"
       register: __eks_openwhisk_served
       retries: "{{ (eks_openwhisk_load_balancer_timeout | int / 5) | round(0, 'ceil') | int }}"
       delay: 5

@@ -7,6 +7,8 @@
         url: "https://{{ lambdafs_openwhisk_api_host }}/api/v1"
         ca_path: "{{ __eks_openwhisk_ca }}"
         use_proxy: false
+      vars:
+        ansible_ssh_retries: "{{ __lambdafs_ssh_retries }}"
       register: __eks_openwhisk_api
       connection: "{{ __eks_openwhisk_client_connection }}"
       delegate_to: "{{ eks_openwhisk_client }}"

@@ -3,6 +3,8 @@
 - name: Empty the caches of HopsFS's NameNodes
   connection: ssh
   become: true
+  vars:
+    ansible_ssh_retries: "{{ __lambdafs_ssh_retries }}"
   block:
     - name: Restart HopsFS's NameNodes
       ansible.builtin.systemd_service:

@@ -7,6 +7,8 @@
     msg: >-
       nothing listened on {{ private_ip_address }}:{{ __hopsfs_namenode_port }} within {{ hopsfs_namenode_start_timeout }}
       seconds, expected HopsFS's NameNode
+  vars:
+    ansible_ssh_retries: "{{ __lambdafs_ssh_retries }}"
   when: not ansible_check_mode
   register: __hopsfs_namenode_wait
   failed_when: false # the next task reports it

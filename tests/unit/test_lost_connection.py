@@ -1,0 +1,119 @@
+"""A task that waits on a VM survives a lost SSH connection, and an experiment that loses a VM scales back."""
+
+from __future__ import annotations
+
+import importlib
+import json
+import re
+import sys
+
+import pytest
+import yaml
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._job_action import JobAction
+
+from tests.repository import ROOT
+from tests.unit.static_hosts import play, write_inventory
+from tests.unit.test_guards import no_units, plays_of
+
+# Like OpenSSH, it exits with 255 after a connection error. Each line of `faults` is for one run of a module
+SSH = """#!/bin/sh
+cd "$(dirname "$0")"
+for command; do :; done
+[ ! -e down ] || { echo 'ssh: connect to host vm port 22: Connection refused' >&2; exit 255; }
+[ "$command" != true ] || exit 0
+echo >> runs
+fault=$(sed -n "$(($(wc -l < runs)))p" faults)
+[ -n "$fault" ] || exec sh -c "$command"
+sh -c "$command" > /dev/null
+touch "$fault"
+exit 255
+"""
+UNIT = {"lambdafs.cluster.transient_unit": {"name": "leader", "state": "finished"}}
+WAIT = {"lambdafs.cluster.zookeeper_info": {"servers": [{"host": "127.0.0.1", "port": 9}]}}
+
+# Modules with a timeout whose task does not reconnect
+_ON_THE_CONTROL_NODE = r"_deadline|_?openwhisk_.*|aws_.*|ec2_.*|eks_.*|helm_release|iam_.*|scaling_.*"
+_SHORT = r"_vm_diagnostics_info|hopsfs_probe|ndb_config|whisk_deployments_info|zookeeper_copy|zookeeper_tree"
+_NOT_REPEATABLE = "ndb_sql_password"  # two runs at once could discard the password that clients still use
+
+
+def run_on_vm(directory, task, *faults):
+    """The exit code, the output, and how often the module ran. A failure of the task is rescued."""
+    (directory / "ssh").write_text(SSH, encoding="ascii")
+    (directory / "ssh").chmod(0o755)
+    (directory / "faults").write_text("".join(f"{fault}\n" for fault in faults), encoding="ascii")
+    (directory / "runs").touch()
+    given = {
+        "ansible_connection": "ssh",
+        "ansible_ssh_executable": str(directory / "ssh"),
+        "ansible_python_interpreter": sys.executable,
+        "lambdafs_ssh_timeout": 1,
+    }
+    block = {"block": [task], "rescue": [{"ansible.builtin.debug": {"msg": "{{ ansible_failed_result.msg }}"}}]}
+    playbook = directory / "play.yml"
+    playbook.write_text(yaml.safe_dump([{"hosts": "vm", "gather_facts": False, "tasks": [block]}]), encoding="utf-8")
+    inventory = write_inventory(directory, {"vms": ["vm"]})
+    code, output = play(playbook, inventory, "-e", json.dumps(given), PATH=no_units(directory))
+    return code, output, len((directory / "runs").read_text(encoding="ascii"))
+
+
+@pytest.mark.parametrize("task", [UNIT, WAIT], ids=["unit", "wait"])
+def test_a_wait_reconnects_after_each_lost_connection(tmp_path, task):
+    code, output, runs = run_on_vm(tmp_path, task, "dropped", "dropped")
+    assert (code, runs, output.count("reconnecting")) == (0, 3, 2), output
+    assert "rescued=0" in output
+
+
+@pytest.mark.parametrize(("task", "outcome"), [(UNIT, "rescued=1"), (WAIT, "unreachable=1")], ids=["unit", "wait"])
+def test_a_host_that_stays_away_is_reported_with_the_bill(tmp_path, task, outcome):
+    _code, output, runs = run_on_vm(tmp_path, task, "down")
+    assert runs == 1
+    assert all(text in output for text in (outcome, "Connection refused", "billed", "stop.yml")), output
+
+
+def test_a_program_is_not_started_twice(tmp_path):
+    task = {"lambdafs.cluster.transient_unit": {"name": "leader", "state": "started", "argv": ["true"]}}
+    _code, output, runs = run_on_vm(tmp_path, task | {"check_mode": True}, "dropped")
+    assert (runs, "rescued=1" in output) == (1, True), output
+
+
+def test_a_host_that_is_down_from_the_start_is_not_awaited(tmp_path):
+    (tmp_path / "down").touch()
+    code, output, _runs = run_on_vm(tmp_path, WAIT)
+    assert (code, "reconnecting" in output) == (4, False), output
+
+
+def test_a_task_that_tolerates_an_unreachable_host_does_not_wait(tmp_path):
+    code, output, runs = run_on_vm(tmp_path, UNIT | {"ignore_unreachable": True}, "dropped")
+    assert (code, runs, "ignored=1" in output) == (0, 1, True), output
+
+
+def reconnects(module):
+    if not (ROOT / "plugins" / "action" / f"{module}.py").exists():
+        return False
+    action = importlib.import_module(f"ansible_collections.lambdafs.cluster.plugins.action.{module}")
+    return issubclass(action.ActionModule, JobAction)
+
+
+def test_every_module_that_can_wait_long_on_a_vm_reconnects():
+    option = re.compile(r"^  \w*(timeout|patience):", re.MULTILINE)
+    waiting = [
+        path.stem for path in (ROOT / "plugins" / "modules").glob("*.py") if option.search(path.read_text("utf-8"))
+    ]
+    exempt = re.compile("|".join((_ON_THE_CONTROL_NODE, _SHORT, _NOT_REPEATABLE)))
+    assert "transient_unit" in waiting
+    assert [name for name in waiting if not exempt.fullmatch(name) and not reconnects(name)] == []
+
+
+def test_an_experiment_that_loses_its_driver_scales_the_groups_back(tmp_path):
+    names = [one["name"] for one in yaml.safe_load((ROOT / "playbooks/experiment_system.yml").read_text("utf-8"))]
+    playbook = plays_of(tmp_path, "experiment_system", *names[names.index("Install and configure the clients") + 1 :])
+    inventory = write_inventory(tmp_path, {"driver_hopsfs": ["driver"]}, unreachable=["driver"])
+    given = {
+        "_experiment_system": "hopsfs",
+        "__systems_to_run": ["hopsfs"],
+        "__experiment_groups": {"client_lambdafs": 0, "client_hopsfs": 0, "namenode_hopsfs": 0},
+        "lambdafs_ssh_timeout": 0,
+    }
+    _code, output = play(playbook, inventory, "-v", "-e", json.dumps(given), AWS_MAX_ATTEMPTS="1")
+    assert re.search(r"\[driver\]: UNREACHABLE.*lambdafs.cluster.aws_scaling", output), output
