@@ -35,8 +35,7 @@
   become_user: root
   strategy: ansible.builtin.linear
   gather_facts: false
-  any_errors_fatal: true
-  max_fail_percentage: 0
+  any_errors_fatal: false # each driver has to clean up; the next play checks that none failed
   roles:
     - role: lambdafs.cluster.members
   tasks:

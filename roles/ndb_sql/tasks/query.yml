@@ -9,6 +9,8 @@
         query:
           - "{{ __ndb_sql_engine_query }}"
           - SHOW GLOBAL STATUS LIKE 'Ndb_number_of_data_nodes'
+      vars:
+        ansible_ssh_retries: "{{ __lambdafs_ssh_retries }}"
       register: __ndb_sql_running
       check_mode: false
       # The module waits forever for a server that accepts the connection and hangs. A timeout is not retried
@@ -16,6 +18,7 @@
       retries: "{{ ndb_sql_start_timeout | int // 2 }}"
       delay: 2
       until: __ndb_sql_running is succeeded
+      any_errors_fatal: false # or the healthy hosts would enter the rescue section too
   rescue:
     - name: Report why the SQL node does not respond
       lambdafs.cluster._failed_wait:

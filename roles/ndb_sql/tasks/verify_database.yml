@@ -1,21 +1,22 @@
 ---
 # A server that fails at every start joins the cluster for a moment, and can pass the check of the nodes
-- name: Test the database
-  block:
-    - name: Write, read and delete a test row with the file system account
-      lambdafs.cluster.ndb_sql_probe:
-        login_host: "{{ (_ndb_common_own | selectattr('kind', '==', 'sql') | first).host }}"
-        login_port: "{{ ndb_sql_port }}"
-        login_user: "{{ ndb_sql_user }}"
-        login_password: "{{ ndb_sql_password }}"
-        login_ca: "{{ ndb_sql_tls_ca or ndb_sql_data_dir ~ '/ca.pem' }}"
-        database: "{{ __ndb_sql_checked }}"
-        patience: "{{ ndb_sql_verify_timeout }}"
-  rescue:
-    - name: Report why the test of the database failed
-      lambdafs.cluster._failed_wait:
-        unit: ndb-sql
-        failure: "{{ ansible_failed_result | lambdafs.cluster._failure_text }}"
+- name: Write, read and delete a test row with the file system account
+  lambdafs.cluster.ndb_sql_probe:
+    login_host: "{{ (_ndb_common_own | selectattr('kind', '==', 'sql') | first).host }}"
+    login_port: "{{ ndb_sql_port }}"
+    login_user: "{{ ndb_sql_user }}"
+    login_password: "{{ ndb_sql_password }}"
+    login_ca: "{{ ndb_sql_tls_ca or ndb_sql_data_dir ~ '/ca.pem' }}"
+    database: "{{ __ndb_sql_checked }}"
+    patience: "{{ ndb_sql_verify_timeout }}"
+  register: __ndb_sql_probe
+  failed_when: false # the next task reports it
+
+- name: Report why the test of the database failed
+  lambdafs.cluster._failed_wait:
+    unit: ndb-sql
+    failure: "{{ __ndb_sql_probe | lambdafs.cluster._failure_text }}"
+  when: __ndb_sql_probe.msg is defined
 
 - name: Query the schema
   lambdafs.cluster.ndb_schema_info:

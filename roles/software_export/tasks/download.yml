@@ -8,7 +8,19 @@
   become: true
 
 - name: Copy the driver's software to the control node
+  vars:
+    ansible_ssh_retries: "{{ __lambdafs_ssh_retries }}"
   block:
+    # Not in /tmp, which may be in memory
+    - name: Create a temporary directory for the archives
+      ansible.builtin.tempfile:
+        state: directory
+        path: /var/tmp
+        prefix: lambdafs-software-
+      become: true
+      register: __software_export_staging
+      changed_when: false # removed at the end of this block
+
     - name: Pack the driver's software
       lambdafs.cluster.software_archives:
         system: "{{ driver_vm_system }}"
@@ -18,6 +30,7 @@
         basic_test_jar: "{{ driver_vm_basic_test_jar }}"
         library_path: "{{ _driver_vm_library_path + __software_export_library_path }}"
         owner: "{{ lambdafs_ssh_user }}"
+        directory: "{{ __software_export_staging.path | default(omit) }}"
       become: true
       register: __software_export_packed
 
@@ -47,11 +60,15 @@
       become: false
       loop: "{{ __software_export_compared.outdated }}"
       when: not ansible_check_mode
+
+    - name: Record that the driver's software is copied
+      ansible.builtin.set_fact:
+        __software_export_copied: "{{ __software_export_packed.archives }}"
   always:
     - name: Remove the archives from the driver
       ansible.builtin.file:
-        path: "{{ __software_export_packed.directory }}"
+        path: "{{ __software_export_staging.path }}"
         state: absent
       become: true
       changed_when: false
-      when: __software_export_packed.directory is defined
+      when: __software_export_staging.path is defined

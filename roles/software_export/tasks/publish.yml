@@ -1,11 +1,11 @@
 ---
 # Runs on the control node, after download.yml on the drivers
-- name: Check that every driver has packed its software
+- name: Check that the software of every driver is copied
   ansible.builtin.assert:
     that: __software_export_archives | length == _software_export_drivers | length
     fail_msg: >-
-      {{ __software_export_archives | length }} of the drivers {{ _software_export_drivers | join(', ') }} packed their
-      software, expected all; the bundle was not changed: fix the failure above and run again
+      The software of {{ __software_export_archives | length }} of the drivers {{ _software_export_drivers | join(', ') }}
+      was copied, expected all; the bundle was not changed: fix the failure above and run again
     quiet: true
 
 - name: Move the archives into the bundle and write its checksums
