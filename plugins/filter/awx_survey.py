@@ -10,7 +10,8 @@ version_added: 0.2.0
 author:
   - lambdafs.cluster developers (@lambdafs)
 description:
-  - Each question takes its type, choices, description and default from the role's option.
+  - Each question takes its type, choices and description from the role's option. It has no default, so an unanswered
+    question sets no variable.
   - This filter is internal to the collection. Do not use it in your own playbooks.
 positional: options, required
 options:

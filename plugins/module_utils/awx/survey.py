@@ -31,6 +31,7 @@ def awx_survey(names: Sequence[str], options: Mapping[str, Mapping[str, Any]], r
 
 
 def _question(name: str, option: Mapping[str, Any], required: bool) -> dict[str, Any]:
+    """A question without a default. AWX would pass one as an extra variable, which overrides the settings."""
     described = option.get("description", "")
     text = described if isinstance(described, str) else " ".join(described)
     question: dict[str, Any] = {
@@ -39,7 +40,6 @@ def _question(name: str, option: Mapping[str, Any], required: bool) -> dict[str,
         "variable": name,
         "required": required,
         "type": "text",
-        "default": _default(option.get("default", "")),
         "min": 0,
         "max": 1024,
         "choices": "",
@@ -49,9 +49,7 @@ def _question(name: str, option: Mapping[str, Any], required: bool) -> dict[str,
     if kind == "bool":
         question |= {"type": "multiplechoice", "choices": ["true", "false"]}
     elif "choices" in option:
-        # AWX compares the default with the choices as text
-        choices = [str(choice) for choice in option["choices"]]
-        question |= {"type": "multiplechoice", "choices": choices, "default": str(question["default"])}
+        question |= {"type": "multiplechoice", "choices": [str(choice) for choice in option["choices"]]}
     elif option.get("no_log"):
         question |= {"type": "password"}
     elif kind in ("int", "float"):
@@ -59,14 +57,3 @@ def _question(name: str, option: Mapping[str, Any], required: bool) -> dict[str,
     elif kind in ("list", "dict"):
         question |= {"type": "textarea", "max": 4096}
     return question
-
-
-def _default(value: Any) -> Any:
-    """A default that AWX can show. A template is omitted, since the role evaluates it if the answer is empty."""
-    if isinstance(value, bool):
-        return str(value).lower()
-    if isinstance(value, (int, float)):
-        return value
-    if isinstance(value, (list, tuple)):
-        return "\n".join(map(str, value))
-    return "" if "{{" in str(value) or isinstance(value, Mapping) else str(value)

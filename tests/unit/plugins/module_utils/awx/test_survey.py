@@ -16,20 +16,19 @@ def question(option: dict[str, Any]) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize(
-    ("option", "kind", "default"),
+    ("option", "kind"),
     [
-        ({"type": "int", "default": 20}, "integer", 20),
-        ({"type": "int", "default": 3, "choices": [1, 3, 5]}, "multiplechoice", "3"),
-        ({"type": "str", "default": "a{{ b }}"}, "text", ""),
-        ({"type": "str", "no_log": True}, "password", ""),
-        ({"type": "bool", "default": True}, "multiplechoice", "true"),
-        ({"type": "list", "default": ["a", "b"]}, "textarea", "a\nb"),
-        ({"default": "plain"}, "text", "plain"),
+        ({"type": "int", "default": 20}, "integer"),
+        ({"type": "int", "default": 3, "choices": [1, 3, 5]}, "multiplechoice"),
+        ({"type": "str", "default": "a{{ b }}"}, "text"),
+        ({"type": "str", "no_log": True}, "password"),
+        ({"type": "bool", "default": True}, "multiplechoice"),
+        ({"type": "list", "default": ["a", "b"]}, "textarea"),
+        ({"default": "plain"}, "text"),
     ],
 )
-def test_types(option: dict[str, Any], kind: str, default: Any) -> None:
-    found = question(option)
-    assert (found["type"], found["default"]) == (kind, default)
+def test_types(option: dict[str, Any], kind: str) -> None:
+    assert question(option)["type"] == kind
 
 
 def test_the_description_is_plain_text() -> None:
@@ -42,11 +41,7 @@ def test_an_unknown_name_is_reported() -> None:
         awx_survey(["lambdafs_zookeper_count"], {})
 
 
-def test_every_setting_can_be_a_survey_question() -> None:
+def test_no_setting_gets_a_default_that_awx_would_pass_to_jobs() -> None:
     specs = yaml.safe_load((ROOT / "roles/settings/meta/argument_specs.yml").read_text(encoding="utf-8"))
     options = specs["argument_specs"]["settings"]["options"]
-    for found in awx_survey(list(options), options)["spec"]:
-        if found["type"] == "multiplechoice":
-            assert found["default"] in ["", *found["choices"]]
-        if found["type"] == "integer":
-            assert found["default"] == "" or isinstance(found["default"], int)
+    assert [found for found in awx_survey(list(options), options)["spec"] if "default" in found] == []
