@@ -16,5 +16,8 @@
   strategy: ansible.builtin.linear
   gather_facts: false
   tags: [awx]
+  pre_tasks:
+    - name: Check that no setting is ignored
+      lambdafs.cluster.validate_sources:
   roles:
     - role: lambdafs.cluster.awx

@@ -1,4 +1,4 @@
-"""Jobs and inventory syncs as AWX runs them, without AWX: by ansible-runner, from what the role `awx` passes to it.
+"""Jobs and inventory syncs as AWX runs them, without AWX: by ansible-runner, from the objects in the fake of its API.
 
 Each has a directory, a home and processes of its own, and all of them end with it. Its SSH key is only in an agent.
 """
@@ -10,7 +10,8 @@ import os
 import shlex
 import shutil
 import subprocess
-from collections.abc import Iterator
+import sys
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -18,34 +19,14 @@ from tempfile import TemporaryDirectory
 from typing import Any
 
 import ansible_runner  # type: ignore[import-untyped]
-import yaml
+import pytest
 
-from lab.api import LIMITED_KEY
-from tests.e2e.checkouts import copy_checkout
-from tests.e2e.site import Site, program
+from tests.e2e.awx_api import SYSTEM_ADMIN, Controller
+from tests.e2e.site import program
 
-CONTROL_NODE_SETTINGS = {
-    "lambdafs_state_dir",
-    "lambdafs_ssh_private_key_file",
-    "lambdafs_ssh_public_key_file",
-    "lambdafs_ssh_public_key",
-}
-"""Settings of the lab's inventory that name files of a control node."""
-HOST_SETTINGS = {"ndb_common_archive", "ndb_common_archive_checksum"}
-"""Settings of the lab's inventory that depend on a VM's image. For the published images they equal the defaults."""
-EXPORT_PLAYBOOK = """
-- hosts: localhost
-  gather_facts: false
-  roles: [lambdafs.cluster.settings]
-  vars_files: [{role}/defaults/main.yml, {role}/vars/main.yml]
-  vars:
-    given:
-      settings: "{{{{ __awx_settings }}}}"
-      source_vars: "{{{{ __awx_source_vars }}}}"
-      templates: "{{{{ __awx_templates }}}}"
-  tasks:
-    - ansible.builtin.copy: {{content: "{{{{ given | to_json }}}}", dest: {answer}}}
-"""
+needs_awx_collection = pytest.mark.skipif(
+    sys.version_info >= (3, 12), reason="awx.awx comes with the older bundle of collections alone"
+)
 ALWAYS = {
     "awx_job_id": 1,
     "awx_job_template_name": "lambdafs",
@@ -53,8 +34,8 @@ ALWAYS = {
     "awx_user_name": "me",
 }
 """Extra variables that AWX gives to every job, some of them."""
-PATHS = "ANSIBLE_COLLECTIONS_PATH"
 IDENT = "1"
+_NOT_COPIED = shutil.ignore_patterns(".git")
 CONTAINER = ("unshare", "--pid", "--fork", "--kill-child", "--mount-proc")
 """Runs a program whose children end with it, as those of a container do."""
 
@@ -82,6 +63,12 @@ class Job:
         patterns = [found["play_pattern"] for found in self._event_data("playbook_on_no_hosts_matched")]
         return {group for pattern in patterns for group in pattern.replace(",", ":").split(":")}
 
+    @property
+    def artifacts(self) -> dict[str, Any]:
+        """What the job has published with set_stats."""
+        (counted,) = self._event_data("playbook_on_stats")
+        return dict(counted["artifact_data"])
+
     def _event_data(self, event: str) -> list[dict[str, Any]]:
         return [one["event_data"] for one in self.events if one["event"] == event]
 
@@ -91,61 +78,49 @@ class Job:
         return self
 
 
-class Awx:
-    """The inventory and the job templates that `playbooks/awx.yml` creates for a site."""
+def login(address: str) -> dict[str, str]:
+    """The environment with which awx.yml reaches a controller."""
+    return {"CONTROLLER_HOST": address, "CONTROLLER_OAUTH_TOKEN": SYSTEM_ADMIN}
 
-    def __init__(self, site: Site, directory: Path) -> None:
-        self._site = site
+
+class Awx:
+    """Runs the inventory source and the job templates of the deployment `lambdafs`."""
+
+    def __init__(self, controller: Controller, project: Path, directory: Path, endpoint: Mapping[str, str]) -> None:
+        """`project` has the files of the repository, and `endpoint` the variables that select the emulated AWS."""
+        self._controller = controller
+        self._project = project
         self._directory = directory
-        self._project = copy_checkout(directory / "project")
-        self._key = site.key.read_text(encoding="ascii")
-        inputs = self._role_inputs()
-        self._templates = {template["name"]: template for template in inputs["templates"]}
-        self._source_vars: dict[str, str] = inputs["source_vars"]
-        self._variables: dict[str, Any] = inputs["settings"]
+        self._endpoint = endpoint
         self._hosts: dict[str, Any] = {}
 
-    def _role_inputs(self) -> dict[str, Any]:
-        """What the role passes to AWX's modules when `awx_settings` are the settings of the lab and the site."""
-        lab = self._site.checkout / "inventory" / "lab" / "group_vars" / "all" / "lab.yml"
-        names = yaml.safe_load(lab.read_text(encoding="utf-8")).keys() - CONTROL_NODE_SETTINGS - HOST_SETTINGS
-        settings = {name: f"{{{{ {name} }}}}" for name in names if not name.startswith("__")}
-        settings |= dict(setting.split("=", 1) for setting in self._site.settings)
-        answer, playbook = self._directory / "handed_over.json", self._directory / "handed_over.yml"
-        role = self._site.checkout / "roles" / "awx"
-        playbook.write_text(EXPORT_PLAYBOOK.format(role=role, answer=answer), encoding="utf-8")
-        self._site.play(str(playbook), "-e", json.dumps({"awx_settings": settings})).succeeded()
-        found: dict[str, Any] = json.loads(answer.read_text(encoding="utf-8"))
-        return found
+    @property
+    def _inventory(self) -> dict[str, Any]:
+        return self._controller.named("inventories")["lambdafs"]
 
     def synchronize(self) -> None:
         """Query the inventory source for hosts, groups and variables."""
+        source = self._controller.named("inventory_sources")["lambdafs VMs"]
+        environment = self._environment([self._controller.objects["credentials"][source["credential"]]])
+        # ansible-core 2.19 ignores the variable for the collections that AWX sets
+        environment |= {"ANSIBLE_INVENTORY_UNPARSED_FAILED": "True", "ANSIBLE_COLLECTIONS_PATHS": "/runner/collections"}
         with self._job_directory() as job_directory:
-            source = job_directory / "job" / "project" / "inventory" / "lambdafs.aws_ec2.yml"
-            exported = Path("artifacts", IDENT, "told.json")
-            command = ["ansible-inventory", "--list", "--export", "-i", source, "--playbook-dir", source.parent]
+            path = job_directory / "job" / "project" / source["source_path"]
+            exported = Path("artifacts", IDENT, "output.json")
+            command = ["ansible-inventory", "--list", "--export", "-i", path, "--playbook-dir", path.parent]
             command += ["--output", job_directory / "job" / exported]
             (job_directory / "data" / "args").write_text(shlex.join(map(str, command)), encoding="utf-8")
-            # The arguments that AWX adds before and after
-            paths = [
-                "/runner/requirements_collections",
-                self._source_vars.get(PATHS, ""),
-                "/usr/share/ansible/collections",
-            ]
-            given = self._source_vars | {
-                PATHS: ":".join(filter(None, paths)),
-                "ANSIBLE_INVENTORY_UNPARSED_FAILED": "True",
-            }
-            _run(job_directory, self._environment() | given).succeeded()
+            _run(job_directory, json.loads(source["source_vars"]) | environment).succeeded()
             self._hosts = json.loads((job_directory / "data" / exported).read_text(encoding="utf-8"))
         self._hosts["_meta"] = {"hostvars": self._hosts["_meta"]["hostvars"]}
-        # The source's variables take precedence, and persist
-        self._variables |= self._hosts.setdefault("all", {}).get("vars", {})
-        self._hosts["all"]["vars"] = self._variables
+        self._controller.merge_variables(self._inventory, self._hosts.setdefault("all", {}).get("vars", {}))
 
-    def launch(self, template: str, **answers: str) -> Job:
-        """Run the job of a template, with answers to its survey."""
-        launched = self._templates[template]
+    def launch(self, name: str, playbook: str = "", **answers: Any) -> Job:
+        """Run the job of a template, with answers to its survey, and optionally another playbook of the project."""
+        template = self._controller.named("job_templates")[f"lambdafs {name}"]
+        credentials = self._controller.credentials(template)
+        (machine,) = [one["inputs"] for one in credentials if "ssh_key_data" in one["inputs"]]
+        self._hosts["all"]["vars"] = json.loads(self._inventory["variables"])
         with self._job_directory() as job_directory:
             hosts, variables = (
                 job_directory / "data" / "inventory" / "hosts",
@@ -155,26 +130,28 @@ class Awx:
                 file.parent.mkdir()
             hosts.write_text(f"#! /usr/bin/env python3\nprint({json.dumps(self._hosts)!r})\n", encoding="utf-8")
             hosts.chmod(0o700)
-            variables.write_text(json.dumps(ALWAYS | answers), encoding="utf-8")
+            variables.write_text(json.dumps(self._controller.extra_vars(template, answers) | ALWAYS), encoding="utf-8")
+            tags = ["-t", template["job_tags"]] if template["job_tags"] and not playbook else []
             return _run(
                 job_directory,
-                self._environment(),
-                playbook=launched["playbook"],
+                self._environment(credentials),
+                playbook=playbook or template["playbook"],
                 inventory=str(hosts),
-                cmdline=shlex.join(["-u", "ubuntu", *(["-t", launched["tags"]] if "tags" in launched else [])]),
-                ssh_key=self._key,
+                cmdline=shlex.join(["-u", machine["username"], *tags]),
+                ssh_key=machine["ssh_key_data"],
             )
 
-    def _environment(self) -> dict[str, str]:
+    def _environment(self, credentials: list[dict[str, Any]]) -> dict[str, str]:
         """The variables of AWX, and of its credential for AWS."""
-        aws = {name: value for name, value in self._site.environment.items() if name.startswith("AWS_")}
-        return aws | {"AWS_ACCESS_KEY_ID": LIMITED_KEY, "ANSIBLE_HOST_KEY_CHECKING": "False"}
+        (aws,) = [one["inputs"] for one in credentials if "password" in one["inputs"]]
+        keys = {"AWS_ACCESS_KEY_ID": aws["username"], "AWS_SECRET_ACCESS_KEY": aws["password"]}
+        return {**self._endpoint, **keys, "AWS_EC2_METADATA_DISABLED": "true", "ANSIBLE_HOST_KEY_CHECKING": "False"}
 
     @contextmanager
     def _job_directory(self) -> Iterator[Path]:
         """A directory for one job, with its copy of the project."""
         with TemporaryDirectory(dir=self._directory) as name:
-            shutil.copytree(self._project, Path(name, "data", "project"), symlinks=True)
+            shutil.copytree(self._project, Path(name, "data", "project"), symlinks=True, ignore=_NOT_COPIED)
             Path(name, "home").mkdir()
             yield Path(name)
 

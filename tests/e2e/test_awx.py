@@ -1,95 +1,268 @@
-"""AWX as code: the modules of awx.awx create a deployment's objects once."""
+"""AWX as code: the modules of awx.awx create a deployment's objects, and jobs get the settings of the laptop.
+
+The tests of this module share one controller, build on each other, and run in file order.
+"""
+
+# ruff: noqa: S105, S106
 
 from __future__ import annotations
 
 import json
 import os
 import subprocess
-import sys
 from collections.abc import Iterator
+from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
 
 import pytest
 
 from tests.e2e.awx_api import Controller, running_controller
+from tests.e2e.awx_jobs import Awx, login, needs_awx_collection
+from tests.e2e.checkouts import copy_checkout
+from tests.e2e.releases import extract_release
 from tests.e2e.result import Result
-from tests.e2e.shell import as_typed, extra_vars, run
-from tests.e2e.site import CHECKOUT, free_port, program
+from tests.e2e.shell import TASK_RECORDER, as_typed, extra_vars, run
+from tests.e2e.site import program
+from tests.repository import commit_all
 
-pytestmark = [
-    pytest.mark.e2e,
-    pytest.mark.skipif(sys.version_info >= (3, 12), reason="awx.awx comes with the older bundle of collections alone"),
-]
+pytestmark = [pytest.mark.e2e, needs_awx_collection]
+
+RELEASE_0_5_0 = "11e569bb"
+PROBE = "playbooks/probe.yml"
+PROBED = (
+    *("lambdafs_size", "lambdafs_stop_after", "lambdafs_project", "lambdafs_tags", "lambdafs_ndb_password"),
+    *("lambdafs_zookeeper_count", "lambdafs_eks_invoker_count", "lambdafs_eks_invoker_max_count", "backup_passphrase"),
+)
+PROBE_PLAYS = f"""
+- ansible.builtin.import_playbook: _scope.yml
+  vars:
+    __scope: {{playbook: probe}}
+- hosts: localhost
+  gather_facts: false
+  roles: [lambdafs.cluster.values]
+  tasks:
+    - lambdafs.cluster.validate_settings:
+    - ansible.builtin.set_stats:
+        data:
+          settings: "{{{{ dict(names | zip(query('ansible.builtin.vars', *names, default=''))) }}}}"
+          sought: "{{{{ __lambdafs_inventory.project }}}}"
+      vars:
+        names: {list(PROBED)}
+"""
+COMMITTED = "lambdafs_eks_invoker_count: 5\n"
+OWN_SETTINGS = """
+lambdafs_size: trial
+lambdafs_project: Grant7
+lambdafs_tags: {Owner: "{{ owner }}", Note: !unsafe "{{ text }}"}
+owner: me
+lambdafs_eks_invoker_max_count: "{{ lambdafs_eks_invoker_count }}"
+lambdafs_ndb_password: "{{ vault_password }}"
+backup_location: s3://backups
+"""
+SECRETS = ("very-s3cret", "pw-of-the-database", "a long passphrase")
 
 
-class Runs:
-    """Runs playbooks/awx.yml against one controller."""
+@dataclass
+class Laptop:
+    """A clone of the repository that AWX uses, in which awx.yml runs."""
 
-    def __init__(self, address: str, controller: Controller, home: Path) -> None:
-        self.controller = controller
-        self._home = home
-        self._environment = os.environ | {
-            "HOME": str(home),
-            "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"),
-            "CONTROLLER_HOST": address,
-            "CONTROLLER_OAUTH_TOKEN": "t0ken",
-            "PATH": f"{Path(program('ansible-playbook')).parent}{os.pathsep}{os.environ['PATH']}",
-            "AWS_EC2_METADATA_DISABLED": "true",
-            "AWS_ENDPOINT_URL": f"http://127.0.0.1:{free_port()}",
-            "AWS_ACCESS_KEY_ID": "access",
-            "AWS_SECRET_ACCESS_KEY": "very-s3cret",
-        }
+    controller: Controller
+    home: Path
+    environment: dict[str, str]
 
-    def shell(self, command: str, *arguments: str) -> Result:
-        own = ("-i", f"{self._home}/hosts.yml", "-e", f"lambdafs_ssh_private_key_file={self._home}/key")
-        return run(as_typed(command, own, arguments), CHECKOUT, self._environment)
+    @property
+    def checkout(self) -> Path:
+        return self.home / "checkout"
 
-    def named(self, endpoint: str) -> dict[str, dict[str, Any]]:
-        return {item["name"]: item for item in self.controller.listed(endpoint, {})}
+    def play(self, *arguments: str, checkout: Path | None = None, **environment: str) -> Result:
+        """Run the documented command."""
+        self.controller.written.clear()
+        command = (
+            "ansible-playbook playbooks/awx.yml -e awx_project_url=https://git.example/lambdafs.cluster.git"
+            " -e awx_execution_environment=registry.example/lambdafs-ee:1"
+            """ -e '{"awx_settings": {"lambdafs_operator_cidrs": ["203.0.113.0/24"]}}'"""
+        )
+        return run(as_typed(command, (), arguments), checkout or self.checkout, self.environment | environment)
+
+    def new_key(self) -> str:
+        key = self.home / ".ssh" / "id_ed25519"
+        key.parent.mkdir(exist_ok=True)
+        key.unlink(missing_ok=True)
+        subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(key)], check=True)
+        return key.read_text(encoding="ascii")
+
+
+def append(path: Path, text: str) -> None:
+    with path.open("a", encoding="utf-8") as file:
+        file.write(text)
 
 
 @pytest.fixture(scope="module")
-def runs(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Runs]:
+def repository(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    path = copy_checkout(tmp_path_factory.mktemp("repository"))
+    (path / PROBE).write_text(PROBE_PLAYS, encoding="utf-8")
+    append(path / "group_vars" / "all.yml", COMMITTED)
+    commit_all(path)
+    return path
+
+
+@pytest.fixture(scope="module")
+def laptop(tmp_path_factory: pytest.TempPathFactory, repository: Path, endpoint: str) -> Iterator[Laptop]:
     home = tmp_path_factory.mktemp("home")
-    (home / "hosts.yml").write_text("all: {}\n", encoding="ascii")
-    subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(home / "key")], check=True)
-    with running_controller(CHECKOUT) as (address, controller):
-        yield Runs(address, controller, home)
+    (home / "vault-password").write_text("open sesame\n", encoding="ascii")
+    environment = {
+        "HOME": str(home),
+        "LANG": "C.UTF-8",
+        "PATH": f"{Path(program('ansible-playbook')).parent}{os.pathsep}{os.environ['PATH']}",
+        "ANSIBLE_VAULT_PASSWORD_FILE": str(home / "vault-password"),
+        "AWS_EC2_METADATA_DISABLED": "true",
+        "AWS_ENDPOINT_URL": endpoint,
+        "AWS_ACCESS_KEY_ID": "access",
+        "AWS_SECRET_ACCESS_KEY": SECRETS[0],
+        "LAMBDAFS_BACKUP_PASSPHRASE": SECRETS[2],
+    }
+    with running_controller(repository) as (address, controller):
+        laptop = Laptop(controller, home, environment | login(address) | TASK_RECORDER)
+        laptop.new_key()
+        subprocess.run(["git", "clone", "--quiet", repository, laptop.checkout], check=True)
+        settings = laptop.checkout / "group_vars"
+        append(settings / "all.yml", "lambdafs_stop_after: 8h\n")
+        append(settings / "all" / "settings.yml", OWN_SETTINGS)
+        append(settings / "all" / "vault.yml", f"vault_password: {SECRETS[1]}\n")
+        run(["ansible-vault", "encrypt", "group_vars/all/vault.yml"], laptop.checkout, environment).succeeded()
+        yield laptop
 
 
-def test_nothing_is_created_without_a_repository(runs: Runs) -> None:
-    runs.shell("ansible-playbook playbooks/awx.yml").failed("awx_project_url")
-    assert runs.controller.written == []
+@pytest.fixture(scope="module")
+def awx(laptop: Laptop, repository: Path, endpoint: str) -> Awx:
+    return Awx(laptop.controller, repository, laptop.home, {"AWS_ENDPOINT_URL": endpoint})
 
 
-def test_the_first_run_creates_everything_and_the_second_changes_nothing(runs: Runs) -> None:
-    def play() -> Result:
-        settings = {"lambdafs_operator_cidrs": ["203.0.113.0/24"], "backup_location": "s3://backups"}
-        return runs.shell(
-            "ansible-playbook playbooks/awx.yml -e awx_project_url=https://git.example/lambdafs.cluster.git"
-            " -e awx_execution_environment=registry.example/lambdafs-ee:1"
-            """ -e '{"awx_settings": {"lambdafs_operator_cidrs": ["203.0.113.0/24"]}}'""",
-            *extra_vars("lambdafs_ndb_password=pw-of-db", json.dumps({"awx_settings": settings})),
-        )
+def test_check_mode_lists_the_objects_of_an_empty_awx(laptop: Laptop) -> None:
+    result = laptop.play("--check", "--diff").succeeded()
+    assert result.changed["localhost"] > 0 and "lambdafs teardown" in result.text
+    assert laptop.controller.written == []
 
-    first = play().succeeded().output
-    assert "very-s3cret" not in first and "pw-of-db" not in first
 
-    templates = runs.named("job_templates")
+def test_all_problems_are_named_before_the_first_change(laptop: Laptop) -> None:
+    given = ("awx_project_url=", "awx_execution_environment=", "lambdafs_software=/srv/bundle", "lambdafs_sise=trial")
+    result = laptop.play(*extra_vars(*given), AWS_SESSION_TOKEN="for-an-hour")
+    result.rejected(*(one.partition("=")[0] for one in given), "AWS_SESSION_TOKEN")
+    assert laptop.controller.written == []
+
+
+def test_a_profile_is_no_credential(laptop: Laptop) -> None:
+    (laptop.home / "keys").write_text("[lab]\naws_access_key_id=a\naws_secret_access_key=b\n", encoding="ascii")
+    profile = {"AWS_PROFILE": "lab", "AWS_SHARED_CREDENTIALS_FILE": str(laptop.home / "keys")}
+    without_keys = {name: value for name, value in laptop.environment.items() if "ACCESS_KEY" not in name}
+    Laptop(laptop.controller, laptop.home, without_keys | profile).play().rejected("AWS_ACCESS_KEY_ID")
+
+
+def test_the_first_run_creates_everything(laptop: Laptop) -> None:
+    controller = laptop.controller
+    output = laptop.play("-v").succeeded().output
+    readable = output + str([controller.named("inventories"), controller.named("credential_types")])
+    assert [secret for secret in SECRETS if secret in readable] == []
+
+    templates = controller.named("job_templates")
     assert {
         f"lambdafs {name}" for name in ("site", "ndb", "verify", "restart", "backup", "upgrade", "stop")
     } <= templates.keys()
-    survey = runs.controller.surveys[templates["lambdafs teardown"]["url"]]
+    survey = controller.surveys[templates["lambdafs teardown"]["url"]]
     assert [(question["variable"], question["required"]) for question in survey["spec"]] == [("confirm_teardown", True)]
-    assert runs.named("inventory_sources")["lambdafs VMs"]["source_path"] == "inventory/lambdafs.aws_ec2.yml"
-    workflows = runs.named("workflow_job_templates")
+    workflows = controller.named("workflow_job_templates")
     assert workflows.keys() == {"lambdafs deploy", "lambdafs start", "lambdafs scale"}
-    assert "lambdafs_client_count" in str(runs.controller.surveys[workflows["lambdafs scale"]["url"]])
-    assert len(runs.controller.listed("workflow_job_template_nodes", {})) == 9
-    assert runs.named("schedules").keys() == {"lambdafs verify", "lambdafs backup"}
-    assert "very-s3cret" not in str(runs.named("inventories"))
+    assert "lambdafs_client_count" in str(controller.surveys[workflows["lambdafs scale"]["url"]])
+    assert len(controller.listed("workflow_job_template_nodes", {})) == 9
+    assert controller.named("schedules").keys() == {"lambdafs verify", "lambdafs backup"}
 
-    runs.controller.written.clear()
-    assert play().succeeded().changed == {"localhost": 0}
-    assert runs.controller.written == []
+
+def from_surveys(controller: Controller, organization: str = "lambdafs") -> set[str]:
+    """The extra variables of jobs whose questions are not answered."""
+    templates = controller.named("job_templates", organization).values()
+    found = {name for template in templates for name in controller.extra_vars(template, {})}
+    return found - {"lambdafs_ndb_password", "backup_passphrase"}
+
+
+def test_an_unanswered_question_sets_nothing(laptop: Laptop) -> None:
+    assert from_surveys(laptop.controller) == set()
+
+
+def test_a_job_has_the_settings_of_the_laptop(awx: Awx) -> None:
+    awx.synchronize()
+    assert awx.launch("provision", PROBE, lambdafs_eks_invoker_count=7).succeeded().artifacts == {
+        "sought": "Grant7",
+        "settings": {
+            "lambdafs_size": "trial",
+            "lambdafs_stop_after": "8h",
+            "lambdafs_project": "Grant7",
+            "lambdafs_tags": {"Owner": "me", "Note": "{{ text }}"},
+            "lambdafs_ndb_password": SECRETS[1],
+            "lambdafs_zookeeper_count": 3,
+            "lambdafs_eks_invoker_count": 7,
+            "lambdafs_eks_invoker_max_count": 7,
+            "backup_passphrase": SECRETS[2],
+        },
+    }
+
+
+def test_a_rerun_after_a_sync_changes_nothing(laptop: Laptop) -> None:
+    assert laptop.play().succeeded().changed == {"localhost": 0}
+    assert laptop.controller.written == []
+
+
+def test_a_job_rejects_settings_that_were_pushed_since(repository: Path, awx: Awx) -> None:
+    settings = repository / "group_vars" / "all.yml"
+    settings.write_text(settings.read_text(encoding="utf-8").replace(COMMITTED, ""), encoding="utf-8")
+    commit_all(repository)
+    awx.synchronize()
+    job = awx.launch("provision", PROBE)
+    assert job.status == "failed" and "lambdafs_eks_invoker_count" in job.output and "awx.yml" in job.output
+
+
+def test_a_rerun_applies_removed_settings_and_changed_secrets(laptop: Laptop, awx: Awx) -> None:
+    controller = laptop.controller
+    for command in (["checkout", "group_vars/all.yml"], ["pull", "--quiet"]):
+        subprocess.run(["git", *command], cwd=laptop.checkout, check=True)
+    key = laptop.new_key()
+    given = extra_vars("awx_nightly_verify=", "backup_location=/srv/backups")
+    laptop.play(*given, AWS_SECRET_ACCESS_KEY="corrected", LAMBDAFS_BACKUP_PASSPHRASE="").succeeded()
+
+    assert controller.named("schedules") == {}
+    assert "lambdafs backup" not in controller.named("job_templates")
+    credentials = controller.named("credentials")
+    assert credentials["lambdafs AWS"]["inputs"]["password"] == "corrected"
+    assert credentials["lambdafs VMs"]["inputs"]["ssh_key_data"] == key
+    awx.synchronize()
+    settings = awx.launch("provision", PROBE).succeeded().artifacts["settings"]
+    names = ("lambdafs_eks_invoker_count", "lambdafs_stop_after", "backup_passphrase")
+    assert [settings[name] for name in names] == [1, "", ""]
+
+
+def test_the_admin_of_a_second_organization_uses_the_same_names(laptop: Laptop) -> None:
+    controller = laptop.controller
+    controller.create("organizations", {"name": "second"})
+    before = json.dumps(controller.named("job_templates"))
+    given = extra_vars("awx_organization=second")
+    result = laptop.play(*given, "-e", "ndb_sql_password=needs-a-type", CONTROLLER_OAUTH_TOKEN="second")
+    result.rejected("ndb_sql_password", "system administrator")
+    laptop.play(*given, CONTROLLER_OAUTH_TOKEN="second").succeeded()
+    # A system administrator sees both objects of each name
+    assert laptop.play(*given).succeeded().changed == {"localhost": 0}
+    assert json.dumps(controller.named("job_templates")) == before
+
+
+def test_a_rerun_corrects_the_objects_of_0_5_0(laptop: Laptop, tmp_path: Path) -> None:
+    controller = laptop.controller
+    given = extra_vars("awx_organization=old", "awx_name=old", "lambdafs_ndb_password=of-the-old-one")
+    laptop.play(*given, "-e", "awx_aws_access_key=", checkout=extract_release(RELEASE_0_5_0, tmp_path)).succeeded()
+    assert "lambdafs_zookeeper_count" in from_surveys(controller, "old")
+    kinds = ("execution_environments", "credentials")
+    before = {kind: set(controller.named(kind, "old")) for kind in kinds}
+
+    laptop.play(*given, LAMBDAFS_BACKUP_PASSPHRASE="").succeeded()
+    assert from_surveys(controller, "old") == set()
+    assert {kind: set(controller.named(kind, "old")) for kind in kinds} == before
+    assert controller.named("credentials", "old")["old AWS"]["inputs"]["username"] == "access"
+    assert json.loads(controller.named("inventories", "old")["old"]["variables"])["lambdafs_size"] == "trial"
+    assert controller.named("inventory_sources", "old")["old VMs"]["source_path"].startswith("inventory/awx/")

@@ -5,23 +5,28 @@ The tests of this module share one lab, build on each other, and run in file ord
 
 from __future__ import annotations
 
+import json
 import os
 import signal
 import subprocess
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any
 from unittest.mock import ANY
 
 import pytest
 
-from tests.e2e.awx_jobs import Awx, Job
+from lab.api import LIMITED_KEY
+from tests.e2e.awx_api import running_controller
+from tests.e2e.awx_jobs import Awx, Job, login, needs_awx_collection
+from tests.e2e.checkouts import copy_checkout
 from tests.e2e.database import MANAGER
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.resource_counts import resource_counts
 from tests.e2e.scaling import running
 from tests.e2e.site import CLUSTER, Site, kill_tree, running_site
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, needs_awx_collection]
 
 SETTINGS = (
     "lambdafs_zookeeper_count=1",
@@ -37,6 +42,12 @@ GROUPS = {"all", "aws_ec2", "zookeeper", "ndb_mgmd", "ndb_datanode"}
 SERVER = "lambdafs-zookeeper-0"
 DATA_NODE = "ndb-datanode-type1-0"
 SHARED = ("-e", "lambdafs_state_store=parameter_store")
+OF_THE_LAB = {
+    "eks_openwhisk_chart_git": "{{ eks_openwhisk_chart_git }}",
+    "ndb_common_archive": "",
+    "ndb_common_archive_checksum": "",
+}
+"""Paths on this machine. The lab's published images need no archive of NDB."""
 
 
 @pytest.fixture(scope="module")
@@ -48,8 +59,20 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
 
 
 @pytest.fixture(scope="module")
-def awx(site: Site, tmp_path_factory: pytest.TempPathFactory) -> Awx:
-    return Awx(site, tmp_path_factory.mktemp("awx"))
+def awx(site: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Awx]:
+    """The objects that awx.yml creates from the laptop's settings."""
+    directory = tmp_path_factory.mktemp("awx")
+    project = copy_checkout(directory / "project")
+    with running_controller(project) as (address, controller):
+        given = {
+            "awx_project_url": "https://git.example/lambdafs.cluster.git",
+            "awx_execution_environment": "registry.example/lambdafs-ee:1",
+            "awx_aws_access_key": LIMITED_KEY,
+            "awx_settings": OF_THE_LAB,
+        }
+        laptop = replace(site, environment=site.environment | login(address))
+        laptop.play("playbooks/awx.yml", "-e", json.dumps(given)).succeeded()
+        yield Awx(controller, project, directory, {"AWS_ENDPOINT_URL": site.environment["AWS_ENDPOINT_URL"]})
 
 
 def parameters(site: Site) -> dict[str, str]:
@@ -98,7 +121,7 @@ def test_a_later_job_finds_the_deployment_unchanged(site: Site, awx: Awx, templa
 
 def test_the_workflow_scales(site: Site, awx: Awx) -> None:
     before = state(site)
-    answers = {"lambdafs_hopsfs_client_count": "1"}
+    answers = {"lambdafs_hopsfs_client_count": 1}
     awx.launch("resize", **answers).succeeded()
     awx.synchronize()
     job = awx.launch("clients", **answers).succeeded()

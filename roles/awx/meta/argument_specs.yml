@@ -35,8 +35,8 @@ argument_specs:
         type: str
         default: ""
         description:
-          - Image built from C(execution-environment.yml), including its registry. If empty, AWX uses its default image, which
-            lacks Helm and some Python packages.
+          - Image built from C(execution-environment.yml), including its registry. Must be set, unless an earlier run has
+            set it or the organization has such an image as its default.
       awx_aws_credential:
         type: str
         default: ""
@@ -45,7 +45,7 @@ argument_specs:
       awx_aws_access_key:
         type: str
         default: "{{ lookup('ansible.builtin.env', 'AWS_ACCESS_KEY_ID') }}"
-        description: Access key of the AWS credential that the role creates.
+        description: Access key of the AWS credential that the role creates. It must not be temporary.
       awx_aws_secret_key:
         type: str
         no_log: true
@@ -59,13 +59,13 @@ argument_specs:
         type: dict
         default: {}
         description:
-          - Settings of the deployment, such as C(lambdafs_zookeeper_count), that are passed to all of its jobs.
-          - If C(backup_location) is an S3 URL, job templates for backup and upgrade are also created.
+          - Settings that differ in jobs, such as C(lambdafs_operator_cidrs). Jobs get all others as C(site.yml) would.
+          - They are stored unencrypted, in the variables of AWX's inventory.
       awx_nightly_verify:
         type: str
         default: DTSTART:20260101T020000Z RRULE:FREQ=DAILY;INTERVAL=1
-        description: Schedule of the verification, as an AWX recurrence rule. If empty, no schedule is created.
+        description: Schedule of the verification, as an AWX recurrence rule. If empty, there is none.
       awx_nightly_backup:
         type: str
         default: DTSTART:20260101T030000Z RRULE:FREQ=DAILY;INTERVAL=1
-        description: Schedule of the backup job template, if any, as an AWX recurrence rule. If empty, no schedule is created.
+        description: Schedule of the backup job template, if any, as an AWX recurrence rule. If empty, there is none.

@@ -1,33 +1,18 @@
 ---
-# The settings that identify the deployment, for both the inventory and the jobs. A job's files are deleted when it ends, so
-# the state is kept in Parameter Store. A job's SSH key is in an agent, and its IP address changes from run to run
-__awx_settings: >-
-  {{ {'lambdafs_cluster_name': lambdafs_cluster_name,
-      'lambdafs_region': lambdafs_region,
-      'lambdafs_state_store': 'parameter_store',
-      'lambdafs_ssh_private_key_file': '',
-      'lambdafs_ssh_public_key': lookup('ansible.builtin.file', __lambdafs_ssh_public_key_file)}
-     | combine(awx_settings) }}
-
-# Variables of the inventory sync. Newer AWX versions also set the last one, to a path without the checkout
+# The environment of the inventory sync. Newer AWX versions also set the last variable, to a path without the checkout
 __awx_source_vars:
-  AWS_REGION: "{{ lambdafs_region }}"
-  LAMBDAFS_CLUSTER_NAME: "{{ lambdafs_cluster_name }}"
+  AWS_REGION: "{{ __awx_plan.variables.lambdafs_region }}"
+  LAMBDAFS_CLUSTER_NAME: "{{ __awx_plan.variables.lambdafs_cluster_name }}"
+  LAMBDAFS_INVENTORY_PROJECT: "{{ __awx_plan.variables.lambdafs_project }}"
   ANSIBLE_COLLECTIONS_PATH: collections:~/.ansible/collections:/usr/share/ansible/collections
 
-__awx_aws_credential: "{{ awx_aws_credential or awx_name ~ ' AWS' }}"
-__awx_machine_credential: "{{ awx_machine_credential or awx_name ~ ' VMs' }}"
-__awx_environment: "{{ (awx_name ~ ' environment') if awx_execution_environment else omit }}"
+# The modules search all organizations for these objects, so they get ids
+__awx_environment_id: "{{ __awx_environment.id | default(__awx_plan.environment_id) or omit }}"
+__awx_credential_ids: >-
+  {{ dict(__awx_credentials.results | map(attribute='item.purpose') | zip(__awx_credentials.results | map(attribute='id')))
+     | combine(__awx_plan.credential_ids) }}
 
-# A backup in a local directory would be deleted when its job ends
-__awx_has_backups: "{{ awx_settings.backup_location | default('') is match('s3://') }}"
-__awx_schedules:
-  - name: verify
-    times: "{{ awx_nightly_verify | lambdafs.cluster._or_empty }}"
-  - name: backup
-    times: "{{ awx_nightly_backup | lambdafs.cluster._or_empty if __awx_has_backups else '' }}"
-
-# Surveys prompt for the settings that change often. All others are in awx_settings
+# Surveys prompt for the settings that change often
 __awx_templates:
   - name: site
     description: Deploys or updates all tiers, then verifies them
@@ -72,11 +57,11 @@ __awx_templates:
   - name: backup
     description: Takes an online backup of the database, the znodes, the settings and the secrets
     playbook: playbooks/backup.yml
-    wanted: &has_backups "{{ __awx_has_backups }}"
+    needs_backups: true
   - name: upgrade
     description: Upgrades ZooKeeper and NDB, after a backup, and OpenWhisk to the configured versions
     playbook: playbooks/upgrade.yml
-    wanted: *has_backups
+    needs_backups: true
   - name: stop
     description: Stops the VMs and EKS nodes and keeps the data; the start workflow starts them again
     playbook: playbooks/stop.yml

@@ -1,0 +1,1 @@
+../../group_vars/aws_ec2.yml

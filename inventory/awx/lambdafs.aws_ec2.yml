@@ -1,0 +1,1 @@
+../lambdafs.aws_ec2.yml

@@ -1,0 +1,106 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Compares the objects that a deployment needs with those in AWX, before the first change."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._credentials import Credentials
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._existing import Existing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._job_settings import JobSettings
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._repository import RECORD
+
+_OF_THE_SYNC = "__lambdafs_"
+
+
+def awx_plan(
+    wanted: Mapping[str, Any], settings: JobSettings, credentials: Credentials, existing: Existing
+) -> dict[str, Any]:
+    """The result of the module `_awx_plan`, whose options are `wanted`."""
+    prefix = existing.prefix
+    templates = [one for one in wanted["templates"] if settings.has_backups or not one.get("needs_backups")]
+    names = [one["name"] for one in templates]
+    schedules = {name: rule for name, rule in wanted["schedules"].items() if rule and name in names}
+    environment = _environment_name(existing)
+    plan = {
+        "environment": environment,
+        "environment_id": existing.own("execution_environments", environment).get("id"),
+        "credential_types": credentials.new_types,
+        "credentials": credentials.stored,
+        "credential_ids": credentials.kept,
+        "variables": settings.variables,
+        "variables_differ": _differ(existing.own("inventories", prefix).get("variables"), settings.variables),
+        "templates": templates,
+        "obsolete_templates": [
+            one["name"]
+            for one in wanted["templates"]
+            if one["name"] not in names and existing.own("job_templates", f"{prefix} {one['name']}")
+        ],
+        "schedules": schedules,
+        "obsolete_schedules": [
+            name for name in wanted["schedules"] if name not in schedules and _schedule(existing, name)
+        ],
+    }
+    problems = [*_problems(wanted, plan, existing), *settings.problems, *credentials.problems]
+    return plan | {"problems": problems, "missing": [*_missing(wanted, plan, existing)]}
+
+
+def _environment_name(existing: Existing) -> str:
+    """These names are unique across organizations. Releases up to 0.5.0 used the one without the organization."""
+    name = f"{existing.prefix} environment"
+    return name if existing.own("execution_environments", name) else f"{name} of {existing.organization_name}"
+
+
+def _differ(stored: str | None, variables: Mapping[str, Any]) -> bool:
+    """Whether the inventory has other variables, apart from those that a sync adds."""
+    with suppress(ValueError):
+        found = json.loads(stored or "{}")
+        kept = {name: value for name, value in found.items() if name == RECORD or not name.startswith(_OF_THE_SYNC)}
+        return kept != variables
+    return True
+
+
+def _schedule(existing: Existing, name: str) -> dict[str, Any]:
+    template = existing.own("job_templates", f"{existing.prefix} {name}")
+    return template and existing.find("schedules", template["name"], unified_job_template=template["id"])
+
+
+def _problems(wanted: Mapping[str, Any], plan: Mapping[str, Any], existing: Existing) -> Iterator[str]:
+    if not wanted["project_url"]:
+        yield (
+            "awx_project_url is empty, expected the URL of the Git repository from which AWX gets the playbooks: "
+            "-e awx_project_url=https://…"
+        )
+    if not (wanted["image"] or plan["environment_id"] or existing.organization.get("default_environment")):
+        yield (
+            "awx_execution_environment is empty, and the ansible-core of AWX's default image is too old; expected an "
+            "image built from execution-environment.yml: build it as docs/awx.md shows, and set it"
+        )
+    if not (existing.organization or existing.is_system_admin):
+        yield (
+            f"AWX shows no organization {existing.organization_name}, and only a system administrator can create one; "
+            "expected an organization that you administer: set awx_organization"
+        )
+
+
+def _missing(wanted: Mapping[str, Any], plan: Mapping[str, Any], existing: Existing) -> Iterator[str]:
+    """The objects that a run would create, if others depend on one of them. Check mode cannot compare those."""
+    prefix, inventory = existing.prefix, existing.own("inventories", existing.prefix)
+    if not existing.organization:
+        yield f"organization {existing.organization_name}"
+    if wanted["image"] and not plan["environment_id"]:
+        yield f"execution environment {plan['environment']}"
+    yield from (f"credential type {one['name']}" for one in plan["credential_types"])
+    for kind, endpoint, names in (
+        ("credential", "credentials", [one["name"] for one in plan["credentials"]]),
+        ("project", "projects", [prefix]),
+        ("inventory", "inventories", [prefix]),
+        ("job template", "job_templates", [f"{prefix} {one['name']}" for one in plan["templates"]]),
+    ):
+        yield from (f"{kind} {name}" for name in names if not existing.own(endpoint, name))
+    if not (inventory and existing.find("inventory_sources", f"{prefix} VMs", inventory=inventory["id"])):
+        yield f"inventory source {prefix} VMs"

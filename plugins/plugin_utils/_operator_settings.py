@@ -1,0 +1,104 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Reads the settings that the operator has set, in a form that gives the same values on another control node."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Mapping
+from typing import Any
+
+from ansible.parsing.vault import EncryptedString
+from ansible.template import is_trusted_as_template
+from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import plain
+from jinja2 import Environment, TemplateSyntaxError, nodes
+
+_IMPLIED = "__lambdafs_implied"
+"""The variable in which the inventory lists the defaults and the remembered sizing that it has set."""
+_OF_THIS_MACHINE = {"lookup", "query", "q", "expanduser", "expandvars", "realpath"}
+_OF_ANY_RUN = {"groups", "group_names", "hostvars", "inventory_hostname", "omit"}
+_DELIMITER = re.compile(r"\{(?=[{%#])")
+
+
+class OperatorSettings:
+    """The variables of the control node, without the defaults of roles."""
+
+    def __init__(self, variables: Mapping[str, Any], templar: Any, shared: Collection[str]) -> None:
+        """`shared` are the settings that the other control node has too."""
+        self._variables, self._templar, self._shared = variables, templar, shared
+        raw = variables["hostvars"].raw_get(variables["inventory_hostname"])
+        implied = raw.get(_IMPLIED, {})
+        self.names = {name for name, value in raw.items() if name not in implied or implied[name] != value}
+
+    def evaluated(self, name: str) -> Any:
+        """The value on this machine.
+
+        Raises:
+            AnsibleError: its template fails.
+        """
+        return plain(self._templar.template(self._variables[name]))
+
+    def portable(self, name: str) -> Any:
+        """The value, in which templates stay that need nothing of this machine: they follow surveys and hosts.
+
+        Raises:
+            AnsibleError: another template fails.
+        """
+        return self._portable(self._variables[name])
+
+    def reveals(self, name: str, hidden: Collection[str]) -> bool:
+        """Whether the portable value contains an encrypted string or one of the hidden variables."""
+        pending = [leaf for leaf in _leaves(self._variables[name]) if not self._stays(leaf)]
+        seen = {name}
+        while pending:
+            leaf = pending.pop()
+            if isinstance(leaf, EncryptedString):
+                return True
+            for used in _references(leaf) - seen:
+                seen.add(used)
+                pending += _leaves(self._variables.get(used))
+        return not seen.isdisjoint(hidden)
+
+    def _portable(self, value: Any) -> Any:
+        if isinstance(value, Mapping):
+            return {plain(key): self._portable(item) for key, item in value.items()}
+        if isinstance(value, (list, tuple)):
+            return [self._portable(item) for item in value]
+        return plain(value) if self._stays(value) else _escaped(plain(self._templar.template(value)))
+
+    def _stays(self, value: object) -> bool:
+        used = _references(value) - _OF_ANY_RUN - {*self._shared}
+        return is_trusted_as_template(value) and not any(
+            one in _OF_THIS_MACHINE or one in self._variables for one in used
+        )
+
+
+def _references(value: object) -> set[str]:
+    """The variables, functions and filters of a template."""
+    if not is_trusted_as_template(value):
+        return set()
+    try:
+        tree = Environment(autoescape=True).parse(str(value))
+    except TemplateSyntaxError:
+        return set(_OF_THIS_MACHINE)  # so that Ansible evaluates it, and reports the error
+    filters = {node.name.removeprefix("ansible.builtin.") for node in tree.find_all(nodes.Filter)}
+    return {node.name for node in tree.find_all(nodes.Name)} | (filters & _OF_THIS_MACHINE)
+
+
+def _leaves(value: Any) -> Iterator[Any]:
+    if isinstance(value, (Mapping, list, tuple)):
+        for item in value.values() if isinstance(value, Mapping) else value:
+            yield from _leaves(item)
+    else:
+        yield value
+
+
+def _escaped(value: Any) -> Any:
+    """A value for an inventory, whose strings are templates."""
+    if isinstance(value, dict):
+        return {key: _escaped(item) for key, item in value.items()}
+    if isinstance(value, list):
+        return [_escaped(item) for item in value]
+    if isinstance(value, str):
+        return _DELIMITER.sub("{{ '{' }}", value)
+    return value if value is None or isinstance(value, (int, float)) else str(value)
