@@ -135,6 +135,11 @@ options:
     description: Whether to fail the task if a problem is found.
     type: bool
     default: true
+  defer_vcpu_quota:
+    description: Do not fail if the vCPU quota is the only problem, so that the caller can print the cost first.
+    type: bool
+    default: false
+    version_added: 0.6.0
 extends_documentation_fragment:
   - lambdafs.cluster.attributes.info
   - amazon.aws.common.modules
@@ -204,6 +209,12 @@ eks_extended_support:
   returned: success
   type: bool
   version_added: 0.5.0
+vcpu_quota:
+  description: The needed vCPUs and the quota, in one line. Empty unless the deployment grows and the quota is readable.
+  returned: success
+  type: str
+  sample: "vCPU quota: 300 needed, 1152 available"
+  version_added: 0.6.0
 images:
   description: The AMI of each tier. The values are empty if no AMI was found.
   returned: success
@@ -259,6 +270,7 @@ ARGUMENT_SPEC = {
     "eks_public_cidrs": {"type": "list", "elements": "str", "default": []},
     "policy": {"type": "dict", "default": {}},
     "fail": {"type": "bool", "default": True},
+    "defer_vcpu_quota": {"type": "bool", "default": False},
 }
 
 
@@ -300,7 +312,8 @@ def main() -> None:
     report = examine_account(module)
     for warning in report.warnings:
         warn(warning)
-    if report.problems and module.params["fail"]:
+    is_deferred = report.problems == [report.vcpu_quota] and module.params["defer_vcpu_quota"]
+    if report.problems and module.params["fail"] and not is_deferred:
         module.fail_json(msg="\n".join(report.problems), problems=report.problems)
     module.exit_json(
         changed=False,
@@ -312,6 +325,7 @@ def main() -> None:
         instance_types=report.instance_types,
         resources=report.resources,
         eks_extended_support=report.eks_extended_support,
+        vcpu_quota=report.vcpu_quota,
     )
 
 

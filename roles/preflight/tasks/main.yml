@@ -57,6 +57,7 @@
         eks_authentication_mode: "{{ lambdafs_eks_authentication_mode }}"
         eks_public_cidrs: "{{ __lambdafs_eks_endpoint_cidrs if lambdafs_eks_endpoint_public | bool else [] }}"
         policy: "{{ __preflight_policy }}"
+        defer_vcpu_quota: "{{ ansible_check_mode }}"
       register: _preflight_account
 
     - name: Store the selected AMIs and Availability Zones as facts
@@ -95,4 +96,10 @@
         msg: >-
           {{ __preflight_paid | lambdafs.cluster.aws_planned_costs(lambdafs_region, aws_prices_found)
              | lambdafs.cluster.cost_lines
-             + [lambdafs_stop_after | lambdafs.cluster._or_empty | lambdafs.cluster._deadline_estimate] }}
+             + [lambdafs_stop_after | lambdafs.cluster._or_empty | lambdafs.cluster._deadline_estimate]
+             + [_preflight_account.vcpu_quota] | select | difference(_preflight_account.problems) }}
+
+    - name: Report that the vCPU quota is too low
+      ansible.builtin.fail:
+        msg: "{{ _preflight_account.vcpu_quota }}"
+      when: _preflight_account.problems | length > 0

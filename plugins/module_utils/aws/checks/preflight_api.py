@@ -115,7 +115,7 @@ class Report:
     """What was found: ``problems`` stop the deployment, ``warnings`` do not.
 
     ``resources`` are the deployment's resources that the checks found, by kind. ``grows`` is true if the deployment
-    needs more vCPUs than it currently runs.
+    needs more vCPUs than it currently runs. ``vcpu_quota`` then compares them with the quota, in one line.
     """
 
     problems: list[str] = field(default_factory=list)
@@ -127,6 +127,7 @@ class Report:
     resources: Resources = field(default_factory=dict)
     grows: bool = True
     eks_extended_support: bool = False
+    vcpu_quota: str = ""
 
     def add(self, problem: str | None) -> None:
         """Record a problem, if there is one."""
@@ -290,7 +291,10 @@ def _examine_quotas(account: Account, wanted: Wanted, types: list[Answer], repor
             others = standard_vcpus_running(running, wanted.cluster_name, wanted.eks_cluster)
             report.grows = others + vcpus > standard_vcpus_running(running)
             if report.grows:
-                report.add(vcpu_problem(_quota(account, STANDARD_VCPU_QUOTA), others, vcpus, account.region))
+                quota = _quota(account, STANDARD_VCPU_QUOTA)
+                problem = vcpu_problem(quota, others, vcpus, account.region)
+                report.add(problem)
+                report.vcpu_quota = problem or f"vCPU quota: {vcpus} needed, {quota - others:g} available"
         if wanted.elastic_ips:
             addresses = account.read("ec2", "describe_addresses", "Addresses")
             report.note(wanted, "elastic_ips", addresses)

@@ -35,11 +35,13 @@ class Module:
     [
         (OK, True, {"changed": False, "problems": [], "zones": ["a", "b"], "account_id": "1"}),
         (WRONG, True, {"msg": "one\ntwo", "problems": ["one", "two"]}),
+        (Report(problems=["one"], vcpu_quota="one"), True, {"changed": False, "problems": ["one"]}),
+        (Report(problems=["one", "two"], vcpu_quota="one"), True, {"msg": "one\ntwo"}),
         (WRONG, False, {"changed": False, "problems": ["one", "two"]}),
     ],
 )
 def test_result(monkeypatch: pytest.MonkeyPatch, report: Report, fail: bool, expected: dict[str, Any]) -> None:
-    module = Module(fail=fail, tiers=[])
+    module = Module(fail=fail, defer_vcpu_quota=True, tiers=[])
     monkeypatch.setattr(aws_preflight_info, "AnsibleAWSModule", lambda **_options: module)
     monkeypatch.setattr(aws_preflight_info, "examine_account", lambda _module: report)
     with pytest.raises(Ended):
