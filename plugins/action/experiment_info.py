@@ -26,7 +26,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import read_definition
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import (
     DEFINITION,
+    earlier_folder,
     has_earlier_format,
+    has_earlier_mix,
     read_results,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import (
@@ -84,7 +86,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         wait = definition["operations"].get("random_workload", {}).get(unused, default)
         if wait != default or unused in (definition.get("axis") or {}):
             Display().warning(f"{unused} has no effect, because upstream's benchmark utility never uses it: remove it")
-        earlier = has_earlier_format(directory)
+        earlier = has_earlier_format(directory) or has_earlier_mix(stored, definition)
         results = [] if earlier else read_results(directory)
         plan = plan_of(definition, results)
         present = {system: int(count) for system, count in given["clients"].items()}
@@ -97,6 +99,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "definition": definition,
             "folder": str(directory),
             "earlier_format": earlier,
+            "earlier_folder": str(earlier_folder(directory)),
             "plan": plan,
             "estimate": remaining | {"client_usd": client_usd, "inodes": peak_inodes(definition, plan)},
             "paths": {system: paths_of(definition, system, results) for system in definition["systems"]},

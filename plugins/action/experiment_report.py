@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio_table import ratio_tables
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_problem, images_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of, table_of
@@ -39,8 +40,10 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             rows, manifest = report_of(directories, given["prices"])
         except ExperimentError as error:
             return result | {"failed": True, "msg": "\n".join(error.problems)}
+        ratios = ratio_tables(rows)
         contents = {
             "results.csv": table_of(rows).encode(),
+            **{f"ratios.{kind}": table.encode() for kind, table in ratios.items()},
             "manifest.json": (json.dumps(manifest, indent=2, ensure_ascii=False) + "\n").encode(),
             **{f"figure.{kind}": image for kind, image in images_of(rows).items()},
         }
@@ -57,6 +60,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "changed": bool(changed),
             "files": [str(file) for file in files],
             "runs": len(rows),
+            "ratios": ratios["txt"],
             "invalid_runs": [
                 f"{experiment['folder']}/runs/{run}: {problems[0]}"
                 for experiment in manifest["experiments"]
@@ -73,7 +77,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                     "after": files[file].decode(),
                 }
                 for file in changed
-                if file.suffix in (".csv", ".json")
+                if file.suffix in (".csv", ".json", ".txt")
             ]
         return result
 

@@ -87,6 +87,11 @@ earlier_format:
     directory has to be moved before the experiment runs.
   returned: success
   type: bool
+earlier_folder:
+  description: An unused directory to move those results to.
+  returned: success
+  type: str
+  version_added: 0.6.0
 plan:
   description: >-
     C(systems), with the remaining runs of each point, and the counts C(total), C(done), C(left),

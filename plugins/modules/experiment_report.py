@@ -11,6 +11,7 @@ short_description: Draw the results of experiments
 description:
   - Writes a table with a row for each run that has a result, a manifest from which the experiments can be repeated, and
     a figure of throughput, latency and cost.
+  - C(ratios.txt) and C(ratios.csv) compare each system or build with its baseline, and with the λFS paper.
   - For runs of the Spotify workload, it also writes C(latency) and C(timeline), each as CSV, SVG and PNG.
   - The same results produce identical files.
   - Without matplotlib, it writes the table and the manifest, and reports what to install.
@@ -18,6 +19,7 @@ author:
   - lambdafs.cluster developers (@lambdafs)
 requirements:
   - matplotlib, for the figure
+  - scipy, for the confidence intervals
 options:
   folders:
     description: Directories of experiments, which share the figure.
@@ -25,7 +27,7 @@ options:
     elements: path
     required: true
   path:
-    description: Directory for C(results.csv), C(manifest.json), C(figure.svg) and C(figure.png).
+    description: Directory for C(results.csv), C(manifest.json), C(figure.svg), C(figure.png) and the other files.
     type: path
     required: true
 extends_documentation_fragment:
@@ -57,6 +59,11 @@ problem:
   returned: success
   type: str
   sample: ""
+ratios:
+  description: The content of C(ratios.txt).
+  returned: success
+  type: str
+  version_added: 0.6.0
 runs:
   description: Number of runs with a result.
   returned: success

@@ -72,6 +72,8 @@ def assert_complete(site, name, content):
     for row in rows:
         assert len(list((results(site, name) / "runs" / row["run"]).glob("follower-*.log"))) == int(row["clients"]) > 0
     assert has_figure(site, name)
+    assert {row["note"] for row in table(site, name, "ratios.csv") if row["ratio"]} == {"one run"}
+    assert "not recorded" not in (results(site, name) / "figure.svg").read_text(encoding="utf-8")
     assert "random_workload" not in content["operations"] or has_figure(site, name, "timeline")
     assert group_sizes(site) == [0, 0, 0]
 

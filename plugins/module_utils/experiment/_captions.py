@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The names of builds in a legend, and the notes that a reader needs to interpret a figure."""
+"""The names of series in a legend, and the notes that a reader needs to interpret a figure."""
 
 from __future__ import annotations
 
@@ -13,7 +13,32 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
 
+SYSTEM_NAMES = {"lambdafs": "λFS", "hopsfs": "HopsFS", "hopsfs_cache": "HopsFS+Cache"}
+OPERATION_NAMES = {
+    "write": "write",
+    "reads_v2": "read",
+    "stat": "stat",
+    "list_dirs": "list",
+    "mkdir": "mkdir",
+    "random_workload": "mixed workload",
+}
 _CREATING = ("write", "random_workload")
+
+
+def plain_series_name(row: Row, *, with_experiment: bool, among: Sequence[Row]) -> str:
+    """The name of a row's series `among` all rows."""
+    parts = (SYSTEM_NAMES[row.system], row.experiment if with_experiment else "", build_name(row, among))
+    return ", ".join(filter(None, (*parts, mode_name(row, among))))
+
+
+def caveats_of(rows: Sequence[Row]) -> str:
+    """The distinct caveats of the runs."""
+    return ", ".join(dict.fromkeys(row.caveat for row in rows if row.caveat))
+
+
+def warning_of(rows: Sequence[Row]) -> str:
+    """The heading for results that have a caveat; empty for others."""
+    return f"Not representative of λFS or HopsFS: {caveats}" if (caveats := caveats_of(rows)) else ""
 
 
 def build_name(row: Row, rows: Sequence[Row]) -> str:
@@ -51,6 +76,8 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
     write_only = sorted({row.write_only_deployments or 0 for row in rows if row.operation in _CREATING} - {0})
     if write_only:
         yield f"λFS sends creates only to its write-only deployments ({' or '.join(map(str, write_only))})."
+    if len(mixes := sorted({row.write_percent for row in rows if row.write_percent is not None})) > 1:
+        yield f"The mixed workload differed between runs: {mixes[0]:g}% to {mixes[-1]:g}% writes."
     if any(row.offered_ops_per_s is not None for row in rows):
         yield "The mixed workload is rate-limited: systems that keep up tie at the offered load."
     if unthrottled := sorted({row.distribution for row in rows}.intersection(UNTHROTTLED)):

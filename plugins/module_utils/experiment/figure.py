@@ -22,13 +22,16 @@ else:
     HAS_MATPLOTLIB = True
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import pip_install
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import _captions
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import (
-    build_name,
+    caveats_of,
     condition_notes,
     latency_notes,
-    mode_name,
+    plain_series_name,
+    warning_of,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import paper_notes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, size_of
 
 if TYPE_CHECKING:
@@ -38,15 +41,7 @@ if TYPE_CHECKING:
 Series = tuple[str, ...]
 Columns = Mapping[str, tuple[Any, Any, str]]
 
-SYSTEM_NAMES = {"lambdafs": "λFS", "hopsfs": "HopsFS", "hopsfs_cache": "HopsFS+Cache"}
-OPERATION_NAMES = {
-    "write": "write",
-    "reads_v2": "read",
-    "stat": "stat",
-    "list_dirs": "list",
-    "mkdir": "mkdir",
-    "random_workload": "mixed workload",
-}
+SYSTEM_NAMES, OPERATION_NAMES = _captions.SYSTEM_NAMES, _captions.OPERATION_NAMES
 # By Okabe and Ito, whom colour-blind readers can follow; as many markers as have no factor in common with them
 COLOURS = ("#0072B2", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#56B4E9", "#000000")
 MARKERS = ("o", "s", "^", "D", "v", "P", "X", "*")
@@ -80,6 +75,7 @@ _LABEL_GAP = 2  # pixels
 # Three labels of this many characters fit side by side
 _SHORT_LABEL = 50
 _CAPTION_COLUMNS = 190
+_CAPTION_LINE_INCHES = 0.135
 STYLE: dict[Any, Any] = {
     "font.size": 9,
     "axes.grid": True,
@@ -126,7 +122,7 @@ def figure_of(rows: Sequence[Row]) -> Figure:
         by_operation.setdefault(row.operation, []).append(row)
     series: dict[Series, list[Row]] = {}
     for row in rows:
-        series.setdefault(_series_of(row), []).append(row)
+        series.setdefault(row.series(), []).append(row)
     looks = {one: (COLOURS[number % len(COLOURS)], MARKERS[number % len(MARKERS)]) for number, one in enumerate(series)}
     lines = [("", list(rows))] if len(sizes) == 1 else list(by_operation.items())
     latency = MEAN if all(row.latency_p50_ms is None for row in rows) else PERCENTILES
@@ -174,14 +170,12 @@ def _rotate_crowded_labels(figure: Figure) -> None:
             end = box.x1 + 1 if label.get_visible() else end
 
 
-def _series_of(row: Row) -> Series:
-    return row.experiment, row.system, row.build, str(row.scheduler)
-
-
 def add_caption(figure: Figure, rows: Sequence[Row], summary: str, notes: Iterable[str] = ()) -> None:
-    """Name the experiments below the figure, followed by the conditions of the runs and the figure's own notes."""
+    """Name the experiments below the figure, then the runs' conditions, these notes, and differences from the paper."""
     first = f"{', '.join(dict.fromkeys(row.experiment for row in rows))}: {summary}"
-    lines = textwrap.wrap(" ".join([*condition_notes(rows), *notes]), _CAPTION_COLUMNS, break_on_hyphens=False)
+    paragraphs = (" ".join([*condition_notes(rows), *notes]), " ".join(paper_notes(rows)))
+    lines = [line for text in paragraphs for line in textwrap.wrap(text, _CAPTION_COLUMNS, break_on_hyphens=False)]
+    figure.set_figheight(figure.get_figheight() + _CAPTION_LINE_INCHES * max(len(lines) - 2, 0))
     figure.supxlabel("\n".join([first, *lines]), fontsize=8)
 
 
@@ -200,28 +194,20 @@ def _label_sizes(axes: Axes, rows: Sequence[Row], size: str) -> None:
         axes.set_xticks(values, [f"{value:.10g}" for value in values])
 
 
-def _caveats(rows: Sequence[Row]) -> str:
-    return ", ".join(dict.fromkeys(row.caveat for row in rows if row.caveat))
-
-
 def series_name(rows: Sequence[Row], *, with_experiment: bool, among: Sequence[Row] = ()) -> str:
     """The legend's name for the runs of one build of a system, `among` all rows, with their caveats."""
-    caveats = _caveats(rows)
-    parts = (SYSTEM_NAMES[rows[0].system], rows[0].experiment if with_experiment else "", build_name(rows[0], among))
-    name = ", ".join(filter(None, (*parts, mode_name(rows[0], among))))
+    name, caveats = plain_series_name(rows[0], with_experiment=with_experiment, among=among), caveats_of(rows)
     return f"{name} ({caveats})" if caveats else name
 
 
 def add_heading(figure: Figure, handles: Sequence[Line2D], rows: Sequence[Row]) -> None:
     """Add the legend of the systems. If a run has a caveat, a title above the legend states it."""
-    caveats = _caveats(rows)
-    title = f"Not representative of λFS or HopsFS: {caveats}" if caveats else None
     legend = figure.legend(
         handles=handles,
         loc="outside upper center",
         ncols=3 if max(len(str(handle.get_label())) for handle in handles) <= _SHORT_LABEL else 2,
         frameon=False,
-        title=title,
+        title=warning_of(rows) or None,
         title_fontproperties={"size": 14, "weight": "bold"},
     )
     legend.get_title().set_color("#B00020")
@@ -264,7 +250,7 @@ def draw(
     """
     drawn: list[float] = []
     for number, (series, (colour, marker)) in enumerate(looks.items()):
-        own = [row for row in rows if _series_of(row)[: len(series)] == series]
+        own = [row for row in rows if row.series()[: len(series)] == series]
         shift = (number - (len(looks) - 1) / 2) * 0.6 / len(looks)
         for column, (style, fill, _name) in columns.items():
             points: dict[float, list[float]] = {}

@@ -44,7 +44,19 @@ ROLE_DEFAULTS = Path(__file__).resolve().parents[3] / "roles" / "benchmark" / "d
 NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,99}")
 # Key: its default, and the least value of what is a number
 NUMBERS: Mapping[str, tuple[int, int]] = {"repetitions": (3, 1), "warmups": (1, 0), "hopsfs_namenodes": (1, 1)}
-KEYS = ("name", "systems", "operations", "clients", "axis", "namenode_deployments", *NUMBERS, "settings", "prepare")
+KEYS = (
+    "name",
+    "systems",
+    "operations",
+    "clients",
+    "axis",
+    DEPLOYMENTS,
+    *NUMBERS,
+    "settings",
+    "prepare",
+    "paper_figure",
+)
+_PAPER_FIGURES = (8, 11, 12, 14, 15)
 # The settings that answer the prompts of a benchmark
 SETTINGS: Mapping[str, tuple[str, ...]] = {
     "threads": ("threads",),
@@ -124,6 +136,7 @@ def read_experiment(content: bytes, file_name: str) -> dict[str, Any]:
         **{key: given.get(key, default) for key, (default, _least) in NUMBERS.items()},
         "operations": {name: settings_of(name, {**common, **(own or {})}) for name, own in operations.items()},
         "prepare": {key: setting_defaults()[key] for key in PREPARE} | dict(given.get("prepare") or {}),
+        **({"paper_figure": given["paper_figure"]} if "paper_figure" in given else {}),
     }
     problems = list(value_problems(definition))
     if problems:
@@ -226,6 +239,8 @@ def form_problems(given: Mapping[str, Any]) -> Iterator[str]:
             yield f"{key} is {sizes}, expected each number once: remove the duplicates"
     if "axis" in given:
         yield from _axis_form_problems(given)
+    if "paper_figure" in given and not (is_number(figure := given["paper_figure"], 0) and figure in _PAPER_FIGURES):
+        yield f"paper_figure is {figure!r}, expected one of {', '.join(map(str, _PAPER_FIGURES))}: correct or remove it"
     name = given.get("name", "x")
     if not isinstance(name, str) or not NAME.fullmatch(name):
         yield f"name is {name!r}, expected letters, digits, '.', '_' and '-': it names a directory"

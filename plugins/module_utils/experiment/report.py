@@ -8,7 +8,7 @@ import csv
 import io
 import json
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import asdict, dataclass, fields, replace
+from dataclasses import dataclass, field, fields, replace
 from pathlib import Path
 from statistics import fmean
 from typing import Any
@@ -33,6 +33,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._namen
     namenode_price,
     vm_size,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import Setup, setup_of, write_percent
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS, ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import (
@@ -60,6 +61,8 @@ class Row:
     `axis` is the setting that the experiment varies, and `axis_value` its value in this run.
     `namespace_inodes` is the size of the whole file system before the run, and `zones` are those of its tiers.
     `scheduler` is whether OpenWhisk's scheduler placed λFS's NameNodes.
+    `write_percent` is that of the Spotify workload's mix, and `paper_figure` the figure that the experiment names.
+    `setup` is not a column.
     """
 
     experiment: str
@@ -100,6 +103,13 @@ class Row:
     offered_ops_per_s: float | None = None
     build_caveat: str = ""
     scheduler: bool | None = None
+    write_percent: float | None = None
+    paper_figure: int | None = None
+    setup: Setup = field(default_factory=Setup, compare=False)
+
+    def series(self) -> tuple[str, ...]:
+        """What the runs of one line in a figure share: experiment, system, build and OpenWhisk's mode."""
+        return self.experiment, self.system, self.build, str(self.scheduler)
 
 
 def read_definition(folder: Path) -> dict[str, Any]:
@@ -142,7 +152,8 @@ def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Pr
             if row := row_of(run, result, prices):
                 build, label = build_of(definition, result.manifest)
                 caveat = build_caveat(definition.get("builds", {}), build)
-                rows.append(replace(row, build=build, build_label=label, build_caveat=caveat))
+                figure = definition.get("paper_figure")
+                rows.append(replace(row, build=build, build_label=label, build_caveat=caveat, paper_figure=figure))
     return rows
 
 
@@ -209,7 +220,10 @@ def _conditions(platform: str, result: Result) -> dict[str, Any]:
     tiers = [*SERVERS[platform], f"driver_{platform}", f"client_{platform}", *["invoker"] * (platform == LAMBDAFS)]
     write_only = result.outcome.get("properties", {}).get("num.write-only.deployments", "")
     load = load_of_run(result.folder) if result.manifest["labels"]["benchmark"] == "random_workload" else []
+    mix = result.manifest["labels"]["settings"].get("workload_percentages")
     return {
+        "setup": setup_of(result.manifest),
+        "write_percent": write_percent(mix) if mix else None,
         "namespace_inodes": result.manifest.get("experiment", {}).get("namespace_inodes"),
         "zones": " ".join(sorted({zone for tier in tiers for zone in zones.get(tier, [])})),
         "write_only_deployments": int(write_only) if platform == LAMBDAFS and write_only.isdecimal() else None,
@@ -261,9 +275,10 @@ def hourly_cost(system: str, manifest: Mapping[str, Any], prices: Prices | None)
 def table_of(rows: Iterable[Row]) -> str:
     """The rows as CSV, with their names first."""
     text = io.StringIO()
-    writer = csv.DictWriter(text, [field.name for field in fields(Row)], lineterminator="\n")
+    columns = [column.name for column in fields(Row) if column.name != "setup"]
+    writer = csv.DictWriter(text, columns, extrasaction="ignore", lineterminator="\n")
     writer.writeheader()
-    writer.writerows(asdict(row) for row in rows)
+    writer.writerows(map(vars, rows))
     return text.getvalue()
 
 

@@ -13,6 +13,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cached_property
+from itertools import count
 from pathlib import Path
 from typing import Any
 
@@ -27,6 +28,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs im
     check_logs,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import HOPSFS_CACHE, SCHEDULER
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import openwhisk_settings
 
 RUNS = "runs"
 DEFINITION = "experiment.json"
@@ -54,7 +56,7 @@ class Result:
 
     Attributes:
         folder: the directory with the run's files.
-        manifest: of its manifest, the keys that are `NEEDED`.
+        manifest: of its manifest, the keys that are `NEEDED`, and a few of its `settings`.
     """
 
     folder: Path
@@ -122,6 +124,20 @@ def has_earlier_format(folder: Path) -> bool:
         return False
 
 
+def has_earlier_mix(stored: Mapping[str, Any], definition: Mapping[str, Any]) -> bool:
+    """Whether the stored results are from before the experiment adopted the paper's mix, as the included ones did."""
+    before, now = (
+        one.get("operations", {}).get("random_workload", {}).get("workload_percentages") for one in (stored, definition)
+    )
+    return "paper_figure" in definition.keys() - stored.keys() and bool(before) and before != now
+
+
+def earlier_folder(folder: Path) -> Path:
+    """An unused directory for an experiment's earlier results."""
+    names = (f"{folder.name}-earlier{f'-{number}' if number > 1 else ''}" for number in count(1))
+    return next(path for path in map(folder.with_name, names) if not path.exists())
+
+
 def _relabelled(manifest: Mapping[str, Any]) -> Mapping[str, Any]:
     """A manifest of the earlier format, with `hopsfs_cache` for `hopsfs` unless the user had disabled the cache."""
     labels = manifest.get("labels") or {}
@@ -153,7 +169,8 @@ def read_results(folder: Path) -> list[Result]:
             continue  # no manifest of ours: the run is repeated
         if isinstance(manifest, Mapping):
             manifest = _with_mode(_relabelled(manifest) if earlier else manifest)
-            found.append(Result(file.parent, {key: manifest[key] for key in NEEDED if key in manifest}))
+            needed = {key: manifest[key] for key in NEEDED if key in manifest}
+            found.append(Result(file.parent, needed | {"settings": openwhisk_settings(manifest)}))
     return found
 
 

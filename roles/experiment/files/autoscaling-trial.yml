@@ -1,5 +1,6 @@
 ---
 # Throughput and latency by the limit on λFS's NameNodes, for lambdafs_size=trial
+paper_figure: 14
 systems: lambdafs
 clients: 2
 axis:

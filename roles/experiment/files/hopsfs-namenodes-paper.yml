@@ -1,5 +1,6 @@
 ---
 # Throughput and latency by number of HopsFS NameNodes, for lambdafs_size=paper
+paper_figure: 12
 systems: [hopsfs, hopsfs_cache]
 clients: 8
 axis:

@@ -1,5 +1,6 @@
 ---
 # Each operation alone, for lambdafs_size=paper
+paper_figure: 11
 systems: [lambdafs, hopsfs, hopsfs_cache]
 clients: 8
 repetitions: 3

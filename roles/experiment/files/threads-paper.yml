@@ -1,5 +1,6 @@
 ---
 # Throughput and latency by client threads, for lambdafs_size=paper
+paper_figure: 11
 systems: [lambdafs, hopsfs, hopsfs_cache]
 clients: 7
 axis:

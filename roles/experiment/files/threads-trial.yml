@@ -1,5 +1,6 @@
 ---
 # Throughput and latency by client threads, for lambdafs_size=trial
+paper_figure: 11
 systems: [lambdafs, hopsfs, hopsfs_cache]
 clients: 2
 axis:

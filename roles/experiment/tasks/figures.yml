@@ -43,6 +43,11 @@
   register: __experiment_report
   when: __experiment_end.plan.done > 0
 
+- name: Print the ratios to the baselines
+  ansible.builtin.debug:
+    msg: "{{ __experiment_report.ratios if __experiment_result_format == 'yaml' else __experiment_report.ratios.splitlines() }}"
+  when: __experiment_end.plan.done > 0
+
 - name: Report where the results are
   ansible.builtin.debug:
     msg: >-

@@ -122,8 +122,9 @@
     argv:
       - "{{ ansible_playbook_python }}"
       - -c
-      - import os, sys; os.rename(sys.argv[1], sys.argv[1] + '-earlier')
+      - import os, sys; os.rename(*sys.argv[1:])
       - "{{ __experiment.folder }}"
+      - "{{ __experiment.earlier_folder }}"
     removes: "{{ __experiment.folder }}"
   when: __experiment.earlier_format
 

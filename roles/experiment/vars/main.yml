@@ -123,4 +123,6 @@ __experiment_paths: >-
      | combine({'scratch': __experiment_scratch_file}) }}
 __experiment_drivers: "{{ groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([]) }}"
 __experiment_problems: "{{ __experiment_drivers | map('extract', hostvars, '__experiment_problem') | select('defined') }}"
+__experiment_result_format: >-
+  {{ lookup('ansible.builtin.config', 'result_format', plugin_type='callback', plugin_name='default') }}
 __experiment_no_figure: "{{ '; ' ~ __experiment_report.problem if __experiment_report.problem else '' }}"

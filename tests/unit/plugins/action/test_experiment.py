@@ -18,7 +18,7 @@ from ansible_collections.lambdafs.cluster.plugins.action import (
 
 from tests.repository import ROOT
 from tests.unit.plugins.module_utils.benchmark.test_logs import trial
-from tests.unit.plugins.module_utils.experiment.test_report import LATENCY, ONE_RUN, TEXT, earlier, measured
+from tests.unit.plugins.module_utils.experiment.test_report import DEPLOYMENT, LATENCY, ONE_RUN, TEXT, earlier, measured
 
 READY = sorted((ROOT / "roles/experiment/files").glob("*.yml"))
 
@@ -64,9 +64,11 @@ def test_a_second_report_changes_nothing_and_check_mode_writes_nothing(tmp_path:
     assert (reported["changed"], (tmp_path / "report").exists()) == (True, False)
     assert "usd_per_million_ops" in reported["diff"][0]["after"]
     assert run(experiment_report, arguments)["changed"]
-    names = {"results.csv", "manifest.json", "figure.svg", "figure.png"}
+    names = {"results.csv", "manifest.json", "figure.svg", "figure.png", "ratios.txt", "ratios.csv"}
     assert {file.name for file in (tmp_path / "report").iterdir()} == names
-    assert not run(experiment_report, arguments)["changed"]
+    again = run(experiment_report, arguments)
+    assert not again["changed"]
+    assert again["ratios"] == (tmp_path / "report/ratios.txt").read_text(encoding="utf-8")
 
 
 def test_results_of_the_earlier_format_do_not_count_as_done(tmp_path: Path) -> None:
@@ -74,6 +76,19 @@ def test_results_of_the_earlier_format_do_not_count_as_done(tmp_path: Path) -> N
     (tmp_path / "one.yml").write_text(ONE_RUN, encoding="utf-8")
     found = run(experiment_info, {"file": str(tmp_path / "one.yml"), "folder": str(tmp_path), "deployment": {}})
     assert (found["earlier_format"], found["plan"]["done"]) == (True, 0)
+
+
+def test_results_of_the_former_mix_move_to_an_unused_directory(tmp_path: Path) -> None:
+    former = "clients: 1\noperations: random_workload\n"
+    measured(tmp_path / "mixed-trial", former)
+    (tmp_path / "mixed-trial-earlier").mkdir()
+    arguments = {"folder": str(tmp_path), "deployment": DEPLOYMENT}
+    found = run(experiment_info, arguments | {"file": str(ROOT / "roles/experiment/files/mixed-trial.yml")})
+    assert (found["earlier_format"], found["earlier_folder"]) == (True, str(tmp_path / "mixed-trial-earlier-2"))
+    # Naming a figure changes no run
+    (tmp_path / "mixed-trial.yml").write_text(f"{former}paper_figure: 8", encoding="utf-8")
+    found = run(experiment_info, arguments | {"file": str(tmp_path / "mixed-trial.yml")})
+    assert (found["earlier_format"], found["plan"]["left"]) == (False, 0)
 
 
 def test_the_logs_of_a_run_are_checked_against_the_given_limit(tmp_path: Path) -> None:

@@ -63,7 +63,7 @@ def test_each_repetition_has_one_seed_for_all_systems():
 def test_the_peak_is_the_prepared_namespace_and_the_largest_run():
     clients, mixed = included("clients-paper"), included("mixed-paper")
     assert peak_inodes(clients, plan_of(clients, [])) == 340 * (1 + 64 + 1) + 9 * 128 * 512 * 4
-    assert peak_inodes(mixed, plan_of(mixed, [])) == pytest.approx(9 * 128 * 128 + 50_000 * 300 * 0.0111, abs=1)
+    assert peak_inodes(mixed, plan_of(mixed, [])) == pytest.approx(8 * 128 * 128 + 50_000 * 300 * 0.0272, abs=1)
     assert [memory_verdict(count, [10 * INODE_BYTES])["fit"] for count in (10, 11)] == [True, False]
 
 

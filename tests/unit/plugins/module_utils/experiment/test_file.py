@@ -106,6 +106,7 @@ def test_another_encoding_is_reported() -> None:
         ("operations: {write: {max_failed_percent: 101}}\nclients: 1", "is 101, expected a number from 0 to 100"),
         ("operations: {random_workload: {workload_percentages: 3}}\nclients: 1", "expected values by their names"),
         ("operations: {random_workload: {workload_threads: 1e999999999}}\nclients: 1", "expected a whole number"),
+        ("operations: write\nclients: 1\npaper_figure: 7", "paper_figure is 7, expected one of 8, 11, 12, 14, 15"),
         ("operations: write\nclients: 1\nname: ../x", "name is '../x', expected letters"),
         ("operations: read\nclients: 1", "operations has 'read', expected some of write, reads_v2"),
         ("operations: {write: 3}\nclients: 1", "operations.write is 3, expected settings by their names"),
@@ -188,6 +189,7 @@ VALUES: st.SearchStrategy[Any] = st.recursive(
                 "hopsfs_namenodes",
                 "settings",
                 "prepare",
+                "paper_figure",
             ]
         ),
         VALUES,

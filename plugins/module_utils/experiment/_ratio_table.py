@@ -1,0 +1,184 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The table of ratios, as text for a terminal and as CSV."""
+
+from __future__ import annotations
+
+import csv
+import io
+import textwrap
+from collections.abc import Iterable, Iterator, Sequence
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import pip_install
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import (
+    OPERATION_NAMES,
+    condition_notes,
+    latency_notes,
+    plain_series_name,
+    warning_of,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import (
+    LATENCY,
+    THROUGHPUT,
+    design_notes,
+    differences,
+    differences_text,
+    paper_figure,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratios import (
+    CONFIDENCE,
+    NO_SCIPY,
+    NO_VARIATION,
+    ONE_RUN,
+    Comparison,
+    Ratio,
+    comparisons_of,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, size_of
+
+_WIDTH = 110
+_MISSING = "-"
+_SIZES = {"clients": "client VMs", "namenodes": "NameNodes"}
+_COLUMNS = (
+    "series",
+    "baseline",
+    "operation",
+    "axis",
+    "axis_value",
+    "baseline_axis_value",
+    "metric",
+    "ratio",
+    "ci_low",
+    "ci_high",
+    "runs",
+    "baseline_runs",
+    "note",
+    "paper_ratio",
+    "paper_figure",
+    "paper_differences",
+    "caveat",
+)
+
+
+def ratio_tables(rows: Sequence[Row]) -> dict[str, str]:
+    """The table by its format, txt and csv."""
+    comparisons = comparisons_of(rows)
+    return {"txt": "".join(f"{line}\n" for line in _lines(comparisons, rows)), "csv": _csv(comparisons, rows)}
+
+
+def _names(one: Comparison, rows: Sequence[Row]) -> tuple[str, str]:
+    several = len({row.experiment for row in rows}) > 1
+    series, baseline = (
+        plain_series_name(runs[0], with_experiment=several, among=rows) for runs in (one.runs, one.baseline)
+    )
+    return series, baseline
+
+
+def _axis(rows: Sequence[Row]) -> tuple[str, str]:
+    """The column of the results that has the values of the axis, and the name of the axis."""
+    size = size_of(rows)
+    return size, rows[0].axis if size == "axis_value" else size
+
+
+def _csv(comparisons: Sequence[Comparison], rows: Sequence[Row]) -> str:
+    size, axis = _axis(rows)
+    text = io.StringIO()
+    writer = csv.writer(text, lineterminator="\n")
+    writer.writerow(_COLUMNS)
+    for one in comparisons:
+        figure, both = paper_figure(one.runs[0]), [*one.runs, *one.baseline]
+        point = (one.runs[0].operation, axis, getattr(one.runs[0], size), getattr(one.baseline[0], size))
+        for column, ratio in one.ratios.items():
+            numbers = (f"{number:.6g}" if number else "" for number in (ratio.value, *(ratio.interval or (None, None))))
+            paper = (
+                (one.paper[column], figure.name, differences_text(figure, both)) if column in one.paper else ("",) * 3
+            )
+            own = (column, *numbers, *ratio.runs, ratio.note)
+            writer.writerow((*_names(one, rows), *point, *own, *paper, warning_of(both)))
+    return text.getvalue()
+
+
+def _lines(comparisons: Sequence[Comparison], rows: Sequence[Row]) -> Iterator[str]:
+    if not comparisons:
+        yield "No ratios: they need two systems or builds under the same load, or two values of an axis."
+        return
+    size, axis = _axis(rows)
+    axis = _SIZES.get(axis) or label_of(axis)
+    tables: dict[str, list[Comparison]] = {}
+    for one in comparisons:
+        series, baseline = _names(one, rows)
+        if series == baseline:
+            baseline = f"itself at {getattr(one.baseline[0], size):.10g}"
+        tables.setdefault(f"{series} against {baseline}, by {axis}", []).append(one)
+    if warning := warning_of(rows):
+        yield from (warning, "")
+    for title, own in tables.items():
+        yield from (title, *_table(own, size), "")
+    for note in (*_interval_notes(comparisons), " ".join([*condition_notes(rows), *latency_notes(rows)])):
+        yield from _wrapped(note)
+    yield from _paper_lines(comparisons)
+
+
+def _wrapped(text: str) -> list[str]:
+    return textwrap.wrap(text, _WIDTH, break_long_words=False, break_on_hyphens=False)
+
+
+def _table(comparisons: Sequence[Comparison], size: str) -> Iterator[str]:
+    """A line for each point. A column of the paper appears only if it has a value."""
+    operations = list(dict.fromkeys(one.runs[0].operation for one in comparisons))
+    ordered = sorted(comparisons, key=lambda one: operations.index(one.runs[0].operation))
+    columns = [
+        ["operation", *(OPERATION_NAMES[one.runs[0].operation] for one in ordered)],
+        ["at", *(f"{getattr(one.runs[0], size):.10g}" for one in ordered)],
+        ["runs", *("{}/{}".format(*one.ratios[THROUGHPUT].runs) for one in ordered)],
+    ]
+    for column, title in {THROUGHPUT: "throughput", LATENCY: "mean latency"}.items():
+        columns.append([title, *(_number(one.ratios[column].value) for one in ordered)])
+        columns.append([f"{CONFIDENCE:.0%} CI", *(_interval(one.ratios[column]) for one in ordered)])
+        if any(column in one.paper for one in ordered):
+            columns.append(["paper", *(one.paper.get(column, _MISSING) for one in ordered)])
+    return _aligned(columns)
+
+
+def _aligned(columns: Iterable[Sequence[str]]) -> Iterator[str]:
+    padded = ([cell.ljust(max(map(len, cells))) for cell in cells] for cells in columns)
+    return (f"  {'  '.join(line).rstrip()}" for line in zip(*padded, strict=True))
+
+
+def _number(value: float | None) -> str:
+    if value is None:
+        return _MISSING
+    return f"{value:#.3g}" if value < 99.95 else f"{value:.0f}"
+
+
+def _interval(ratio: Ratio) -> str:
+    return " to ".join(map(_number, ratio.interval)) if ratio.interval else ratio.note
+
+
+def _interval_notes(comparisons: Sequence[Comparison]) -> Iterator[str]:
+    yield (
+        "Each number is a ratio to the baseline: better is a throughput above 1 and a latency below 1. A confidence"
+        " interval (CI) that includes 1 does not establish a difference."
+    )
+    reasons = {ratio.note for one in comparisons for ratio in one.ratios.values()}
+    if ONE_RUN in reasons:
+        yield "One run gives no interval: set repetitions to 3 or more."
+    if NO_VARIATION in reasons:
+        yield "Repetitions that all have the same ratio give no interval."
+    if NO_SCIPY in reasons:
+        yield f"scipy is not installed, expected it for the intervals: {pip_install('requirements-figures.txt')}"
+
+
+def _paper_lines(comparisons: Sequence[Comparison]) -> Iterator[str]:
+    """For each figure whose ratios the table quotes, how the compared runs differ from it."""
+    quoted: dict[str, list[Row]] = {}
+    for one in comparisons:
+        if one.paper:
+            quoted.setdefault(paper_figure(one.runs[0]).name, []).extend([*one.runs, *one.baseline])
+    for own in quoted.values():
+        figure = paper_figure(own[0])
+        yield from ("", f"The paper's ratios are from its figure {figure.name}: {figure.meaning}.")
+        if found := differences(figure, own):
+            yield from _aligned(zip(("difference", "here", "paper"), *found, strict=True))
+        yield from _wrapped(" ".join(design_notes(figure, own)))

@@ -1,0 +1,142 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Compares each system or build with its baseline: ratios, with confidence intervals over the repetitions."""
+
+from __future__ import annotations
+
+import math
+import warnings
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from statistics import fmean
+
+try:
+    from scipy import stats
+except ImportError:
+    HAS_SCIPY = False
+else:
+    HAS_SCIPY = True
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import HOPSFS_CACHE, NAMENODE_LIMIT
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import (
+    LATENCY,
+    THROUGHPUT,
+    paper_figure,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, size_of
+
+CONFIDENCE = 0.95
+# Why a ratio has no interval
+NOT_MEASURED, ONE_RUN, NO_VARIATION, NO_SCIPY = "not measured", "one run", "no variation", "needs scipy"
+# A system's baseline is the first of these that was measured
+_BASELINES = {LAMBDAFS: (HOPSFS, HOPSFS_CACHE), HOPSFS_CACHE: (HOPSFS,)}
+
+# The repetitions of one series at one point
+Runs = Sequence[Row]
+
+
+@dataclass(frozen=True)
+class Ratio:
+    """The ratio of two geometric means.
+
+    Attributes:
+        runs: how many runs of the series, and of its baseline, it is computed from.
+        value: None if one of them has no value.
+        interval: its confidence interval.
+        note: why there is no interval.
+    """
+
+    runs: tuple[int, int]
+    value: float | None = None
+    interval: tuple[float, float] | None = None
+    note: str = ""
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """Runs against their baseline. `ratios` and the `paper`'s ratios are by column of the results."""
+
+    runs: Runs
+    baseline: Runs
+    ratios: dict[str, Ratio]
+    paper: dict[str, str]
+
+
+def comparisons_of(rows: Sequence[Row]) -> list[Comparison]:
+    """Compare the series wherever they had the same load. One without a baseline is compared along its axis."""
+    size = size_of(rows)
+    points = _grouped(rows, lambda row: (row.operation, row.clients, getattr(row, size), *row.setup.load.items()))
+    pairs = [pair for point in points for pair in _pairs(_grouped(point, Row.series))]
+    compared = {runs[0].series() for pair in pairs for runs in pair}
+    found = [_compare(runs, baseline, has_paper=runs[0].system != baseline[0].system) for runs, baseline in pairs]
+    alone = (row for row in rows if row.series() not in compared)
+    for line in _grouped(alone, lambda row: (row.series(), row.operation)):
+        first, *others = _grouped(line, lambda row: getattr(row, size))
+        # The nearest to the paper's "no auto-scaling" and "auto-scaling" are these two limits
+        lacks_scaling = first[0].axis == NAMENODE_LIMIT and first[0].axis_value == first[0].namenodes
+        found += [_compare(runs, first, has_paper=lacks_scaling and runs is others[-1]) for runs in others]
+    return found
+
+
+def _grouped(rows: Iterable[Row], key: Callable[[Row], Hashable]) -> list[list[Row]]:
+    groups: dict[Hashable, list[Row]] = {}
+    for row in rows:
+        groups.setdefault(key(row), []).append(row)
+    return list(groups.values())
+
+
+def _pairs(series: Sequence[Runs]) -> Iterator[tuple[Runs, Runs]]:
+    """Each series of one point with the baseline system, and with the baseline build of its own system."""
+    for runs in series:
+        own = runs[0]
+        other = next(
+            (name for name in _BASELINES.get(own.system, ()) if any(one[0].system == name for one in series)), ""
+        )
+        for system in (other, own.system):
+            candidates = [one for one in series if one[0].system == system]
+            if system == other:
+                candidates = [one for one in candidates if one[0].experiment == own.experiment] or candidates
+            baseline = min(candidates, key=lambda one: one[0].build_label != "baseline", default=runs)
+            if baseline is not runs:
+                yield runs, baseline
+
+
+def _compare(runs: Runs, baseline: Runs, *, has_paper: bool) -> Comparison:
+    published = paper_figure(runs[0]).ratios if has_paper else {}
+    keys = {column: (runs[0].system, baseline[0].system, runs[0].operation, column) for column in (THROUGHPUT, LATENCY)}
+    return Comparison(
+        runs,
+        baseline,
+        {column: ratio_of(runs, baseline, column) for column in keys},
+        {column: published[key] for column, key in keys.items() if key in published},
+    )
+
+
+def ratio_of(runs: Runs, baseline: Runs, column: str) -> Ratio:
+    """The ratio of a column, with Welch's t interval of the logarithms.
+
+    Runs of the Spotify workload that had the same seed, and so the same bursts, are paired instead.
+    """
+    # The utility reports 0 for a latency that it has not measured
+    sides = [[row for row in side if getattr(row, column)] for side in (runs, baseline)]
+    by_seed = [{row.seed: row for row in side if row.seed} for side in sides]
+    shared = sorted(by_seed[0].keys() & by_seed[1].keys())
+    is_paired = bool(shared) and all(len(seeds) == len(side) for seeds, side in zip(by_seed, sides, strict=True))
+    if is_paired:
+        sides = [[seeds[seed] for seed in shared] for seeds in by_seed]
+    ours, theirs = ([math.log(getattr(row, column)) for row in side] for side in sides)
+    counts = (len(ours), len(theirs))
+    if not min(counts):
+        return Ratio(counts, note=NOT_MEASURED)
+    value = math.exp(fmean(ours) - fmean(theirs))
+    if min(counts) == 1:
+        return Ratio(counts, value, note=ONE_RUN)
+    if not HAS_SCIPY:
+        return Ratio(counts, value, note=NO_SCIPY)
+    with warnings.catch_warnings(action="ignore", category=RuntimeWarning):  # about samples without variance
+        test = stats.ttest_rel(ours, theirs) if is_paired else stats.ttest_ind(ours, theirs, equal_var=False)
+        low, high = map(math.exp, test.confidence_interval(CONFIDENCE))
+    if math.isnan(low) or math.isclose(low, high):
+        return Ratio(counts, value, note=NO_VARIATION)
+    return Ratio(counts, value, (low, high))

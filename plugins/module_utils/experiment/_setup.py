@@ -1,0 +1,127 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The load and the scale of a stored run, in the terms in which the λFS paper describes its own."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._namenode_prices import vm_size
+
+# By the name that captions use; None if the run has not recorded it
+Aspects = Mapping[str, float | str | None]
+
+THREADS = "client threads"
+OPERATIONS, PLACEMENT = "operations per thread", "parent directories"
+MIX, BURSTS = "mix", "bursts"
+RATE, SECONDS, KILLS = "base rate in ops/s", "duration in s", "seconds between kills"
+INVOKER_VCPUS, HOPSFS_VCPUS = "vCPUs for λFS's NameNodes", "vCPUs for HopsFS's NameNodes"
+NAMENODE_VCPUS, NAMENODE_GB = "vCPUs of a λFS NameNode", "GB of a λFS NameNode"
+HANDLERS, DATA_NODES, STRAGGLERS = "HopsFS's handlers", "NDB data nodes", "straggler mitigation"
+IDLE_TIMEOUT, POOL = "OpenWhisk's idle timeout", "OpenWhisk's pool"
+
+# A manifest has these only if the user set them. If a default changes, runs must record the setting
+UNRECORDED_DEFAULTS: Mapping[str, Any] = {
+    "eks_openwhisk_idle_container": "60 minutes",
+    "eks_openwhisk_pool_memory_mb": 0,
+}
+# The operations of the paper's table 2, and the utility's that each consists of
+_WRITES = {"create": ("create",), "mkdir": ("mkdir",), "delete": ("delete",), "rename": ("rename",)}
+_READS = {"read": ("read",), "stat": ("file_info", "dir_info"), "list": ("ls_dirs", "ls_files")}
+# The paper does not divide stat and list between files and directories; these are the proportions of its utility
+PAPER_MIX = {
+    "create": 2.7,
+    "rename": 1.3,
+    "delete": 0.75,
+    "mkdir": 0.02,
+    "read": 69.22,
+    "ls_dirs": 8.32,
+    "ls_files": 0.69,
+    "file_info": 13.3,
+    "dir_info": 3.7,
+}
+
+
+@dataclass(frozen=True)
+class Setup:
+    """What the clients of a run did, and what served them. Only runs of the same `load` are compared."""
+
+    load: Aspects = field(default_factory=dict)
+    scale: Aspects = field(default_factory=dict)
+
+
+def setup_of(manifest: Mapping[str, Any]) -> Setup:
+    """The setup of a run, from its own manifest."""
+    labels = manifest["labels"]
+    scale = _lambdafs_scale(manifest) if labels["system"] == LAMBDAFS else _hopsfs_scale(manifest)
+    return Setup(_load(labels), {**scale, DATA_NODES: labels["deployment"].get("ndb_datanode")})
+
+
+def openwhisk_settings(manifest: Mapping[str, Any]) -> dict[str, Any]:
+    """Those of a manifest's many settings that a setup needs."""
+    return {name: manifest.get("settings", {}).get(name, default) for name, default in UNRECORDED_DEFAULTS.items()}
+
+
+def write_percent(shares: Mapping[str, Any]) -> float:
+    """The share of the operations of a mix that write."""
+    return round(sum(_grouped(shares, _WRITES).values()), 2)
+
+
+def mix_name(shares: Mapping[str, Any]) -> str:
+    """A mix by its writes. One that has the paper's writes but is not the paper's lists its operations."""
+    own, papers = (_grouped(one, _WRITES | _READS) for one in (shares, PAPER_MIX))
+    if write_percent(shares) == write_percent(PAPER_MIX) and own != papers:
+        return ", ".join(f"{share:g}% {name}" for name, share in own.items())
+    return f"{write_percent(shares):g}% writes"
+
+
+def _grouped(shares: Mapping[str, Any], groups: Mapping[str, tuple[str, ...]]) -> dict[str, float]:
+    return {name: round(sum(float(shares.get(part, 0)) for part in parts), 2) for name, parts in groups.items()}
+
+
+def _load(labels: Mapping[str, Any]) -> Aspects:
+    settings, vms = labels["settings"], labels["clients"] + 1
+    if "workload_percentages" not in settings:
+        placement = {PLACEMENT: settings["spread"]} if "spread" in settings else {}
+        return {THREADS: vms * int(settings["threads"]), OPERATIONS: int(settings["operations"]), **placement}
+    shape = f" {float(settings['workload_pareto_alpha']):g}" if settings["workload_distribution"] == "PARETO" else ""
+    return {
+        THREADS: vms * int(settings["workload_threads"]),
+        MIX: mix_name(settings["workload_percentages"]),
+        RATE: float(settings["workload_pareto_location"]),
+        BURSTS: f"{settings['workload_distribution']}{shape} every {settings['workload_rate_interval']} s",
+        SECONDS: float(settings["workload_duration_ms"]) / 1000,
+        KILLS: float(settings.get("workload_kill_interval", 0)),
+    }
+
+
+def _lambdafs_scale(manifest: Mapping[str, Any]) -> Aspects:
+    deployment = manifest["labels"]["deployment"]
+    invokers = (manifest.get("node_groups") or {}).get("invoker", {})
+    size = deployment.get("namenode_size")
+    settings = openwhisk_settings(manifest)
+    pool = settings["eks_openwhisk_pool_memory_mb"]
+    return {
+        INVOKER_VCPUS: _vcpus(manifest, invokers.get("count", 0), invokers.get("instance_type", "")),
+        NAMENODE_VCPUS: size["millicpus"] / 1000 if size else None,
+        NAMENODE_GB: size["memory_mb"] / 1000 if size else None,
+        STRAGGLERS: {True: "on", False: "off"}.get(deployment.get("straggler_mitigation")),
+        IDLE_TIMEOUT: str(settings["eks_openwhisk_idle_container"]),
+        POOL: "what the nodes hold" if str(pool) == "0" else f"{pool} MB",
+    }
+
+
+def _hopsfs_scale(manifest: Mapping[str, Any]) -> Aspects:
+    tier = manifest.get("tiers", {}).get("namenode_hopsfs", {})
+    return {
+        HOPSFS_VCPUS: _vcpus(manifest, tier.get("count", 0), next(iter(tier.get("instance_types", [])), "")),
+        HANDLERS: manifest["labels"]["deployment"].get("hopsfs_handlers"),
+    }
+
+
+def _vcpus(manifest: Mapping[str, Any], count: int, instance_type: str) -> float | None:
+    size = vm_size(instance_type, manifest.get("experiment", {}).get("instance_types", {}))
+    return int(count) * size["millicpus"] / 1000 if size else None
