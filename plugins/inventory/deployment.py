@@ -45,7 +45,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from ansible import context
+from ansible import constants, context
 from ansible.errors import AnsibleError, AnsibleParserError
 from ansible.plugins.inventory import BaseInventoryPlugin
 from ansible.plugins.loader import inventory_loader
@@ -64,7 +64,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._nodes import
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import blank_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import software_tags
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import mfa_problem
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import profile_problem
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._remembered_sizing import read_sizing
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.inventory_errors import query_problem, unreadable_file
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import (
@@ -139,7 +139,10 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
         finder = inventory_loader.get(FINDER)
         if finder is None:
             raise AnsibleParserError(f"{FINDER} is missing; expected it beside this collection; install amazon.aws")
-        if not config.keys() & {"profile", "aws_profile", "access_key"} and (problem := mfa_problem(os.environ)):
+        if not config.keys() & {"profile", "aws_profile", "access_key"} and (problem := profile_problem(os.environ)):
+            if constants.INVENTORY_ANY_UNPARSED_IS_FAILED:
+                # The run ends either way, but Ansible would bury the cause under the errors of its other plugins
+                raise SystemExit(f"[ERROR]: {problem}")
             raise AnsibleParserError(problem)
         finder.templar = settings
         self._add_vms(finder, _Loader(loader, path, config), path, cache, sought["region"])

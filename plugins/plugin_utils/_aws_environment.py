@@ -10,6 +10,7 @@ from pathlib import Path
 from shlex import join, quote
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.control_node import missing_requirements
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity import FALLBACK_REGION
 
 try:
@@ -50,7 +51,7 @@ def credentials_problem(environment: Mapping[str, str]) -> str:
     """The message for credentials that Ansible's AWS modules cannot use, or an empty string."""
     profiles, keys = _set(environment, _PROFILES), _set(environment, _KEYS)
     if not (profiles and keys):
-        return mfa_problem(environment)
+        return profile_problem(environment)
     return (
         f"Found {', '.join(profiles + keys)} in the environment; expected a profile or access keys, because "
         f"Ansible's AWS modules reject both together. To use the keys, as the AWS CLI does, run: unset "
@@ -58,8 +59,8 @@ def credentials_problem(environment: Mapping[str, str]) -> str:
     )
 
 
-def mfa_problem(environment: Mapping[str, str]) -> str:
-    """The message for a profile that would prompt for an MFA code in every task, or an empty string."""
+def profile_problem(environment: Mapping[str, str]) -> str:
+    """The message for a profile that would prompt in every task or that botocore cannot use, or an empty string."""
     if _set(environment, _KEYS):
         return ""
     chain = [_profile_name(environment)]
@@ -76,6 +77,9 @@ def mfa_problem(environment: Mapping[str, str]) -> str:
                 f"tasks have no terminal. Run: aws_keys=$({export}) && eval $aws_keys && "
                 f"export AWS_REGION={quote(default_region(environment))} && unset aws_keys {' '.join(_PROFILES)}"
             )
+        is_login = "login_session" in profile and not profile.keys() & {"role_arn", "aws_access_key_id"}
+        if is_login and (missing := missing_requirements([], ["awscrt"])):
+            return f"The AWS profile {name} is from aws login, so botocore needs its crt extra, {missing[0]}"
         # A profile without a source repeats itself, which ends the chain
         chain.append(profile.get("source_profile", name) if profile.get("role_arn") else name)
     return ""

@@ -22,7 +22,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.li
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import with_support
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import table
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import mfa_problem
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import profile_problem
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.next_commands import next_commands
 
 try:
@@ -88,7 +88,7 @@ def failure_report(
         passed_preflight: whether the run may have created anything. If not, a failed query repeats the run's own error.
         options: the parsed command line.
     """
-    if not HAS_BOTOCORE or mfa_problem(os.environ):
+    if not HAS_BOTOCORE or profile_problem(os.environ):
         return []
     owner = Owner(*(str(deployment[key]) for key in ("cluster_name", "project", "region", "eks_cluster_name")))
     try:

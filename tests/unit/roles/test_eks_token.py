@@ -80,6 +80,12 @@ def test_a_token_is_reused_for_ten_minutes(helper: Helper) -> None:
     assert [helper.token(second=second) for second in (0, 599, 600)] == ["token-1", "token-1", "token-2"]
 
 
+def test_a_token_does_not_outlive_the_credentials_of_aws_login(helper: Helper) -> None:
+    (helper.home / ".aws").mkdir()
+    (helper.home / ".aws/config").write_text("[profile one]\nlogin_session = example\n", encoding="ascii")
+    assert [helper.token(second=second) for second in (0, 239, 240)] == ["token-1", "token-1", "token-2"]
+
+
 @pytest.mark.parametrize("file", ["credentials", "config", "sso/cache/session.json"])
 def test_other_credentials_get_another_token(helper: Helper, file: str) -> None:
     helper.token()
