@@ -78,8 +78,8 @@ EXAMPLES = r"""
     image: registry.example/lambdafs-ee:1
     access_key: ""
     secret_key: ""
-    private_file: /home/me/.ssh/id_ed25519
-    public_file: /home/me/.ssh/id_ed25519.pub
+    private_file: ~/.ssh/id_ed25519
+    public_file: ~/.ssh/id_ed25519.pub
     overrides: {}
     named_credentials: {aws: production}
     schedules: {}
