@@ -141,8 +141,13 @@ def test_a_benchmark_runs_with_its_followers(site, command):
         on_driver(site, "hdfs dfs -touchz /kept/one /kept/two")
         (site.checkout / "paths.txt").write_text("/kept/one\n/kept/two\n", encoding="utf-8")
     before = set(benchmarks(site))
-    site.shell(command, *SHORT).succeeded()
+    in_awx = "create_subtree" in command
+    output = site.shell(command, *SHORT, *(("-e", "awx_job_id=1") if in_awx else ())).succeeded().text
     (results,) = set(benchmarks(site)) - before
+    kept = f"lambdafs-results/benchmarks/{results.name}"
+    assert (kept in output) == in_awx
+    if in_awx:
+        assert "outcome" in site.ssh(site.instance(DRIVER), f"cat ~ubuntu/{kept}/manifest.json")
     assert json.loads((results / "manifest.json").read_text(encoding="utf-8"))["outcome"]["problems"] == []
     assert len(list(results.glob("follower-*.log"))) == len(client_addresses(site)) > 0
 

@@ -81,10 +81,14 @@
     - name: Fetch the results
       ansible.builtin.include_tasks: fetch.yml
 
+    - name: Keep the results of a job of AWX
+      ansible.builtin.include_tasks: keep.yml
+      when: awx_job_id is defined
+
 - name: Check that the benchmark has a valid result
   ansible.builtin.assert:
     that: __benchmark_outcome.phase == 'ended' and __benchmark_outcome.problems | length == 0
     fail_msg: >-
       {{ __benchmark_outcome
-         | lambdafs.cluster._benchmark_failure(benchmark_name | lambdafs.cluster._or_empty, __benchmark_results) }}
-    success_msg: "{{ benchmark_name }} has finished; its results are in {{ __benchmark_results }}"
+         | lambdafs.cluster._benchmark_failure(benchmark_name | lambdafs.cluster._or_empty, __benchmark_location) }}
+    success_msg: "{{ benchmark_name }} has finished; its results are in {{ __benchmark_location }}"

@@ -87,6 +87,12 @@ __benchmark_run_dir: /var/tmp/lambdafs-benchmark
 __benchmark_hosts: "{{ [inventory_hostname] + benchmark_followers }}"
 __benchmark_units: [lambdafs-benchmark-leader, lambdafs-benchmark-follower]
 __benchmark_results: "{{ benchmark_results_dir | lambdafs.cluster._local_path }}/{{ __benchmark_begin }}-{{ benchmark_name }}"
+# Where a job of AWX keeps them, in the layout of the state directory
+__benchmark_to_keep: "{{ _benchmark_to_keep | default(__benchmark_results) }}"
+__benchmark_kept_dir: "/home/{{ lambdafs_ssh_user }}/lambdafs-results"
+__benchmark_kept: "{{ __benchmark_kept_dir }}/{{ __benchmark_to_keep | relpath(__lambdafs_state_dir) | replace('../', '') }}"
+__benchmark_keeper: "{{ _benchmark_keeper | default(inventory_hostname) }}"
+__benchmark_location: "{{ __benchmark_keeper ~ ':' ~ __benchmark_kept if awx_job_id is defined else __benchmark_results }}"
 # The utility has buffers of 1 GB: one of the leader's own, two for each follower there, and three in a follower
 __benchmark_heap: >-
   {{ benchmark_heap_gib | int + (1 + 2 * benchmark_followers | length if benchmark_followers else 0) }}

@@ -54,6 +54,15 @@
       {{ __experiment_report.runs }} runs are in {{ __experiment_report.files | join(', ') }}{{ __experiment_no_figure }}
   when: __experiment_end.plan.done > 0
 
+- name: Keep the results of a job of AWX
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.benchmark
+    tasks_from: keep.yml
+  vars:
+    _benchmark_keeper: "{{ __experiment_drivers[0] }}"
+    _benchmark_to_keep: "{{ __experiment.folder }}"
+  when: awx_job_id is defined and __experiment_end.plan.done > 0 and not ansible_check_mode
+
 - name: Report the invalid runs, which the results exclude
   ansible.builtin.debug:
     msg: "{{ __experiment_report.invalid_runs }}"
