@@ -7,6 +7,8 @@ action_groups:
     - _deadline
     - _deployment_identity
     - _deployment_operation
+    - _deployment_release
+    - _deployment_search
     - _deployment_software
     - _ec2_volumes
     - aws_deployment_info

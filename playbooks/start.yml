@@ -25,10 +25,18 @@
     _aws_compute_state: running
     _aws_eks_restores_sizes: true
   tasks:
+    - name: Check that no setting is ignored
+      lambdafs.cluster.validate_sources:
+      tags: [always]
     - name: Check the identity of the deployment
       ansible.builtin.import_role:
         name: lambdafs.cluster.state
         tasks_from: identity.yml
+      tags: [always]
+    - name: Check the existence and the release of the deployment
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.state
+        tasks_from: deployment.yml
       tags: [always]
     - name: Apply the deadline before any instance is started
       ansible.builtin.include_role:

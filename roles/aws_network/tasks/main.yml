@@ -106,7 +106,7 @@
         rules_egress:
           - proto: all
             cidr_ip: 0.0.0.0/0
-        tags: "{{ __aws_network_group_plan.tags }}"
+        tags: "{{ __aws_network_group_plan.tags | combine(_state_release.pending_tags | default({})) }}"
         purge_tags: false
       register: __aws_network_group
       when: _aws_network_steps.security_group

@@ -13,3 +13,6 @@
     region: "{{ lambdafs_region }}"
     tags: "{{ __lambdafs_tags }}"
     lock: "{{ state_lock }}"
+
+- name: Check the existence and the release of the deployment
+  ansible.builtin.import_tasks: deployment.yml

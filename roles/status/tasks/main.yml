@@ -18,6 +18,15 @@
   register: __status_rest
   when: __status_listed.total == 0
 
+- name: Report the other deployments if this one does not exist
+  lambdafs.cluster._deployment_search:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
+    required: false
+  when: __status_rest.total | default(1) == 0
+
 - name: Read the deadline
   lambdafs.cluster._deadline:
     region: "{{ lambdafs_region }}"

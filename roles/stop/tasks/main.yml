@@ -84,6 +84,14 @@
     eks_support: true
   register: __stop_found
   tags: [always]
+- name: Check that the deployment exists
+  lambdafs.cluster._deployment_search:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
+  when: __stop_found.total == 0
+  tags: [always]
 - name: Report the remaining costs
   ansible.builtin.debug:
     msg: >-

@@ -19,6 +19,15 @@
   ansible.builtin.debug:
     msg: "{{ __teardown_plan.overview | join('\n') if __teardown_result_format == 'yaml' else __teardown_plan.overview }}"
 
+- name: Report the other deployments if this one does not exist
+  lambdafs.cluster._deployment_search:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
+    required: false
+  when: __teardown_found.plan | length == 0
+
 - name: Check that confirm_teardown matches the cluster name
   ansible.builtin.assert:
     that: teardown_confirm == lambdafs_cluster_name

@@ -1,0 +1,86 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The release of the collection that last configured a deployment, in a tag of its security group."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import MAX_TAGS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import select_group
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call
+
+TAG = "Release:lambdafs.cluster"
+_VERSION = re.compile(r"(\d+)\.(\d+)\.(\d+)(?:[-+]\S+)?")
+_CONFIGURING = frozenset({"experiment", "renew", "restore", "rolling_restart", "scale", "site", "start", "upgrade"})
+"""The playbooks that write configuration, which an older release would replace."""
+_INSPECTING_TAGS = frozenset({"drill", "health", "preflight", "state", "verify"})
+
+
+def check_release(task: Any) -> dict[str, Any]:
+    """The result of the module _deployment_release.
+
+    Raises:
+        AnsibleAWSError: EC2 refuses a request.
+    """
+    params = task.params
+    name, release, scope = params["cluster_name"], params["release"], params["scope"]
+    groups = params["security_groups"]
+    if groups is None:
+        owner = Owner(name, params["project"])
+        groups = list_resources({"ec2": task.client("ec2")}, ["security_groups"], owner)["security_groups"]
+    group = next((one for one in groups if TAG in one["tags"]), select_group(groups, params["group_name"], name))
+    if not group:
+        return {"changed": False, "has_group": False, "pending_tags": {TAG: release}}
+    result = {"changed": False, "has_group": True, "pending_tags": {}}
+    recorded = group["tags"].get(TAG, "").strip()
+    problem = _downgrade_problem(name, recorded, release)
+    if problem and params["confirm_downgrade"] != name:
+        return result | {"failed": True, "msg": problem}
+    if recorded == release or not _records(scope, is_downgrade=bool(problem)):
+        return result
+    if len({*group["tags"], TAG}) > MAX_TAGS:  # no reason to refuse a restore
+        warning = (
+            f"Security group {group['id']} has {MAX_TAGS} tags, expected room to record release {release}: remove one "
+            "from lambdafs_tags or from the group. Until then, older releases can change the deployment"
+        )
+        return result | {"warnings": [warning]}
+    if not task.check_mode:
+        call(task.client("ec2"), "create_tags", Resources=[group["id"]], Tags=[{"Key": TAG, "Value": release}])
+    return result | {"changed": True, "diff": {"before": {TAG: recorded}, "after": {TAG: release}}}
+
+
+def _downgrade_problem(name: str, recorded: str, release: str) -> str:
+    """A message unless this release is known to be no older than the recorded one."""
+    if recorded in ("", release):
+        return ""
+    theirs, ours = _number(recorded), _number(release)
+    if theirs is None:
+        return (
+            f"The tag {TAG} of the security group of {name} is {recorded!r}, expected a version such as {release}: "
+            f"correct it, or if no newer release has been used, run site.yml with -e confirm_downgrade={name}"
+        )
+    if ours is not None and ours >= theirs:
+        return ""
+    return (
+        f"Deployment {name} was configured by lambdafs.cluster {recorded}, but this is {release}; expected {recorded} "
+        "or newer: update the checkout or the collection. To use this release anyway, which may undo the newer one's "
+        f"changes, add -e confirm_downgrade={name}. status.yml, stop.yml and teardown.yml need neither"
+    )
+
+
+def _number(version: str) -> tuple[int, ...] | None:
+    """A pre-release counts as its release."""
+    found = _VERSION.fullmatch(version)
+    return tuple(map(int, found.groups())) if found else None
+
+
+def _records(scope: Mapping[str, Any], is_downgrade: bool) -> bool:
+    """A newer release is recorded by any change of the configuration, an older one only if it replaces all of it."""
+    if is_downgrade:
+        return scope["playbook"] in ("site", "start") and bool(scope["is_complete"])
+    return scope["playbook"] in _CONFIGURING and not _INSPECTING_TAGS.issuperset(scope["tags"])

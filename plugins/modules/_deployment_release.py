@@ -1,0 +1,94 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _deployment_release
+short_description: Check and record the release that configures a deployment (internal)
+version_added: 0.6.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Fails if the tag C(Release:lambdafs.cluster) of the deployment's security group names a newer release.
+  - Updates that tag if the run configures the deployment.
+options:
+  group_name:
+    description: Name of the security group.
+    type: str
+    required: true
+  release:
+    description: Version of the collection.
+    type: str
+    required: true
+  scope:
+    description: The result of M(lambdafs.cluster.validate_scope) for the playbook.
+    type: dict
+    required: true
+  confirm_downgrade:
+    description: The name of the deployment, to accept the record of a newer release.
+    type: str
+    default: ""
+  security_groups:
+    description: The deployment's security groups, if this run has just listed them.
+    type: list
+    elements: dict
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.deployment
+  - lambdafs.cluster.attributes
+  - amazon.aws.common.modules
+  - amazon.aws.region.modules
+  - amazon.aws.boto3
+"""
+
+EXAMPLES = r"""
+- name: Check and record the release
+  lambdafs.cluster._deployment_release:
+    region: us-east-1
+    cluster_name: lambdafs
+    group_name: lambda-fs-security-group
+    release: 0.6.0
+    scope: {playbook: site, tags: [all], is_complete: true}
+"""
+
+RETURN = r"""
+has_group:
+  description: Whether the security group exists.
+  returned: success
+  type: bool
+pending_tags:
+  description: The tags to create the security group with. Empty if it exists.
+  returned: success
+  type: dict
+"""
+
+from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import GROUP_SPEC
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._release import check_release
+
+ARGUMENT_SPEC = {
+    **GROUP_SPEC,
+    "release": {"type": "str", "required": True},
+    "scope": {"type": "dict", "required": True},
+    "confirm_downgrade": {"type": "str", "default": ""},
+    "security_groups": {"type": "list", "elements": "dict"},
+}
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
+    try:
+        result = check_release(module)
+    except AnsibleAWSError as error:
+        module.fail_json(msg=str(error))
+    for warning in result.pop("warnings", []):
+        module.warn(warning)
+    module.exit_json(**result)
+
+
+if __name__ == "__main__":
+    main()

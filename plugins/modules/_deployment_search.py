@@ -1,0 +1,60 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _deployment_search
+short_description: Report a deployment that does not exist, with the others in its region (internal)
+version_added: 0.6.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Does nothing if any resource has the tags of the deployment.
+options:
+  required:
+    description: Whether to fail if the deployment does not exist. Otherwise the module warns if there are others.
+    type: bool
+    default: true
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.deployment
+  - lambdafs.cluster.deployment.eks_cluster
+  - lambdafs.cluster.attributes.info
+  - amazon.aws.common.modules
+  - amazon.aws.region.modules
+  - amazon.aws.boto3
+"""
+
+EXAMPLES = r"""
+- name: Check that the deployment exists
+  lambdafs.cluster._deployment_search:
+    region: us-east-1
+    cluster_name: lambdafs
+"""
+
+RETURN = r""" # """
+
+from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._search import search_deployment
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import EKS_SPEC, OWNER_SPEC
+
+ARGUMENT_SPEC = {**OWNER_SPEC, **EKS_SPEC, "required": {"type": "bool", "default": True}}
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
+    try:
+        result = search_deployment(module)
+    except AnsibleAWSError as error:
+        module.fail_json(msg=str(error))
+    for warning in result.pop("warnings", []):
+        module.warn(warning)
+    module.exit_json(**result)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,29 @@
+---
+# Before a playbook's first change. Those that report or end the bill work with any release, and search by themselves
+- name: Check that no newer release has configured the deployment, and record this one
+  lambdafs.cluster._deployment_release:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    group_name: "{{ lambdafs_security_group_name }}"
+    release: "{{ lookup('community.general.collection_version', 'lambdafs.cluster') }}"
+    scope: "{{ __lambdafs_scope }}"
+    confirm_downgrade: "{{ confirm_downgrade | default('') | lambdafs.cluster._or_empty }}"
+    # From the preflight checks
+    security_groups: "{{ __lambdafs_listed.security_groups | default(omit) if __lambdafs_scope.playbook == 'site' else omit }}"
+  register: _state_release
+  when:
+    - __lambdafs_scope is defined
+    - __lambdafs_scope.playbook not in ['status', 'stop', 'support_bundle', 'teardown']
+
+- name: Check that the deployment exists
+  lambdafs.cluster._deployment_search:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
+  when:
+    - not _state_release.has_group | default(true)
+    # site.yml creates it, or in check mode would have; restore.yml --tags state precedes site.yml
+    - __lambdafs_scope.playbook != 'site' and not (ansible_check_mode and _aws_compute_found is defined)
+    - __lambdafs_scope.tags != ['state']
