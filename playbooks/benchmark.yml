@@ -53,7 +53,7 @@
   become_user: root
   strategy: ansible.builtin.linear
   gather_facts: false
-  any_errors_fatal: true
+  any_errors_fatal: false # it would end the play at a client that is unreachable, despite ignore_unreachable
   tags: [benchmark]
   vars:
     benchmark_environment: "{{ _driver_vm_environment }}"

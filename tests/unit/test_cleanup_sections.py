@@ -64,3 +64,12 @@ def test_a_failed_export_leaves_no_archives_on_any_driver(tmp_path):
     assert [directory for directory in directories if Path(directory).exists()] == []
     assert re.search(r"healthy : ok=\d+ changed=\d+ unreachable=0 failed=0", output), output
     assert not (bundle / "SHA256SUMS").exists()
+
+
+@pytest.mark.parametrize("path", PLAYBOOK_FILES, ids=lambda path: path.stem)
+def test_a_task_that_ignores_an_unreachable_host_does_not_end_its_play(path):
+    """any_errors_fatal ends the play despite ignore_unreachable, and reports no failure."""
+    plays = [one for one in yaml.safe_load(path.read_text(encoding="utf-8")) if one.get("any_errors_fatal")]
+    tasks = [task.content for one in plays for task in tasks_of_play(path, one)]
+    tolerant = [task for task in tasks if "ignore_unreachable" in task]
+    assert [task["name"] for task in tolerant if task.get("any_errors_fatal") != "false"] == []

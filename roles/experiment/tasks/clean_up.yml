@@ -10,6 +10,7 @@
   delegate_to: "{{ item.1 }}"
   become: true
   ignore_unreachable: true # a client may still be booting or terminating
+  any_errors_fatal: false
   failed_when: false # each run checks that no unit is left, after which the added VMs are removed
 
 - name: Delete the experiment's directory
