@@ -39,6 +39,7 @@ lab-up: venv system ## start the lab (a cloud on this machine), and build what i
 	$(call heading,lab)
 	@python -m lab up
 	@python -m lab ndb-archive
+	@[[ $${LAMBDAFS_LAB_PUBLISHED_AMIS:-} != no || -n $${LAMBDAFS_LAB_NDB:-} ]] || python -m lab ndb-packages
 
 .PHONY: lab-down
 lab-down: venv ## stop the lab and remove what it created

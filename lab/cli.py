@@ -18,7 +18,9 @@ from lab import (
     environment,
     image,
     lifecycle,
+    mysql_repository,
     ndb_archive,
+    ndb_packages,
     own_ndb,
     preconditions,
     second_python,
@@ -65,6 +67,9 @@ def parser() -> argparse.ArgumentParser:
     ndb = add("ndb-archive", "build the NDB archive if it is missing, and print its path", _ndb_archive)
     ndb.add_argument("source", nargs="?", help="check and use this archive instead: a path, or a URL")
     ndb.add_argument("--checksum", default="", help="its SHA-256; required for a URL")
+    add("ndb-packages", "offer NDB in the lab's APT repository, in place of the archive", _ndb_packages).add_argument(
+        "versions", nargs="*", metavar="VERSION", help="the versions that it has from now on (that of the binaries)"
+    )
     add("second-python", "unpack a second Python version if it is missing, and print its path", _second_python)
     add("hadoop-archives", "package the fake Hadoop, and print the directory", _hadoop_archives).add_argument(
         "--dir", type=Path, help="where to write the archives (the lab's state directory)"
@@ -191,6 +196,14 @@ def _ndb_archive(arguments: argparse.Namespace, console: Console) -> int:
         preconditions.check_machine()
     with reporting(console) as report:
         print(own_ndb.ensure(own, chosen(arguments).vm, report) if own else ndb_archive.ensure(report))
+    return 0
+
+
+def _ndb_packages(arguments: argparse.Namespace, console: Console) -> int:
+    files = _existing(arguments).files
+    with reporting(console) as report:
+        packages = [file for version in arguments.versions or [""] for file in ndb_packages.ensure(version, report)]
+    mysql_repository.publish(packages, mysql_repository.root_of(files))
     return 0
 
 

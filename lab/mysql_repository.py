@@ -1,4 +1,4 @@
-"""MySQL's APT repository as a signed directory, with the one package that upstream's data nodes lack."""
+"""MySQL's APT repository: a signed directory, which the lab's server offers to the VMs."""
 
 from __future__ import annotations
 
@@ -7,11 +7,14 @@ import re
 import shutil
 import subprocess
 import tempfile
+from collections.abc import Sequence
 from email.utils import formatdate
 from pathlib import Path
 
-from lab.files import exclusive
+from lab.files import exclusive, sha256_of
+from lab.settings import LabFiles
 
+URL_PATH = "/lab/mysql-apt"
 _SUITES = ("bookworm", "trixie")
 _COMPONENT = "mysql-cluster-8.4-lts"
 _CONTROL = """\
@@ -23,18 +26,25 @@ Description: ndb_restore of the lab's NDB archive, whatever its version
 """
 
 
-def ensure(ndb: Path, directory: Path) -> Path:
-    """Create the repository from an NDB archive, with its `key.asc` and that key's `fingerprint`; returns its root."""
-    root = directory / "root"
-    with exclusive(directory), tempfile.TemporaryDirectory() as scratch:
+def root_of(files: LabFiles) -> Path:
+    """The directory that is served under `URL_PATH`."""
+    return files.state_dir / "mysql-apt/root"
+
+
+def offer_ndb_restore(ndb: Path, root: Path) -> None:
+    """Unless the repository exists, create it with the one package that upstream's data nodes lack."""
+    with exclusive(root.parent), tempfile.TemporaryDirectory() as scratch:
         if not (root / "fingerprint").exists():
-            (root / "debian").mkdir(parents=True, exist_ok=True)
-            _write_package(ndb, Path(scratch, "package"), root / "debian/client.deb")
-            try:
-                _write_indexes(root, ["gpg", "--homedir", scratch, "--batch", "--yes"])
-            finally:
-                _run("gpgconf", "--homedir", scratch, "--kill", "gpg-agent")
-    return root
+            package = Path(scratch, "client.deb")
+            _write_package(ndb, Path(scratch, "package"), package)
+            _write(root, [package])
+
+
+def publish(packages: Sequence[Path], root: Path) -> None:
+    """Replace the repository's content, but not its key. The lab's inventory then prefers it to the archive."""
+    with exclusive(root.parent):
+        _write(root, packages)
+        root.with_name("has-servers").touch()
 
 
 def _run(*command: str | Path, text: str = "") -> str:
@@ -54,17 +64,38 @@ def _write_package(ndb: Path, content: Path, target: Path) -> None:
     _run("dpkg-deb", "--build", "--root-owner-group", "-Znone", content, target)
 
 
-def _write_indexes(root: Path, gpg: list[str]) -> None:
-    package = (root / "debian/client.deb").read_bytes()
-    index = f"{_CONTROL}Filename: client.deb\nSize: {len(package)}\nSHA256: {hashlib.sha256(package).hexdigest()}\n"
-    _run(*gpg, "--passphrase", "", "--quick-generate-key", "lambdafs-lab", "ed25519", "sign", "never")
+def _write(root: Path, packages: Sequence[Path]) -> None:
+    pool = root / "debian/pool"
+    shutil.rmtree(pool.parent, ignore_errors=True)
+    pool.mkdir(parents=True)
+    index = "\n".join(
+        f"{_run('dpkg-deb', '--field', file)}Filename: pool/{file.name}\nSize: {file.stat().st_size}\n"
+        f"SHA256: {sha256_of(file)}\n"
+        for file in packages
+    ).encode()
+    for file in packages:
+        shutil.copyfile(file, pool / file.name)
+    with tempfile.TemporaryDirectory() as home:
+        try:
+            _write_indexes(root, index, ["gpg", "--homedir", home, "--batch", "--yes", "--quiet"])
+        finally:
+            _run("gpgconf", "--homedir", home, "--kill", "gpg-agent")
+
+
+def _write_indexes(root: Path, index: bytes, gpg: list[str]) -> None:
+    secret = root.with_name("secret-key.asc")
+    if secret.exists():
+        _run(*gpg, "--import", secret)
+    else:
+        _run(*gpg, "--passphrase", "", "--quick-generate-key", "lambdafs-lab", "ed25519", "sign", "never")
+        _run(*gpg, "--output", secret, "--armor", "--export-secret-keys")
     for suite in _SUITES:
         directory, name = root / "debian/dists" / suite, f"{_COMPONENT}/binary-amd64/Packages"
-        (directory / name).parent.mkdir(parents=True, exist_ok=True)
-        (directory / name).write_text(index, encoding="ascii")
+        (directory / name).parent.mkdir(parents=True)
+        (directory / name).write_bytes(index)
         release = (
             f"Codename: {suite}\nDate: {formatdate(usegmt=True)}\nArchitectures: amd64\nComponents: {_COMPONENT}\n"
-            f"SHA256:\n {hashlib.sha256(index.encode()).hexdigest()} {len(index)} {name}\n"
+            f"SHA256:\n {hashlib.sha256(index).hexdigest()} {len(index)} {name}\n"
         )
         _run(*gpg, "--output", directory / "InRelease", "--clearsign", text=release)
     _run(*gpg, "--output", root / "key.asc", "--armor", "--export")

@@ -62,9 +62,10 @@ def serve(lab: settings.LabSettings, image: str, kubernetes: Path) -> None:
     from moto.backends import get_backend
     from moto.core import DEFAULT_ACCOUNT_ID
     from moto.moto_server.werkzeug_app import DomainDispatcherApplication, MotoRequestHandler, create_backend_app
+    from werkzeug.middleware.shared_data import SharedDataMiddleware
     from werkzeug.serving import make_server
 
-    from lab import moto_fixes, policy
+    from lab import moto_fixes, mysql_repository, policy
     from lab.gateway import Gateway, only_s3
     from lab.kubernetes import addresses
     from lab.kubernetes.clusters import Clusters
@@ -105,7 +106,9 @@ def serve(lab: settings.LabSettings, image: str, kubernetes: Path) -> None:
     server = make_server(HOST, lab.port, application, threaded=True, request_handler=MotoRequestHandler)
     # VMs reach S3 as they do on AWS, without passing through the control node's loopback address
     addresses.hold(lab.name, lab.s3_address)
-    s3 = make_server(lab.s3_address, lab.port, only_s3(application), threaded=True, request_handler=MotoRequestHandler)
+    packages = {mysql_repository.URL_PATH: str(mysql_repository.root_of(lab.files))}
+    for_vms = SharedDataMiddleware(only_s3(application), packages, cache=False)
+    s3 = make_server(lab.s3_address, lab.port, for_vms, threaded=True, request_handler=MotoRequestHandler)
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda *_: ended.set())
     _ = get_backend("ec2")[DEFAULT_ACCOUNT_ID][settings.REGION]

@@ -98,7 +98,7 @@ def _ndb_data_node(layer: _Layer, files: LabFiles) -> None:
     """As Oracle's installation guide says, a data node gets only its own binaries."""
     archive = _ndb_archive()
     layer.unpack(archive, _BIN.parent, ("bin/ndbd", "bin/ndbmtd", "lib/private/libssl", "lib/private/libcrypto"))
-    layer.copy(mysql_repository.ensure(archive, files.state_dir / "mysql-apt"), PurePosixPath("srv/mysql-apt"))
+    mysql_repository.offer_ndb_restore(archive, mysql_repository.root_of(files))
 
 
 def _driver(system: str, layer: _Layer, files: LabFiles) -> None:

@@ -25,12 +25,14 @@ eks_openwhisk_image_check: false
 eks_openwhisk_tls_names: ["*.{{ lambdafs_region }}.elb.internal"]
 __lab_ndb_amis: [ami-0ef872c16032b2aeb, ami-02b05337b4142f447, ami-0a3d55fdd1fe9a6b8]
 ndb_common_archive: >-
-  {{ '' if ec2_image_id | default('') in __lab_ndb_amis else lookup('ansible.builtin.env', 'LAMBDAFS_LAB_NDB_ARCHIVE') }}
+  {{ '' if ec2_image_id | default('') in __lab_ndb_amis or __lab_ndb_packages
+     else lookup('ansible.builtin.env', 'LAMBDAFS_LAB_NDB_ARCHIVE') }}
 ndb_common_archive_checksum: >-
   {{ lookup('ansible.builtin.file', ndb_common_archive ~ '.sha256') if ndb_common_archive else '' }}
-# Data nodes of upstream's AMIs install ndb_restore from here. The key is generated with the first of them
-ndb_common_apt_repository: file:///srv/mysql-apt
-ndb_common_apt_key: file:///srv/mysql-apt/key.asc
+# It has all of NDB after `python -m lab ndb-packages`. Otherwise the first data node of upstream's AMIs creates it, with ndb_restore
+ndb_common_apt_repository: "{{ lookup('ansible.builtin.env', 'AWS_ENDPOINT_URL_S3') }}/lab/mysql-apt"
+ndb_common_apt_key: "{{ ndb_common_apt_repository }}/key.asc"
+__lab_ndb_packages: "{{ (__lab_state ~ '/mysql-apt/has-servers') is file }}"
 ndb_common_apt_key_fingerprint: >-
   {{ lookup('ansible.builtin.file', __lab_apt_fingerprint) if __lab_apt_fingerprint is file else 'F' * 40 }}
 __lab_apt_fingerprint: "{{ __lab_state }}/mysql-apt/root/fingerprint"
