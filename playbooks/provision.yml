@@ -37,6 +37,16 @@
           tags: [provision, eks, preflight]
       when: lambdafs_eks | bool and _aws_compute_found is defined and _aws_compute_plan.create | length > 0
       tags: [preflight]
+    - name: Check that new NDB VMs can get the cluster's version
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.ndb_common
+        tasks_from: new_hosts.yml
+        apply:
+          tags: [provision, preflight]
+      when:
+        - _aws_compute_found is defined and _aws_compute_plan.create | selectattr('tier', 'match', 'ndb_') | length > 0
+        - (__lambdafs_ndb_mgmd_hosts + __lambdafs_ndb_datanode_hosts) | length > 0
+      tags: [preflight]
   roles:
     - role: lambdafs.cluster.aws_network
       tags: [network]

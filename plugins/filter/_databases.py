@@ -14,9 +14,11 @@ from collections.abc import Callable
 from importlib import import_module
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._apparmor import apparmor_rules, sql_paths
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._datanode_plan import datanode_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import stopped_resize_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._mgmd_plan import mgmd_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._package_plan import package_plan, version_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks import (
     install_problems,
     method_problems,
@@ -48,15 +50,19 @@ class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {
             "_mysql_module": _mysql_module,
+            "_ndb_apparmor_rules": apparmor_rules,
             "_ndb_datanode_plan": datanode_plan,
             "_ndb_install_problems": install_problems,
             "_ndb_method_problems": method_problems,
             "_ndb_mgmd_plan": mgmd_plan,
             "_ndb_node_problems": node_problems,
+            "_ndb_package_plan": package_plan,
             "_ndb_schema_problems": schema_problems,
+            "_ndb_sql_paths": sql_paths,
             "_ndb_sql_plan": sql_plan,
             "_ndb_sql_problems": sql_problems,
             "_ndb_stopped_resize_problems": stopped_resize_problems,
+            "_ndb_version_problems": version_problems,
             "_zookeeper_ensemble_problems": ensemble_problems,
             "_zookeeper_host_problems": host_problems,
             "_zookeeper_join_problems": join_problems,

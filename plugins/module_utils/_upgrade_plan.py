@@ -10,6 +10,8 @@ from dataclasses import dataclass
 from pathlib import PurePath
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import UPGRADED
+
 RESUMING = "; resuming an interrupted upgrade"
 COMMIT_DIGITS = 12
 
@@ -52,7 +54,7 @@ def _zookeeper(hosts: Mapping[str, Mapping[str, Any]]) -> _Tier | None:
     return _Tier("ZooKeeper", "zookeeper_archive", states[queried[0]]["home"], versions, processes)
 
 
-def _ndb(hosts: Mapping[str, Mapping[str, Any]]) -> _Tier | None:
+def _ndb(hosts: Mapping[str, Mapping[str, Any]], package_version: str) -> _Tier | None:
     """The tier, or None if this run has inspected none of its hosts."""
     states = {name: host["state"] for name, host in hosts.items() if host["state"]}
     if not states:
@@ -61,12 +63,20 @@ def _ndb(hosts: Mapping[str, Mapping[str, Any]]) -> _Tier | None:
         node["version"] for name in states if hosts[name]["cluster"] for node in hosts[name]["cluster"]["nodes"]
     }
     processes = [
-        (f"{host} ({PurePath(name).stem})", any(path in unit["command"] for path in state["paths"].values()))
+        (f"{host} ({PurePath(name).stem})", _is_upgraded(unit, state))
         for host, state in states.items()
         for name, unit in state["units"].items()
         if unit["running"]
     ]
-    return _Tier("NDB", "ndb_common_archive", next(iter(states.values()))["base_dir"], versions, processes)
+    first = next(iter(states.values()))
+    if first["method"] == "package":
+        packages = f"the packages of {package_version or first['package_version']}"
+        return _Tier("NDB", "ndb_common_package_version", packages, versions, processes)
+    return _Tier("NDB", "ndb_common_archive", first["base_dir"], versions, processes)
+
+
+def _is_upgraded(unit: Mapping[str, Any], state: Mapping[str, Any]) -> bool:
+    return UPGRADED not in unit["restart_reasons"] and any(path in unit["command"] for path in state["paths"].values())
 
 
 def _with_commit(chart: str, commit: str | None) -> str:
@@ -98,9 +108,10 @@ def upgrade_plan(
     zookeeper: Mapping[str, Mapping[str, Any]],
     ndb: Mapping[str, Mapping[str, Any]],
     openwhisk: Mapping[str, Mapping[str, Any]],
+    package_version: str,
 ) -> dict[str, list[str]]:
     """The report, and the tiers whose upgrade is needed and has not started. Tiers that --tags skipped are omitted."""
-    tiers = [tier for tier in (_zookeeper(zookeeper), _ndb(ndb)) if tier]
+    tiers = [tier for tier in (_zookeeper(zookeeper), _ndb(ndb, package_version)) if tier]
     lines = [tier.line for tier in tiers]
     if openwhisk["release_values"]:
         lines.append(_openwhisk_line(openwhisk))

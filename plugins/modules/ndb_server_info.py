@@ -23,7 +23,7 @@ options:
     choices: [auto, archive, package, preinstalled]
     default: auto
   programs:
-    description: Names of the binaries that the VM needs.
+    description: Names of the binaries that the VM needs. With the packages, C(ndbmtd) implies C(ndb_restore).
     type: list
     elements: str
     required: true
@@ -48,6 +48,16 @@ options:
     type: str
     default: ''
     version_added: 0.2.0
+  package_version:
+    description: The version that the MySQL packages should have, if one is set. Another version causes a warning.
+    type: str
+    default: ''
+    version_added: 0.6.0
+  upgrading:
+    description: Whether packages of another version, and a binary that they have replaced, are reasons for a restart.
+    type: bool
+    default: false
+    version_added: 0.6.0
   data_node:
     description: >-
       Options of M(lambdafs.cluster.ndb_datanode_info). If set, the result of that module is returned as RV(data_node).
@@ -97,10 +107,16 @@ method:
   returned: success
   type: str
 package_version:
-  description: Version of the packages installed from the MySQL repository. Empty for other methods.
+  description: The oldest version in RV(server_packages). Empty if there is none.
   returned: success
   type: str
   version_added: 0.2.0
+server_packages:
+  description: The version of each server that is installed from the MySQL repository. Empty for other methods.
+  returned: success
+  type: dict
+  sample: {mysql-cluster-community-data-node: 8.4.7}
+  version_added: 0.6.0
 held_version:
   description: Version to which APT pins these packages. Empty if they are not pinned.
   returned: success
@@ -236,6 +252,7 @@ apt:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import compare_packages
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_disk import OPTIONS, describe_disk
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.server import METHODS, Layout, describe
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import fingerprints
@@ -252,6 +269,8 @@ def main() -> None:
             "archive_home": {"type": "str", "default": ""},
             "user": {"type": "str", "default": "mysql"},
             "keyring": {"type": "str", "default": "", "no_log": False},
+            "package_version": {"type": "str", "default": ""},
+            "upgrading": {"type": "bool", "default": False},
             "data_node": {"type": "dict", "options": OPTIONS},
             "units": {"type": "dict", "default": {}},
             "files": {"type": "list", "elements": "str", "default": []},
@@ -280,6 +299,8 @@ def main() -> None:
             found["data_node"] = describe_disk(module, values["data_node"])
     except ValueError as error:
         module.fail_json(msg=str(error))
+    if warning := compare_packages(found, values["package_version"], values["upgrading"]):
+        module.warn(warning)
     for unit in found["units"].values():
         for line in unit["drift"]:
             module.warn(line)

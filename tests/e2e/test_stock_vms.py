@@ -1,4 +1,4 @@
-"""A region without upstream's AMIs: exported software, stock VMs, a bastion, and the second Ansible unaccelerated.
+"""A region without upstream's AMIs: exported software, MySQL's packages, a bastion, the second Ansible unaccelerated.
 
 The tests of this module share one lab, build on each other, and run in file order.
 """
@@ -9,6 +9,8 @@ from dataclasses import replace
 
 import pytest
 
+from tests.e2e.backups import BACKUP, DATA_NODES, RESTORE
+from tests.e2e.database import MANAGER
 from tests.e2e.drivers import DRIVER, HOPSFS_DRIVER
 from tests.e2e.lab_under_test import known_hosts_of
 from tests.e2e.resource_counts import resource_counts
@@ -30,8 +32,6 @@ SMALLEST = (
     f"lambdafs_region={REGION}",
     "lambdafs_size=trial",
     "lambdafs_zookeeper_count=1",
-    "lambdafs_ndb_datanode_count=1",
-    "lambdafs_ndb_replicas=1",
     "lambdafs_eks_core_count=1",
     "lambdafs_namenode_deployments=1",
     "lambdafs_client_count=1",
@@ -103,6 +103,7 @@ def start_bastion(site, directory):
 @pytest.fixture(scope="module")
 def other_region(site, bundle, tmp_path_factory):
     """The deployment in the other region."""
+    site.lab("ndb-packages")
     ssh = f"-F {start_bastion(site, tmp_path_factory.mktemp('bastion'))} -o ControlMaster=auto -o ControlPersist=60s"
     settings = (*SMALLEST, f"lambdafs_bastion=ubuntu@{site.address(BASTION)}")
     return replace(site, settings=settings, environment=site.environment | {"ANSIBLE_SSH_ARGS": ssh})
@@ -142,3 +143,46 @@ def test_the_second_ansible_with_the_bundle_in_another_directory_changes_nothing
     other_region.with_second_ansible().play(
         "site.yml", "-e", moved, environment={"LAMBDAFS_ACCELERATOR": "off"}
     ).unchanged(but=NEW_LOCATIONS)
+
+
+def ndb_servers(site, *vms):
+    """The package version of each NDB server that runs on the VMs, or `deleted` if its binary was replaced."""
+    script = """for pid in $(pgrep -x 'ndbmtd|ndb_mgmd|mysqld'); do
+        package=$(dpkg --search "$(sudo readlink /proc/$pid/exe)" | cut -d: -f1)
+        dpkg-query --show --showformat '${Version}\\n' "${package:-none}" || echo deleted
+    done"""
+    return {line.partition("-")[0] for vm in vms for line in site.ssh(site.instance(vm, REGION), script).split()}
+
+
+@pytest.fixture(scope="module")
+def versions(site, other_region):
+    """The version of the cluster, and the one that has replaced it in the repository."""
+    (installed,) = ndb_servers(other_region, MANAGER, *DATA_NODES)
+    series, _dot, patch = installed.rpartition(".")
+    site.lab("ndb-packages", f"{series}.{int(patch) + 1}")
+    return installed, f"{series}.{int(patch) + 1}"
+
+
+def test_a_drill_passes_after_the_repository_has_moved_on(other_region, versions):
+    installed, offered = versions
+    new, of_earlier_release = (other_region.instance(name, REGION) for name in DATA_NODES)
+    other_region.ssh(of_earlier_release, "sudo apt-get purge --yes mysql-cluster-community-client")
+    other_region.play(BACKUP).succeeded()
+    other_region.play(RESTORE, "--tags", "drill", "-e", f"ndb_common_package_version={offered}").succeeded()
+    assert installed in other_region.ssh(new, "dpkg-query --show mysql-cluster-community-client")
+    assert ndb_servers(other_region, *DATA_NODES) == {installed}
+
+
+def test_a_version_that_is_gone_is_reported_before_a_vm_is_added_and_the_advice_works(other_region, versions):
+    installed, offered = versions
+    grown = replace(other_region, settings=(*other_region.settings, "lambdafs_ndb_sql_count=1"))
+    only_ndb = ("--tags", "provision,ndb")
+    grown.play("site.yml", *only_ndb).rejected(installed, offered, "ndb_common_package_version", "upgrade.yml")
+
+    raised = ("-e", f"ndb_common_package_version={offered}")
+    assert "upgrade.yml" in grown.play("site.yml", *only_ndb, *raised).succeeded().warnings
+    assert ndb_servers(grown, MANAGER, *DATA_NODES) == {installed}
+
+    grown.play("playbooks/upgrade.yml", "--tags", "ndb", *raised).succeeded()
+    assert ndb_servers(grown, MANAGER, *DATA_NODES, "ndb-sql-node-0") == {offered}
+    grown.play("playbooks/upgrade.yml", "--tags", "ndb", *raised).unchanged()

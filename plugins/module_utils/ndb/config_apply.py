@@ -199,7 +199,9 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
     refuse(problems(nodes, values["replicas"], values["shared_arbitrator"]))
     live = query_any(values)
     target = program_version(module)
-    refuse(upgrade_problems(live.versions({node["id"] for node in of_kind(nodes, SQL)}), target))
+    sql_versions = live.versions({node["id"] for node in of_kind(nodes, SQL)})
+    # A new SQL node may already have the packages that the management server is yet to get
+    refuse(upgrade_problems(set(sql_versions) - {values["version"]}, target))
     versions = {target, *live.versions(set())}
     earlier = earlier_text(values, live)
     known = live.configuration or config_file.parse(earlier)

@@ -152,6 +152,9 @@ def describe(
         ValueError: the layout lacks what the method needs.
     """
     installation = find_installation(layout, programs)
+    if installation.method == "package" and "ndbmtd" in programs:
+        # When a restore needs it, the repository may be out of reach
+        programs = [*programs, "ndb_restore"]
     paths = {program: installation.path_of(program) for program in programs}
     missing = [program for program, path in paths.items() if not path.exists()]
     # For a symlink, ldd would look for the bundled libraries beside the link

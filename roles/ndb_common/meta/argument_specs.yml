@@ -72,7 +72,7 @@ argument_specs:
         type: str
         default: ""
         description:
-          - Version to which APT pins the MySQL packages, such as V(8.4.7).
+          - Version of the MySQL packages, such as V(8.4.7). New hosts get it, and C(upgrade.yml) upgrades the others to it.
           - If empty, a host keeps its installed version, and a new host gets the cluster's version.
       ndb_common_apt_repository:
         type: str

@@ -13,4 +13,5 @@ results:
   _ndb_common_own: the nodes on this host
   _ndb_common_owner: the user that owns NDB's files; root in check mode before it exists
   _ndb_common_owner_group: the group that owns NDB's files; root in check mode before it exists
+  _ndb_common_package_version: the version of MySQL's packages for this host; empty if it has none, or none is decided
   _ndb_common_server: the result of ndb_server_info; defined after inspect.yml

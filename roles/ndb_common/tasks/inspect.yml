@@ -8,6 +8,8 @@
     archive_home: "{{ __ndb_common_archive_home if __ndb_common_archive | length > 0 else '' }}"
     user: "{{ ndb_common_user }}"
     keyring: "{{ __ndb_common_keyring }}"
+    package_version: "{{ ndb_common_package_version | lambdafs.cluster._or_empty | string }}"
+    upgrading: "{{ __ndb_common_upgrading }}"
     units: "{{ _ndb_common_units | default({}) }}"
     files: "{{ _ndb_common_files | default([]) | map(attribute='path') }}"
     data_node: "{{ _ndb_common_data_node | default(omit) }}"

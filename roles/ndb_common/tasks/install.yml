@@ -47,26 +47,21 @@
   ansible.builtin.include_tasks: apt_key.yml
   when: not __ndb_common_key_is_valid
 
-- &hold
-  name: Pin the MySQL packages to the cluster's version
-  ansible.builtin.template:
-    src: preferences.j2
-    dest: /etc/apt/preferences.d/lambdafs-ndb
-    mode: "0644"
-  when: not __ndb_common_is_pinned and __ndb_common_wanted_version | length > 0
-
 - name: Install NDB from the MySQL APT repository
   ansible.builtin.include_tasks: package.yml
-  when:
-    - _ndb_common_server.method == 'package'
-    - _ndb_common_server.missing | length > 0
+  when: __ndb_common_plan.packages | length > 0
 
 - name: Gather host state after the installation
   ansible.builtin.include_tasks: inspect.yml
-  when: _ndb_common_server.missing | length > 0 or not _ndb_common_server.user_exists
+  when: _ndb_common_server.missing | length > 0 or __ndb_common_plan.packages | length > 0 or not _ndb_common_server.user_exists
 
 # The first installation of a cluster decides the version
-- *hold
+- name: Pin the MySQL packages to the cluster's version
+  ansible.builtin.copy:
+    content: "{{ __ndb_common_plan.preferences }}"
+    dest: "{{ __ndb_common_preferences }}"
+    mode: "0644"
+  when: not __ndb_common_is_pinned
 
 - name: Install missing shared libraries
   ansible.builtin.include_tasks: libraries.yml
@@ -89,7 +84,6 @@
     name: python3-pymysql
     install_recommends: false
     update_cache: true
-    cache_valid_time: 3600
     lock_timeout: 300
   register: __ndb_common_pymysql
   retries: 3

@@ -2,7 +2,6 @@
 - name: Update the APT cache
   ansible.builtin.apt:
     update_cache: true
-    cache_valid_time: 3600
     lock_timeout: 300
   register: __ndb_common_apt_update
   retries: 3

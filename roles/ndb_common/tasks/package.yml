@@ -1,11 +1,18 @@
 ---
+# Preflight may not have known the cluster's version yet, or may not have run
+- name: Check the MySQL APT repository
+  ansible.builtin.import_tasks: repository.yml
+
 - name: Install gpg and python3-debian
   ansible.builtin.apt:
     name: [gpg, python3-debian]
     install_recommends: false
     update_cache: true
-    cache_valid_time: 3600
     lock_timeout: 300
+  register: __ndb_common_tools
+  retries: 3
+  delay: 10
+  until: __ndb_common_tools is succeeded
 
 - name: Add the MySQL repository key
   ansible.builtin.include_tasks: apt_key.yml
@@ -27,9 +34,16 @@
     dest: /etc/systemd/system/mysql.service
     state: link
 
+- name: Pin the MySQL packages for this installation
+  ansible.builtin.copy:
+    content: "{{ __ndb_common_plan.while_installing }}"
+    dest: "{{ __ndb_common_preferences }}"
+    mode: "0644"
+  when: _ndb_common_package_version | length > 0
+
 - name: Install the NDB packages
   ansible.builtin.apt:
-    name: "{{ _ndb_common_server.missing | map('extract', __ndb_common_package_of) }}"
+    name: "{{ __ndb_common_plan.packages }}"
     install_recommends: false
     update_cache: true
     lock_timeout: 300

@@ -27,4 +27,4 @@
 
 - name: Check the MySQL APT repository
   ansible.builtin.include_tasks: repository.yml
-  when: _ndb_common_server.method == 'package' and _ndb_common_server.apt and _ndb_common_server.missing | length > 0
+  when: _ndb_common_server.method == 'package' and _ndb_common_server.apt and __ndb_common_plan.packages | length > 0

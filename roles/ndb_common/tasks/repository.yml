@@ -1,7 +1,7 @@
 ---
 - name: Fetch the release file of the MySQL APT repository
   ansible.builtin.uri:
-    url: "{{ __ndb_common_release_url }}"
+    url: "{{ __ndb_common_suite_url }}/InRelease"
     return_content: true
     status_code: [200, 404]
   register: __ndb_common_release
@@ -15,13 +15,34 @@
     that: __ndb_common_wanted | difference(__ndb_common_found) | length == 0
     fail_msg: >-
       {{ inventory_hostname }}: MySQL's repository has {{ __ndb_common_found | join(', ') or 'nothing' }} for
-      {{ _ndb_common_server.distribution }} {{ _ndb_common_server.codename }}, expected
+      {{ __ndb_common_host.distribution }} {{ __ndb_common_host.codename }}, expected
       {{ __ndb_common_wanted | join(' and ') }}: set ndb_common_archive and ndb_common_archive_checksum to Oracle's archive
       for this architecture, or choose another image or instance type
     quiet: true
   vars:
-    __ndb_common_wanted: ["{{ _ndb_common_server.architecture }}", "{{ ndb_common_apt_component }}"]
+    __ndb_common_wanted: ["{{ __ndb_common_host.architecture }}", "{{ ndb_common_apt_component }}"]
     # The fields Architectures and Components of the release file
     __ndb_common_found: >-
       {{ __ndb_common_release.content | default('') | regex_findall('^(?:Architectures|Components):(.*)', multiline=true)
          | map('split') | flatten }}
+
+- name: Fetch the package index of the MySQL APT repository
+  ansible.builtin.uri:
+    url: "{{ __ndb_common_suite_url }}/{{ ndb_common_apt_component }}/binary-{{ __ndb_common_host.architecture }}/Packages"
+    return_content: true
+    status_code: [200, 404]
+  register: __ndb_common_index
+  retries: 3
+  delay: 5
+  until: __ndb_common_index is succeeded
+  check_mode: false
+
+- name: Check that the MySQL APT repository has the NDB version
+  ansible.builtin.assert:
+    that: __ndb_common_problems | length == 0
+    fail_msg: "{{ __ndb_common_problems | join('\n') }}"
+    quiet: true
+  vars:
+    __ndb_common_problems: >-
+      {{ __ndb_common_plan
+         | lambdafs.cluster._ndb_version_problems(__ndb_common_index.content if __ndb_common_index.status == 200 else '') }}

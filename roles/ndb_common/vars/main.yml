@@ -23,13 +23,7 @@ _ndb_common_owner_group: >-
 _ndb_common_archive_name: "{{ __ndb_common_archive | basename | regex_replace('\\.tar\\.gz$', '') }}"
 __ndb_common_archive_home: "{{ ndb_common_archive_dir }}/{{ _ndb_common_archive_name }}"
 
-# The package that provides each binary
-__ndb_common_package_of:
-  ndb_mgmd: mysql-cluster-community-management-server
-  ndbmtd: mysql-cluster-community-data-node
-  mysqld: mysql-cluster-community-server
-  mysql: mysql-cluster-community-client
-  ndb_restore: mysql-cluster-community-client
+__ndb_common_preferences: /etc/apt/preferences.d/lambdafs-ndb
 __ndb_common_keyring: /etc/apt/keyrings/mysql.asc
 # GnuPG's record of a key that is neither expired nor revoked, followed by its fingerprint
 __ndb_common_valid_key: "^pub:[^er]?:[^\\n]*\\nfpr:+{{ ndb_common_apt_key_fingerprint }}:"
@@ -37,20 +31,25 @@ __ndb_common_valid_key: "^pub:[^er]?:[^\\n]*\\nfpr:+{{ ndb_common_apt_key_finger
 __ndb_common_key_is_valid: >-
   {{ _ndb_common_server.apt_key | length == 0
      or _ndb_common_server.apt_key is search(__ndb_common_valid_key, multiline=true) }}
-__ndb_common_wanted_version: >-
-  {{ ndb_common_package_version | lambdafs.cluster._or_empty | string or _ndb_common_server.package_version
-     or (ndb_common_mgmd_hosts + ndb_common_datanode_hosts) | map('extract', hostvars)
-        | map(attribute='_ndb_common_server.package_version', default='') | select | first | default('') }}
-__ndb_common_is_pinned: >-
-  {{ _ndb_common_server.method != 'package' or _ndb_common_server.held_version == __ndb_common_wanted_version }}
-__ndb_common_release_url: >-
-  {{ ndb_common_apt_repository }}/{{ _ndb_common_server.distribution }}/dists/{{ _ndb_common_server.codename }}/InRelease
+# Only upgrade.yml replaces the packages of installed servers
+__ndb_common_upgrading: "{{ __lambdafs_scope.playbook | default('') == 'upgrade' }}"
+__ndb_common_host: "{{ _ndb_common_server }}"
+__ndb_common_plan: >-
+  {{ __ndb_common_host | lambdafs.cluster._ndb_package_plan(
+       ndb_common_package_version | lambdafs.cluster._or_empty, __ndb_common_versions, __ndb_common_upgrading) }}
+__ndb_common_versions: >-
+  {{ (ndb_common_mgmd_hosts + ndb_common_datanode_hosts + ndb_common_sql_hosts) | map('extract', hostvars)
+     | map(attribute='_ndb_common_server.package_version', default='') if __ndb_common_host.method == 'package' else [] }}
+_ndb_common_package_version: "{{ __ndb_common_plan.version }}"
+__ndb_common_is_pinned: "{{ _ndb_common_package_version in ['', _ndb_common_server.held_version] }}"
+__ndb_common_suite_url: >-
+  {{ ndb_common_apt_repository }}/{{ __ndb_common_host.distribution }}/dists/{{ __ndb_common_host.codename }}
 
 # Whether there is nothing to install
 _ndb_common_complete: >-
   {{ _ndb_common_server.missing | length == 0 and _ndb_common_server.missing_libraries | length == 0
      and _ndb_common_server.unfit | length == 0 and _ndb_common_server.user_exists and __ndb_common_key_is_valid
-     and __ndb_common_is_pinned
+     and (_ndb_common_server.method != 'package' or __ndb_common_is_pinned and __ndb_common_plan.packages | length == 0)
      and ('mysqld' not in ndb_common_programs or _ndb_common_server.pymysql) }}
 
 # Directory of the scripts that the units run, and the management client that they share

@@ -70,7 +70,8 @@ __ndb_mgmd_data_node_ids: >-
      | map(attribute='item.id') }}
 # The version to be installed, if the name of the archive or APT component contains it
 __ndb_mgmd_version: >-
-  {{ (_ndb_common_archive_name if _ndb_common_server.method == 'archive' else ndb_common_apt_component)
+  {{ (_ndb_common_archive_name if _ndb_common_server.method == 'archive'
+      else _ndb_common_package_version or ndb_common_apt_component)
      | regex_search('\d+\.\d+(\.\d+)?') | default('', true) }}
 
 # Data node parameters; the module computes the empty ones

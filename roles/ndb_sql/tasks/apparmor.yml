@@ -1,9 +1,17 @@
 ---
+- name: Resolve the symbolic links in the SQL node's paths
+  ansible.builtin.command:
+    argv: "{{ ['realpath', '--canonicalize-missing', '--'] + __ndb_sql_paths | map(attribute='path') }}"
+    expand_argument_vars: false
+  register: __ndb_sql_resolved
+  changed_when: false
+  check_mode: false
+
 # The packaged profile allows only MySQL's default directories
 - name: Allow the SQL node's directories in the AppArmor profile of mysqld
   ansible.builtin.blockinfile:
     path: /etc/apparmor.d/local/{{ _ndb_common_server.apparmor_profiles.mysqld }}
-    block: "{{ lookup('ansible.builtin.template', 'apparmor.j2') }}"
+    block: "{{ __ndb_sql_paths | lambdafs.cluster._ndb_apparmor_rules(__ndb_sql_resolved.stdout_lines) | join('\n') }}"
     marker: "# {mark} of what Ansible manages for ndb-sql.service"
     create: true
     owner: root

@@ -49,6 +49,10 @@ __ndb_sql_tls_settings: >-
       'ssl_cert': ndb_sql_tls_certificate | lambdafs.cluster._or_empty,
       'ssl_key': ndb_sql_tls_key | lambdafs.cluster._or_empty}
      | dict2items | selectattr('value') | items2dict }}
+# What AppArmor must let the server use
+__ndb_sql_paths: >-
+  {{ {'configuration': ndb_sql_conf_dir, 'data': ndb_sql_data_dir | dirname, 'socket': ndb_sql_socket | dirname}
+     | lambdafs.cluster._ndb_sql_paths(__ndb_sql_tls_settings, ndb_sql_extra_settings) }}
 # The role depends on these, so ndb_sql_extra_settings must not override them
 __ndb_sql_fixed_settings:
   user: "{{ ndb_common_user }}"

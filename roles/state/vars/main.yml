@@ -22,7 +22,7 @@ __state_evidence:
   experiment_dir: "{{ experiment_dir | default(__lambdafs_state_dir ~ '/experiments') | lambdafs.cluster._local_path }}"
 __state_setting_names: >-
   {{ query('ansible.builtin.varnames', '^lambdafs_(namenode_deployments|.+_(count|instance_type))$',
-           '^(zookeeper|ndb_common)_archive(_checksum)?$', '^confirm_resize$') }}
+           '^(zookeeper|ndb_common)_(archive(_checksum)?|package_version)$', '^confirm_resize$') }}
 __state_settings: >-
   {{ dict(__state_setting_names
           | zip(query('ansible.builtin.vars', *__state_setting_names) | map('lambdafs.cluster._or_empty'))) }}

@@ -11,6 +11,7 @@ from tests.unit.roles.role_templates import Roles
 NDB = {
     "method": "package",
     "package_version": "8.4.7",
+    "server_packages": {"mysql-cluster-community-data-node": "8.4.7"},
     "held_version": "8.4.7",
     "missing": [],
     "missing_libraries": [],
@@ -19,6 +20,7 @@ NDB = {
     "apt_key": "",
     "pymysql": False,
 }
+ALONE = {"groups": {}, "hostvars": {}}
 ZOOKEEPER = {"method": "package", "installed": True, "java": "/usr/bin/java", "kazoo": True, "user_exists": True}
 DRIVER = {
     "installed": True,
@@ -46,15 +48,17 @@ DRIVER = {
     ],
 )
 def test_ndb(programs: list[str], lacking: dict[str, Any], complete: bool) -> None:
-    role = Roles("settings", "ndb_common", ndb_common_programs=programs, _ndb_common_server=NDB | lacking)
+    role = Roles("settings", "ndb_common", ndb_common_programs=programs, _ndb_common_server=NDB | lacking, **ALONE)
     assert role.value("_ndb_common_complete") is complete
 
 
 def test_a_new_ndb_vm_gets_the_version_of_the_cluster() -> None:
+    new = NDB | {"package_version": "", "server_packages": {}}
     hostvars = {"new": {}, "manager": {"_ndb_common_server": NDB}}
     hosts = {"ndb_common_mgmd_hosts": ["manager"], "ndb_common_datanode_hosts": ["new"], "hostvars": hostvars}
-    role = Roles("settings", "ndb_common", _ndb_common_server=NDB | {"package_version": ""}, **hosts)
-    assert role.value("__ndb_common_wanted_version") == "8.4.7"
+    hosts |= {"ndb_common_sql_hosts": ["manager"]}
+    role = Roles("settings", "ndb_common", _ndb_common_server=new, **hosts)
+    assert role.value("_ndb_common_package_version") == "8.4.7"
 
 
 @pytest.mark.parametrize(

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+import os
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._apparmor import apparmor_rules
+
 from tests.unit.roles.role_templates import Roles
 
 
 def rules(**given: object) -> list[str]:
-    return Roles("settings", "ndb_common", "ndb_sql", **given).render("ndb_sql", "apparmor.j2").splitlines()
+    paths = Roles("settings", "ndb_common", "ndb_sql", **given).value("__ndb_sql_paths")
+    return list(apparmor_rules(paths, [os.path.realpath(one["path"]) for one in paths]))
 
 
 def test_the_server_may_use_its_directories() -> None:
@@ -26,3 +31,15 @@ def test_paths_of_extra_settings_are_allowed() -> None:
         "/etc/ssl/key.pem r,",
         "/data/log/mysql.err{,/**} rwk,",
     ]
+
+
+def test_the_targets_of_symbolic_links_are_allowed(tmp_path) -> None:
+    (tmp_path / "key.pem").symlink_to("archive/key1.pem")
+    (tmp_path / "sql").symlink_to("volume")
+    found = rules(ndb_sql_tls_key=str(tmp_path / "key.pem"), ndb_sql_data_dir=str(tmp_path / "sql/data"))
+    assert found[1] == f"{tmp_path}/volume/{{,**}} rwk,"
+    assert found[3] == f"{tmp_path}/archive/* r,"
+
+
+def test_a_path_is_not_a_pattern() -> None:
+    assert rules(ndb_sql_tls_key="/srv/my keys/*.example.org")[3] == r'"/srv/my keys/\*.example.org" r,'

@@ -7,6 +7,7 @@ import re
 from typing import Any
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import UPGRADED
 
 from tests.unit.roles.role_templates import Roles
 
@@ -23,10 +24,11 @@ def zookeeper(name: str, home: str) -> dict[str, Any]:
 def ndb(name: str, **units: str) -> dict[str, Any]:
     """An NDB VM with binaries that run from these directories."""
     server = {
+        "method": "archive",
         "base_dir": NEW,
         "paths": {program: f"{NEW}/bin/{program}" for program in units},
         "units": {
-            f"{program}.service": {"running": True, "command": f"{home}/bin/{program} -x"}
+            f"{program}.service": {"running": True, "command": f"{home}/bin/{program} -x", "restart_reasons": []}
             for program, home in units.items()
         }
         | {"other.service": {"running": False, "command": ""}},
@@ -123,3 +125,16 @@ def test_openwhisk_reports_its_current_and_target_chart(found: dict[str, Any], l
 
 def test_a_skipped_tier_is_not_reported() -> None:
     assert role({"inventory_hostname": "zk0"}, {"inventory_hostname": "data0"}).value("__upgrade_plan.lines") == []
+
+
+def test_packages_are_upgraded_to_the_version_in_the_settings() -> None:
+    vms = [ndb("mgm0", ndb_mgmd=NEW), ndb("data0", ndbmtd=NEW)]
+    for vm in vms:
+        vm["_ndb_common_server"] |= {"method": "package", "package_version": "8.4.6"}
+    (line,) = role(*vms).value("__upgrade_plan.lines")
+    assert "unchanged" in line
+    assert "set ndb_common_package_version" in line
+
+    vms[1]["_ndb_common_server"]["units"]["ndbmtd.service"]["restart_reasons"] = [UPGRADED]
+    (line,) = role(*vms, ndb_common_package_version="8.4.7").value("__upgrade_plan.lines")
+    assert "upgraded to the packages of 8.4.7 on data0 (ndbmtd)" in line

@@ -96,3 +96,9 @@ def test_ldd_runs_on_the_target_of_a_symlink(tmp_path):
     (tmp_path / "bin/ndb_mgmd").symlink_to(target)
     server.describe(layout(tmp_path, archive=False), ["ndb_mgmd"], "ndb", {}, lambda argv: commands.append(argv) or "")
     assert ["ldd", str(target)] in commands
+
+
+@pytest.mark.parametrize(("archive", "expected"), [(False, {"ndbmtd", "ndb_restore"}), (True, {"ndbmtd"})])
+def test_a_data_node_from_the_packages_needs_ndb_restore(tmp_path, archive, expected):
+    found = server.describe(layout(tmp_path, archive=archive), ["ndbmtd"], "ndb", {}, lambda _argv: "")
+    assert set(found["paths"]) == expected
