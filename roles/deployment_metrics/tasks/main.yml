@@ -10,7 +10,6 @@
     name: "{{ ['prometheus-node-exporter'] + (['prometheus-sql-exporter'] if __deployment_metrics_has_sql else []) }}"
     install_recommends: false
     update_cache: true
-    cache_valid_time: 3600
     lock_timeout: 300
   register: __deployment_metrics_packages
   retries: 3

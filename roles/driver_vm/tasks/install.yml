@@ -52,7 +52,6 @@
     name: "{{ driver_vm_jdk_package }}"
     install_recommends: false
     update_cache: true
-    cache_valid_time: 3600
     lock_timeout: 300
   register: __driver_vm_java_package
   retries: 3
@@ -65,7 +64,6 @@
     name: "{{ __driver_vm_missing_packages }}"
     install_recommends: false
     update_cache: true
-    cache_valid_time: 3600
     lock_timeout: 300
   register: __driver_vm_installed
   retries: 3

@@ -14,7 +14,6 @@
     name: "{{ __zookeeper_missing_packages }}"
     install_recommends: false
     update_cache: true
-    cache_valid_time: 3600
     lock_timeout: 300
   register: __zookeeper_packages
   retries: 3
