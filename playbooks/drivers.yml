@@ -83,6 +83,12 @@
         name: lambdafs.cluster.benchmark
         tasks_from: configure.yml
       tags: [configure]
+    - name: Use the driver's data volume
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.benchmark
+        tasks_from: mount.yml
+      when: lookup('ansible.builtin.vars', 'lambdafs_driver_' ~ driver_vm_system ~ '_data_volume_gib') | int > 0
+      tags: [configure]
     - name: Record that the driver is configured
       lambdafs.cluster.guard:
         name: driver is configured

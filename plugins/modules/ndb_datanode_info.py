@@ -73,6 +73,11 @@ mount:
   elements: str
   sample: [LABEL=ndb-data, /data/ndb, xfs, "defaults,noatime,nofail"]
   version_added: 0.2.0
+volume_missing:
+  description: Whether C(/etc/fstab) expects the data volume at O(data_dir), but the VM has no disk for it.
+  returned: success
+  type: bool
+  version_added: 0.6.0
 temporary:
   description: Whether the data node's data is on an instance store, which is erased when the VM stops.
   returned: success

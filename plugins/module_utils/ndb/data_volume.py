@@ -194,12 +194,21 @@ def is_temporary(directory: Path, run: Callable[[Sequence[str]], str], instance_
     return any(one["path"] == source for disk in devices if disk["path"] in temporary for one in every_device([disk]))
 
 
+def _mount_entry(table: Path, directory: Path) -> list[str]:
+    """Source, path, type and options of a directory in fstab or in the list of mounts; empty if it has no entry."""
+    lines = table.read_text(encoding="utf-8", errors="replace").splitlines() if table.is_file() else []
+    rows = [line.split()[:4] for line in lines if not line.lstrip().startswith("#")]
+    return next((row for row in reversed(rows) if row[1:2] == [str(directory)]), [])
+
+
 def mount_of(device: str, directory: Path, mounts: Path = MOUNTS, fstab: Path = FSTAB) -> list[str]:
     """Source, path, type and options of a directory in fstab; empty unless the device is mounted there."""
+    is_mounted = _mount_entry(mounts, directory)[:1] == [str(Path(device).resolve())]
+    return _mount_entry(fstab, directory) if is_mounted else []
 
-    def entry(table: Path) -> list[str]:
-        lines = table.read_text(encoding="utf-8", errors="replace").splitlines() if table.is_file() else []
-        rows = [line.split()[:4] for line in lines if not line.lstrip().startswith("#")]
-        return next((row for row in reversed(rows) if row[1:2] == [str(directory)]), [])
 
-    return entry(fstab) if entry(mounts)[:1] == [str(Path(device).resolve())] else []
+def _is_volume_missing(device: str, directory: Path, label: str, mounts: Path = MOUNTS, fstab: Path = FSTAB) -> bool:
+    """Whether fstab expects the data volume at a directory, but no disk can be mounted there."""
+    return (
+        not device and _mount_entry(fstab, directory)[:1] == [f"LABEL={label}"] and not _mount_entry(mounts, directory)
+    )

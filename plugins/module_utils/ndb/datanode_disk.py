@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.data_volume import (
     INSTANCE_DATA,
+    _is_volume_missing,
     data_volume,
     is_temporary,
     mount_of,
@@ -51,5 +52,6 @@ def describe_disk(module: AnsibleModule, values: Mapping[str, Any]) -> dict[str,
         "known_ids": known_ids(Path(values["known_file"])),
         "device": device,
         "mount": mount_of(device, data_dir) if device else [],
+        "volume_missing": _is_volume_missing(device, data_dir, values["label"]),
         "temporary": has_data and is_temporary(data_dir, run, instance_data),
     }

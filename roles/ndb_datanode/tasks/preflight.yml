@@ -9,12 +9,15 @@
     _ndb_common_files: "{{ __ndb_datanode_files }}"
     _ndb_common_data_node: "{{ __ndb_datanode_disk }}"
 
-- name: Check that no unmanaged data node is running
+- name: Check that no unmanaged data node is running, and that the data volume is attached
   ansible.builtin.assert:
-    that: __ndb_datanode_foreign | length == 0
-    fail_msg: "{{ inventory_hostname }}: {{ __ndb_datanode_foreign }}"
+    that: __ndb_datanode_foreign | length == 0 and not _ndb_common_server.data_node.volume_missing
+    fail_msg: "{{ inventory_hostname }}: {{ __ndb_datanode_foreign or __ndb_datanode_no_volume }}"
     quiet: true
   vars:
+    __ndb_datanode_no_volume: >-
+      found no disk with the label {{ __ndb_datanode_label }}, expected the data volume that /etc/fstab mounts at
+      {{ ndb_common_datanode_data_dir }}: attach it again, or attach a blank one to copy the data from the node's peer
     __ndb_datanode_foreign: >-
       {{ _ndb_common_server.processes | lambdafs.cluster.ndb_foreign_server('ndb-datanode.service') }}
 

@@ -1,0 +1,10 @@
+---
+# After configure.yml
+- name: Put the files that the utility writes on the data volume
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.settings
+    tasks_from: data_volume.yml
+  vars:
+    _settings_directories: >-
+      {{ {benchmark_dir ~ '/output': '', benchmark_dir ~ '/latencies': '', benchmark_dir ~ '/random_workload_data': ''} }}
+  when: __benchmark_installed

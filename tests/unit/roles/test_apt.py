@@ -1,0 +1,20 @@
+"""No installation depends on the package lists of a VM's image."""
+
+from tests.repository import ROOT
+from tests.unit.playbook_tasks import static_tasks
+
+APT = "ansible.builtin.apt"
+
+
+def test_the_lists_are_updated_before_each_installation():
+    """cloud-init touches the lists at the first boot, so their age says nothing."""
+    stale = []
+    for file in ROOT.glob("roles/*/tasks/*.yml"):
+        is_updated = False
+        for task in (task for task in static_tasks(file) if APT in task.content):
+            options = task.content[APT]
+            updates = options.get("update_cache") == "true" and "cache_valid_time" not in options
+            if not (updates or is_updated):
+                stale.append(task.content["name"])
+            is_updated = updates and "name" not in options
+    assert stale == []
