@@ -19,7 +19,8 @@ __upgrade_plan: >-
 __upgrade_tiers: >-
   {{ ['ndb', 'zookeeper'] if 'all' in __lambdafs_scope.tags else __lambdafs_scope.tags | intersect(['ndb', 'zookeeper']) }}
 __upgrade_archive_names: >-
-  {{ query('ansible.builtin.varnames', '^(' ~ __upgrade_tiers | join('|') ~ ')(_common)?_(archive(_checksum)?|package_version)$') }}
+  {{ query('ansible.builtin.varnames',
+           '^(' ~ __upgrade_tiers | join('|') ~ ')(_common)?_(archive(_checksum)?|package_version)$') }}
 __upgrade_archives: >-
   {{ dict(__upgrade_archive_names
           | zip(query('ansible.builtin.vars', *__upgrade_archive_names) | map('lambdafs.cluster._or_empty')))

@@ -29,7 +29,7 @@ ndb_common_archive: >-
      else lookup('ansible.builtin.env', 'LAMBDAFS_LAB_NDB_ARCHIVE') }}
 ndb_common_archive_checksum: >-
   {{ lookup('ansible.builtin.file', ndb_common_archive ~ '.sha256') if ndb_common_archive else '' }}
-# It has all of NDB after `python -m lab ndb-packages`. Otherwise the first data node of upstream's AMIs creates it, with ndb_restore
+# It has NDB after `python -m lab ndb-packages`. Otherwise the first data node of upstream's AMIs creates it, with ndb_restore
 ndb_common_apt_repository: "{{ lookup('ansible.builtin.env', 'AWS_ENDPOINT_URL_S3') }}/lab/mysql-apt"
 ndb_common_apt_key: "{{ ndb_common_apt_repository }}/key.asc"
 __lab_ndb_packages: "{{ (__lab_state ~ '/mysql-apt/has-servers') is file }}"
