@@ -29,10 +29,6 @@ options:
     description: The name of the deployment, to accept the record of a newer release.
     type: str
     default: ""
-  security_groups:
-    description: The deployment's security groups, if this run has just listed them.
-    type: list
-    elements: dict
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
@@ -54,13 +50,13 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-has_group:
-  description: Whether the security group exists.
+resources:
+  description: The C(security_groups) of the deployment, as M(lambdafs.cluster.aws_deployment_info) lists them.
   returned: success
-  type: bool
+  type: dict
 pending_tags:
-  description: The tags to create the security group with. Empty if it exists.
-  returned: success
+  description: The tags to create the security group with.
+  returned: if the group does not exist
   type: dict
 """
 
@@ -74,7 +70,6 @@ ARGUMENT_SPEC = {
     "release": {"type": "str", "required": True},
     "scope": {"type": "dict", "required": True},
     "confirm_downgrade": {"type": "str", "default": ""},
-    "security_groups": {"type": "list", "elements": "dict"},
 }
 
 

@@ -28,7 +28,7 @@ MAY_BE_OVERWRITTEN = {
     "__file_system_written": "read only by the tasks that follow the same import",
     "__scope_checked": "read only by the next task, which is skipped with it",
     "__state_identity": "read only by the tasks that follow the same import",
-    "_state_release": "later only a new security group needs it, and no playbook skips it before creating one",
+    "_state_release": "no playbook skips it before the first checkpoint, or before it creates a security group",
 }
 
 

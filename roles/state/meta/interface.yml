@@ -8,5 +8,5 @@ inputs:
   _state_started: the operations that operation.yml records as started
 results:
   _state_deployment: the identity of the deployment; defined after identity.yml
-  _state_release: whether the security group exists, and otherwise the tags that record the release in a new one
+  _state_release: the listing of the security groups, and `pending_tags` for a group that has to be created
   _state_unfinished: the unfinished operations, and what this run does about them

@@ -9,8 +9,6 @@
     release: "{{ lookup('community.general.collection_version', 'lambdafs.cluster') }}"
     scope: "{{ __lambdafs_scope }}"
     confirm_downgrade: "{{ confirm_downgrade | default('') | lambdafs.cluster._or_empty }}"
-    # From the preflight checks
-    security_groups: "{{ __lambdafs_listed.security_groups | default(omit) if __lambdafs_scope.playbook == 'site' else omit }}"
   register: _state_release
   when:
     - __lambdafs_scope is defined
@@ -23,7 +21,7 @@
     project: "{{ lambdafs_project }}"
     eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
   when:
-    - not _state_release.has_group | default(true)
+    - _state_release.pending_tags is defined
     # site.yml creates it, or in check mode would have; restore.yml --tags state precedes site.yml
     - __lambdafs_scope.playbook != 'site' and not (ansible_check_mode and _aws_compute_found is defined)
     - __lambdafs_scope.tags != ['state']

@@ -2,8 +2,9 @@
 # Parameter Store is regional, so the path needs no region
 __state_path: "/{{ lambdafs_project }}/{{ lambdafs_cluster_name }}"
 
-# Unfinished operations. The first of two checks directly follows the preflight checks, and reuses their listing
-__state_known: "{{ __lambdafs_listed if _state_checkpoint | default('') == 'first' else {} }}"
+# Unfinished operations. The first of two checks directly follows preflight and release check, and reuses their listings
+__state_known: >-
+  {{ __lambdafs_listed | combine(_state_release.resources | default({})) if _state_checkpoint | default('') == 'first' else {} }}
 __state_unlisted_kinds: >-
   {{ (['instances', 'security_groups'] + ([] if _state_checkpoint is defined else ['auto_scaling_groups']))
      | difference(__state_known) }}

@@ -29,18 +29,17 @@ def check_release(task: Any) -> dict[str, Any]:
     """
     params = task.params
     name, release, scope = params["cluster_name"], params["release"], params["scope"]
-    groups = params["security_groups"]
-    if groups is None:
-        owner = Owner(name, params["project"])
-        groups = list_resources({"ec2": task.client("ec2")}, ["security_groups"], owner)["security_groups"]
+    ec2 = task.client("ec2")
+    resources = list_resources({"ec2": ec2}, ["security_groups"], Owner(name, params["project"]))
+    groups = resources["security_groups"]
     group = next((one for one in groups if TAG in one["tags"]), select_group(groups, params["group_name"], name))
+    result: dict[str, Any] = {"changed": False, "resources": resources}
     if not group:
-        return {"changed": False, "has_group": False, "pending_tags": {TAG: release}}
-    result = {"changed": False, "has_group": True, "pending_tags": {}}
+        return result | {"pending_tags": {TAG: release}}
     recorded = group["tags"].get(TAG, "").strip()
     problem = _downgrade_problem(name, recorded, release)
     if problem and params["confirm_downgrade"] != name:
-        return result | {"failed": True, "msg": problem}
+        return {"changed": False, "failed": True, "msg": problem}
     if recorded == release or not _records(scope, is_downgrade=bool(problem)):
         return result
     if len({*group["tags"], TAG}) > MAX_TAGS:  # no reason to refuse a restore
@@ -50,7 +49,7 @@ def check_release(task: Any) -> dict[str, Any]:
         )
         return result | {"warnings": [warning]}
     if not task.check_mode:
-        call(task.client("ec2"), "create_tags", Resources=[group["id"]], Tags=[{"Key": TAG, "Value": release}])
+        call(ec2, "create_tags", Resources=[group["id"]], Tags=[{"Key": TAG, "Value": release}])
     return result | {"changed": True, "diff": {"before": {TAG: recorded}, "after": {TAG: release}}}
 
 

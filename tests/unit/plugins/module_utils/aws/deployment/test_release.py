@@ -20,9 +20,14 @@ def check(tags, playbook="site", run_tags=("all",), check_mode=False, **options)
         "release": "0.10.0",
         "scope": {"playbook": playbook, "tags": run_tags, "is_complete": "all" in run_tags},
         "confirm_downgrade": "",
-        "security_groups": [] if tags is None else [{"id": "sg-1", "group_name": "g", "tags": tags}],
     }
-    ec2 = SimpleNamespace(create_tags=lambda **request: written.extend(tag["Value"] for tag in request["Tags"]))
+    listed = [{"Key": key, "Value": value} for key, value in {"Cluster": "c", "Project": "p", **(tags or {})}.items()]
+    groups = [] if tags is None else [{"GroupId": "sg-1", "GroupName": "g", "Tags": listed}]
+    ec2 = SimpleNamespace(
+        can_paginate=lambda _operation: False,
+        describe_security_groups=lambda **_request: {"SecurityGroups": groups},
+        create_tags=lambda **request: written.extend(tag["Value"] for tag in request["Tags"]),
+    )
     task = SimpleNamespace(params=params | options, check_mode=check_mode, client=lambda _service: ec2)
     return check_release(task), written
 
@@ -44,11 +49,13 @@ def test_a_run_that_configures_nothing_locks_nobody_out(playbook, run_tags):
 
 
 def test_a_rerun_writes_nothing():
-    assert check({TAG: "0.10.0"}) == ({"changed": False, "has_group": True, "pending_tags": {}}, [])
+    result, written = check({TAG: "0.10.0"})
+    assert (result["changed"], result.get("pending_tags"), written) == (False, None, [])
 
 
 def test_a_new_group_is_created_with_the_record():
-    assert check(None) == ({"changed": False, "has_group": False, "pending_tags": {TAG: "0.10.0"}}, [])
+    result, written = check(None)
+    assert (result["pending_tags"], written) == ({TAG: "0.10.0"}, [])
 
 
 @pytest.mark.parametrize("confirmation", ["", "true", "another"])
@@ -72,7 +79,7 @@ def test_only_a_complete_downgrade_is_recorded(playbook, run_tags, expected):
 
 
 def test_a_group_without_room_gives_a_warning():
-    result, written = check({f"own{number}": "" for number in range(50)})
+    result, written = check({f"own{number}": "" for number in range(48)})
     assert (result["changed"], len(result["warnings"]), written) == (False, 1, [])
 
 
