@@ -239,6 +239,19 @@ def test_a_rerun_applies_removed_settings_and_changed_secrets(laptop: Laptop, aw
     assert [settings[name] for name in names] == [1, "", ""]
 
 
+def test_existing_credentials_are_used_as_they_are(laptop: Laptop) -> None:
+    named = {
+        "awx_aws_credential": "lambdafs AWS",
+        "awx_machine_credential": "lambdafs VMs",
+        "lambdafs_ndb_password": "",
+    }
+    laptop.play("-e", json.dumps(named), LAMBDAFS_BACKUP_PASSPHRASE="").succeeded()
+    controller = laptop.controller
+    assert [request for request in controller.written if "/api/v2/credentials/" in request] == []
+    attached = controller.credentials(controller.named("job_templates")["lambdafs site"])
+    assert {one["name"] for one in attached} == {"lambdafs AWS", "lambdafs VMs"}
+
+
 def test_the_admin_of_a_second_organization_uses_the_same_names(laptop: Laptop) -> None:
     controller = laptop.controller
     controller.create("organizations", {"name": "second"})
