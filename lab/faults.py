@@ -9,6 +9,8 @@ SHORTAGES = "/lab/shortages"
 """Each TYPE:ZONE for which EC2 has no capacity."""
 LISTING_DELAY = "/lab/listing-delay"
 """The seconds until EC2 finds a new instance by its ID. Filters take twice as long."""
+STALE_LISTINGS = "/lab/stale-listings"
+"""Actions such as DescribeSubnets. Two of three requests that filter by the tag Cluster find nothing."""
 CONDITIONAL_ACTIONS = "/lab/conditional-actions"
 """Actions that a service control policy allows only under a condition, which real requests meet."""
 

@@ -42,11 +42,9 @@
       vars:
         _state_sizing_stage: scaling
     - name: Refresh the inventory
-      ansible.builtin.meta: refresh_inventory
-    - name: Update the SSH configuration
       ansible.builtin.import_role:
-        name: lambdafs.cluster.ssh_access
-        tasks_from: config.yml
+        name: lambdafs.cluster.members
+        tasks_from: refresh.yml
 
 - name: Load the inventory and host keys
   ansible.builtin.import_playbook: vms.yml

@@ -1,12 +1,15 @@
-"""EC2 is eventually consistent: DescribeInstances may not know an instance that RunInstances has returned."""
+"""EC2 is eventually consistent: a listing may lack a resource that another request has returned."""
 
 from __future__ import annotations
 
+from itertools import cycle
 from typing import Any
 
 from moto.core.utils import utcnow
 from moto.ec2.exceptions import InvalidInstanceIdError
 from moto.ec2.responses.instances import InstanceResponse
+from moto.ec2.responses.security_groups import SecurityGroups
+from moto.ec2.responses.subnets import Subnets
 
 from lab import faults
 from lab.moto_fixes.patching import replace
@@ -17,6 +20,27 @@ def _is_listed(instance: Any, delay: float) -> bool:
 
 
 def apply() -> None:
+    """Patch the listings."""
+    _delay_instances()
+    _empty_some(InstanceResponse, "describe_instances", "Reservations")
+    _empty_some(SecurityGroups, "describe_security_groups", "SecurityGroups")
+    _empty_some(Subnets, "describe_subnets", "Subnets")
+
+
+def _empty_some(responses: Any, method: str, key: str) -> None:
+    is_stale = cycle((True, True, False))
+
+    def describe(self: Any) -> Any:
+        answer = original(self)
+        is_affected = self._get_action() in faults.listed(faults.STALE_LISTINGS)
+        if is_affected and "tag:Cluster" in self._filters_from_querystring() and next(is_stale):
+            answer.result[key] = []
+        return answer
+
+    original = replace(responses, method, describe)
+
+
+def _delay_instances() -> None:
     """Hide new instances. Filters find them later than their IDs do, so one answer proves nothing about the next."""
 
     def describe_instances(self: Any) -> Any:

@@ -58,6 +58,24 @@ def test_a_vm_that_ec2_lists_late_is_awaited(run, client, account):
         assert list(running(account).values()) == ["ZooKeeperVM"]
 
 
+def test_new_resources_that_listings_lack_are_not_taken_for_absent(run, client, account):
+    with fault(client, faults.STALE_LISTINGS, "DescribeInstances", "DescribeSecurityGroups", "DescribeSubnets"):
+        inventory = ("-i", "inventory/lambdafs.aws_ec2.yml")
+        result = run(*ONE_VM, "lambdafs_client_count=1", playbook="tests/e2e/account_members.yml", options=inventory)
+    hosts = result.succeeded().output.partition("hosts: ")[2]
+    instances = {component: one for one, component in running(account).items()}
+    assert instances.keys() == {"ZooKeeperVM", "LambdaFSClientVM"}
+    assert (instances["LambdaFSClientVM"] in hosts, "zookeeper-0" in hosts) == (True, True)
+    run(*ONE_VM, **PROVISION).unchanged()
+
+
+@pytest.mark.parametrize("tag", ["compute", "scaling"])
+def test_nothing_is_created_without_the_network(run, account, tag):
+    before = account.everything()
+    run(*ONE_VM, playbook=PROVISION["playbook"], options=("--tags", tag)).failed("--tags network")
+    assert account.everything() == before
+
+
 @pytest.mark.usefixtures("short_backoff")
 def test_a_launch_a_start_and_a_group_name_the_zone_and_the_setting(run, client, account):
     settings = (IN_ZONES, "lambdafs_eks=false", f"lambdafs_ndb_mgmd_instance_type={SCARCE}")

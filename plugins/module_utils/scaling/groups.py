@@ -30,6 +30,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.li
     list_resources,
     read_pages,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import LISTING_TIMEOUT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import waited_for
 
@@ -166,7 +167,7 @@ def listing(module: AnsibleAWSModule) -> dict[str, Any]:
 
 def state_of(clients: Clients, owner: Owner, name: str) -> dict[str, Any]:
     """Return the state of a group: the group, its latest refresh, and why it is not ready yet."""
-    group = group_of(clients, name)
+    group = poll(lambda: group_of(clients, name), bool, LISTING_TIMEOUT)  # a listing may lack a new group
     if group is None or not belongs_to(group, owner):
         raise AnsibleAWSError(
             message=f"Found no Auto Scaling group {name} with the tags {dict(owner)}, expected it to exist: run the "

@@ -40,7 +40,7 @@
   loop_control:
     label: "{{ item.name }}"
   changed_when: true
-  when: __aws_compute_security_group_id == __aws_compute_placeholder_id
+  when: not __aws_compute_has_network
 
 # The module retries a capacity shortage for minutes, so the first VM that is not launched ends the loop
 - name: Create the missing VMs
@@ -78,10 +78,14 @@
     label: "{{ item.name }}: {{ item.instance_type }} of {{ item.image_id }}"
     break_when: __aws_compute_launched is failed or 'error' in __aws_compute_launched
   register: __aws_compute_launched
+  # The key pair, subnet or security group may be too new for EC2 to find it
+  until: __aws_compute_launched.error.code | default('') is not match('Invalid(KeyPair|SubnetID|Group)[.]NotFound')
+  retries: 12
+  delay: 5
   failed_when:
     - __aws_compute_launched is failed
     - __aws_compute_launched.error.code | default('') != 'InsufficientInstanceCapacity'
-  when: __aws_compute_security_group_id != __aws_compute_placeholder_id
+  when: __aws_compute_has_network
 
 - name: Fail for lack of capacity for a new VM
   ansible.builtin.fail:

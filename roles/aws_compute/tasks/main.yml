@@ -19,12 +19,22 @@
     tags: "{{ __lambdafs_tags }}"
   when:
     - _aws_compute_plan.reserve | length > 0
-    - __aws_compute_security_group_id != __aws_compute_placeholder_id
+    - __aws_compute_has_network
   tags: [configure]
 
 - name: End the role if the VMs are up to date
   ansible.builtin.meta: end_role
   when: __aws_compute_steps.values() is not any
+  tags: [configure]
+
+- name: Check that the network of the new VMs exists
+  ansible.builtin.assert:
+    that: __aws_compute_has_network or ansible_check_mode
+    fail_msg: >-
+      Found no security group or subnet of {{ lambdafs_cluster_name }} for the new VMs, expected its network: run site.yml,
+      or only site.yml --tags network, first.
+    quiet: true
+  when: __aws_compute_steps.instances
   tags: [configure]
 
 - name: Create the key pair

@@ -7,6 +7,10 @@ __aws_compute_subnets: >-
 __aws_compute_security_group_id: "{{ __lambdafs_security_group.id | default(__aws_compute_placeholder_id) }}"
 # In check mode, the ID of a resource that does not exist yet
 __aws_compute_placeholder_id: unmade
+__aws_compute_has_network: >-
+  {{ __aws_compute_security_group_id != __aws_compute_placeholder_id
+     and (_aws_compute_plan.create + _aws_compute_plan.reserve) | map(attribute='subnet_id')
+         | intersect(__lambdafs_public_subnet_cidrs) | length == 0 }}
 __aws_compute_listed: "{{ __aws_compute_drift.instances | default(__lambdafs_listed.instances) }}"
 _aws_compute_plan: >-
   {{ __lambdafs_vm_tiers
@@ -50,8 +54,8 @@ __aws_compute_all_running: >-
 __aws_compute_unlaunched: "{{ __aws_compute_launched.results | selectattr('error', 'defined') | map(attribute='item') }}"
 # EC2 is eventually consistent: a listing may lack a new VM, even after another one had it
 __aws_compute_unlisted: >-
-  {{ __aws_compute_launched.results | default([]) | map(attribute='instance_ids', default=[]) | flatten
-     | difference(__aws_compute_instances.instances | map(attribute='instance_id')) }}
+  {{ _aws_compute_new_ids | difference(__aws_compute_instances.instances | map(attribute='instance_id')) }}
+_aws_compute_new_ids: "{{ __aws_compute_launched.results | default([]) | map(attribute='instance_ids', default=[]) | flatten }}"
 __aws_compute_missing: >-
   {{ __aws_compute_names | difference(__aws_compute_instances.instances | selectattr('state.name', 'eq', 'running')
                                       | map(attribute='tags.Name')) }}

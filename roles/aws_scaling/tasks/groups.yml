@@ -14,6 +14,15 @@
     msg: "{{ _aws_scaling_steps.stale }}"
   when: _aws_scaling_steps.stale | length > 0
 
+- name: Check that the network of the Auto Scaling groups exists
+  ansible.builtin.assert:
+    that: __aws_scaling_placeholder_id not in __aws_scaling_network.subnets + [__aws_scaling_network.security_group]
+    fail_msg: >-
+      Found no security group or subnet of {{ lambdafs_cluster_name }} for the Auto Scaling groups, expected its network:
+      run site.yml, or only site.yml --tags network, first.
+    quiet: true
+  when: _aws_scaling_steps.templates | length > 0 and not ansible_check_mode
+
 - name: Create or update the launch templates
   amazon.aws.ec2_launch_template:
     region: "{{ lambdafs_region }}"
@@ -63,6 +72,11 @@
   loop: "{{ _aws_scaling_steps.groups }}"
   loop_control:
     label: "{{ item.name }}"
+  register: __aws_scaling_applied
+  # A new launch template may not be listed yet
+  until: ansible_check_mode or 'No launch template found' not in __aws_scaling_applied.msg | default('')
+  retries: 12
+  delay: 5
 
 - name: Wait until the Auto Scaling groups reach their desired capacity
   lambdafs.cluster.scaling_groups_wait:
@@ -71,4 +85,5 @@
     region: "{{ lambdafs_region }}"
     groups: "{{ _aws_scaling_steps.wait }}"
     timeout: "{{ aws_scaling_timeout }}"
+  register: _aws_scaling_settled
   when: _aws_scaling_steps.wait | length > 0 and not ansible_check_mode

@@ -43,7 +43,7 @@
     region: "{{ lambdafs_region }}"
     groups: "{{ __aws_scaling_started.results | map(attribute='item') }}"
     timeout: "{{ aws_scaling_refresh_timeout }}"
-  register: __aws_scaling_replaced
+  register: _aws_scaling_replaced
   when: __aws_scaling_started is changed and not ansible_check_mode
 
 - name: Check that the instance refresh succeeded
@@ -54,6 +54,6 @@
       ({{ item.value.refresh.status_reason | default('no reason given') }}), expected it to succeed: fix the cause and run
       again.
     quiet: true
-  loop: "{{ __aws_scaling_replaced.states | default({}) | dict2items }}"
+  loop: "{{ _aws_scaling_replaced.states | default({}) | dict2items }}"
   loop_control:
     label: "{{ item.key }}"

@@ -21,9 +21,6 @@
         apply: *here
 
 - name: Refresh the inventory
-  ansible.builtin.meta: refresh_inventory
-
-- name: Update the SSH configuration
   ansible.builtin.include_role:
-    name: lambdafs.cluster.ssh_access
-    tasks_from: config.yml
+    name: lambdafs.cluster.members
+    tasks_from: refresh.yml

@@ -25,6 +25,16 @@ __members_no_vm_changes: >-
 __members_inventory_is_current: >-
   {{ _preflight_account.resources.instances | default([])
      | lambdafs.cluster._inventory_is_current(groups['aws_ec2'] | default([]), hostvars) }}
+# The instances of the Auto Scaling groups that this run has waited for
+__members_scaled_ids: >-
+  {{ ((_aws_scaling_settled.states | default({}) if _aws_scaling_plan.wait | default([]) else {})
+      | combine(_aws_scaling_replaced.states | default({}))).values()
+     | map(attribute='group.instances') | flatten | selectattr('lifecycle_state', 'eq', 'InService')
+     | map(attribute='instance_id') }}
+# Only the collection's inventory can gain hosts
+__members_unlisted: >-
+  {{ __members_new_ids | difference(groups['aws_ec2'] | map('extract', hostvars, 'instance_id'))
+     if __lambdafs_inventory is defined else [] }}
 
 # The hosts of the groups left_out and without_sql_node, which plays exclude
 __members_excluded_hosts: "{{ groups | lambdafs.cluster._excluded_hosts(__members_indexes, __members_counts) }}"
