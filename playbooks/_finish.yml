@@ -32,7 +32,7 @@
 - name: Verify the deployment
   ansible.builtin.import_playbook: _checks.yml
 
-- name: Report what is left to do, or how to log in
+- name: Update the tags, and report what is left to do or how to log in
   hosts: localhost
   connection: local
   become: false
@@ -40,6 +40,13 @@
   strategy: ansible.builtin.linear
   gather_facts: false
   tasks:
+    # Last, because EKS and Kubernetes create resources until now
+    - name: Update the tags of all resources
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.state
+        tasks_from: tags.yml
+      tags: [provision]
+
     - name: Fail if a volume has to wait
       ansible.builtin.import_role:
         name: lambdafs.cluster.aws_compute

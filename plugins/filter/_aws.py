@@ -32,6 +32,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._secu
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._pending import pending_sizing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import still_valid
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import record_additions, removed_names
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._summary import teardown_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._duration import estimate_line, parse_duration
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import deadline_policies
@@ -56,12 +57,14 @@ class FilterModule:
             "_own_group": select_group,
             "_pending_sizing": pending_sizing,
             "_remembered_settings": still_valid,
+            "_removed_tags": removed_names,
             "_security_group_plan": security_group_plan,
             "_node_stop_plan": node_stop_plan,
             "_launch_shortage": launch_shortage,
             "_start_shortage": start_shortage,
             "_still_running": still_running,
             "_tag_drift": tag_drift,
+            "_tag_record_additions": record_additions,
             "_tagged": tagged,
             "_teardown_plan": teardown_plan,
             "_tier_plan": tier_plan,

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import root_volume
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import updated
 
 Resource = Mapping[str, Any]
 Tier = Mapping[str, Any]
@@ -287,7 +288,8 @@ def scaling_plan(
             `refresh` (whether its VMs are to be replaced).
         found: `launch_templates` (each with `latest`, the data of its latest version), `auto_scaling_groups`, and
             `taken` (`kind`, `name`, `tags` of foreign resources that have one of the names).
-        network: `subnets` (ids), `security_group` (id), `key_name`.
+        network: `subnets` (ids), `security_group` (id), `key_name`, and optionally `removed_tags`, the names of tags
+            that the deployment no longer has.
         tags: tags of everything of the deployment.
 
     Returns:
@@ -332,7 +334,7 @@ def _plan_tier(
         _plan_without_image(plan, tier, group)
         return
     own_tags = {**tags, "Component": tier["component"]}
-    current = _plan_template(plan, tier, template, template_data(tier, network, tags), own_tags)
+    current = _plan_template(plan, tier, template, template_data(tier, network, tags), own_tags, network)
     wanted = group_settings(tier, group, network["subnets"])
     lines = group_lines(wanted, group, current, own_tags)
     if lines:
@@ -368,7 +370,12 @@ def _plan_without_image(plan: dict[str, Any], tier: Tier, group: Resource | None
 
 
 def _plan_template(
-    plan: dict[str, Any], tier: Tier, template: Resource | None, data: Mapping[str, Any], tags: Mapping[str, str]
+    plan: dict[str, Any],
+    tier: Tier,
+    template: Resource | None,
+    data: dict[str, Any],
+    tags: Mapping[str, str],
+    network: Mapping[str, Any],
 ) -> tuple[str, str] | None:
     """Add a tier's template changes to `plan`. Return its ID and version, or None if a new version is needed."""
     entry = {"name": tier["template"], "data": data, "tags": tags}
@@ -380,12 +387,23 @@ def _plan_template(
     if missing:
         plan["retag"].append({"id": template["id"], "tags": missing})
         plan["changes"].append(f"{tier['template']}: set the tags {missing}")
-    texts = differences(comparable(data), comparable(template["latest"]))
+    live = comparable(template["latest"])
+    texts = _merge_tags(data, live["tag_specifications"], network.get("removed_tags", ()))
+    texts += differences(comparable(data), live)
     if texts:
         plan["templates"].append(entry)
         plan["changes"] += [f"{tier['template']}: {text}" for text in texts]
         return None
     return template["id"], str(template["latest_version_number"])
+
+
+def _merge_tags(data: dict[str, Any], live: Mapping[str, Mapping[str, str]], removed: Sequence[str]) -> list[str]:
+    """Add the tags that others have put into a template to its next `data`. Return a line for each removed tag."""
+    specifications = data["tag_specifications"]
+    for one in specifications:
+        one["tags"] = updated(live.get(one["resource_type"], {}), one["tags"], removed)
+    found = {name for one in specifications for name in live.get(one["resource_type"], {})}
+    return [f"new VMs no longer get the tag {name}" for name in removed if name in found]
 
 
 def _unsettled_size(group: Resource | None, desired: int | None) -> bool:

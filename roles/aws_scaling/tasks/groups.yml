@@ -23,6 +23,16 @@
     quiet: true
   when: _aws_scaling_steps.templates | length > 0 and not ansible_check_mode
 
+# In site.yml, the role aws_network has done this
+- name: Record the names in lambdafs_tags
+  amazon.aws.ec2_tag:
+    region: "{{ lambdafs_region }}"
+    resource: "{{ __aws_scaling_network.security_group }}"
+    tags: "{{ __aws_scaling_tag_record }}"
+  when:
+    - _aws_scaling_steps.templates | length > 0 and not ansible_check_mode
+    - __aws_scaling_tag_record | length > 0
+
 - name: Create or update the launch templates
   amazon.aws.ec2_launch_template:
     region: "{{ lambdafs_region }}"

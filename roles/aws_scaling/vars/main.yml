@@ -46,11 +46,13 @@ __aws_scaling_network:
     {{ __aws_scaling_resources.subnets | selectattr('cidr_block', 'in', __aws_scaling_cidrs)
        | map(attribute='id')
        | default([__aws_scaling_placeholder_id], true) }}
-  security_group: >-
-    {{ (__aws_scaling_resources.security_groups
-        | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name)).id
-       | default(__aws_scaling_placeholder_id) }}
+  security_group: "{{ __aws_scaling_group.id | default(__aws_scaling_placeholder_id) }}"
   key_name: "{{ lambdafs_key_name }}"
+  removed_tags: "{{ __aws_scaling_group.tags | default({}) | lambdafs.cluster._removed_tags(__lambdafs_tags) }}"
+__aws_scaling_group: >-
+  {{ __aws_scaling_resources.security_groups | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name) }}
+__aws_scaling_tag_record: >-
+  {{ __aws_scaling_group.tags | default({}) | lambdafs.cluster._tag_record_additions(__lambdafs_tags) }}
 __aws_scaling_is_planned: >-
   {{ __aws_scaling_found is defined and __aws_scaling_network.security_group != __aws_scaling_placeholder_id
      and _aws_network_listed.resources is not defined }}

@@ -58,17 +58,11 @@ SERVICES = (
     "ssm",
 )
 OWN = ("aws", "eks", "scaling", "state")
-# Permissions that AWS requires besides the call: tagging new resources, and acting on the caller's behalf
+# Permissions that AWS requires besides the call: acting on the caller's behalf
 IN_PASSING = {
-    "autoscaling:CreateOrUpdateTags",
     "iam:CreateServiceLinkedRole",
     "iam:PassRole",
-    "iam:TagRole",
-    "iam:TagServerCertificate",
-    "ssm:AddTagsToResource",
 }
-# The modules can, but the playbooks never do
-ONLY_TO_PURGE_TAGS = {"untag_open_id_connect_provider", "untag_resource"}
 # Part of the name of a botocore event, and also an operation of KMS
 NO_CALLS = {"sign"}
 # IAM's limit for a managed policy, without white space
@@ -110,7 +104,7 @@ def test_every_call_of_the_collection_is_in_the_policy() -> None:
     called = (words(own_sources()) - NO_CALLS) & operations().keys()
     assert len(called) > 60
     missing = {name for name in called if not any(map(is_allowed, operations()[name]))}
-    assert missing == ONLY_TO_PURGE_TAGS
+    assert missing == set()
 
 
 def test_every_permission_belongs_to_a_call_that_is_made() -> None:

@@ -58,13 +58,17 @@ def with_support(client: Any, found: Iterable[Item]) -> list[Item]:
     return [{**cluster, "end_of_standard_support": ends.get(cluster["version"], "")} for cluster in found]
 
 
+def _adopted(item: Item, owner: Owner) -> Item:
+    return with_tags({**item, "isTagged": owner.items() <= (item.get("tags") or {}).items()}, owner)
+
+
 def inside(client: Any, owner: Owner, operation: str, key: str, describe: Describe) -> list[Item]:
     """Return the resources of one kind in the owner's EKS clusters, regardless of who created them.
 
     Each gets the owner's tags, and `isTagged` says whether it has them in AWS.
     """
     return [
-        with_tags({**item, "isTagged": owner.items() <= (item.get("tags") or {}).items()}, owner)
+        _adopted(item, owner)
         for cluster in clusters(client, owner)
         for item in describe_all(
             lambda name, cluster=cluster["name"]: describe(client, cluster, name),  # type: ignore[misc]
@@ -91,7 +95,7 @@ def access_entries(client: Any, owner: Owner) -> list[Item]:
         if cluster.get("accessConfig", {}).get("authenticationMode") != "CONFIG_MAP"
     ]
     return [
-        with_tags(item, owner)
+        _adopted(item, owner)
         for cluster in with_entries
         for item in describe_all(
             lambda principal, cluster=cluster: describe_entry(client, cluster, principal),  # type: ignore[misc]

@@ -20,6 +20,7 @@ Policy = dict[str, Any]
 _TAGGED_WILDCARDS = """autoscaling:*AutoScalingGroup autoscaling:*MetricsCollection autoscaling:*Processes
     ec2:*Address ec2:*Instances ec2:*InternetGateway ec2:*LaunchTemplate* ec2:*NatGateway ec2:*Route ec2:*RouteTable
     ec2:*SecurityGroup* ec2:*Subnet* eks:UpdateCluster* iam:*OpenIDConnectProvider*"""
+_TAGGING_WILDCARDS = "autoscaling:*Tags ec2:*Tags eks:*agResource elasticloadbalancing:*Tags iam:*agRole ssm:*Tags*"
 _ARN_WILDCARDS = "eks:*Access* eks:*Addon eks:*Nodegroup* iam:*ServerCertificate ssm:*Parameter*"
 _PARTITIONS = {"cn-": "aws-cn", "us-gov-": "aws-us-gov"}
 _S3 = re.compile(r"s3://(?P<bucket>[a-z0-9][a-z0-9.-]+)(?:/(?P<prefix>[^*?$]*))?")
@@ -107,7 +108,8 @@ def _compact(statements: list[Statement]) -> list[Statement]:
     """Shorten the statements so that they fit into one managed policy, which has at most 6144 characters.
 
     Unconditional statements on ARNs are merged; outside EC2, their actions apply only to their own resource types.
-    Actions are abbreviated only where a tag or an ARN confines whatever else a wildcard matches.
+    Actions are abbreviated only where a tag or an ARN confines whatever else a wildcard matches, or if
+    they set and remove tags, and the wildcard adds no more than reading them.
     """
     plain = [one for one in statements if "Condition" not in one and one["Resource"] != "*"]
     plain = [one for one in plain if not listed(one["Action"])[0].startswith("ec2:")]
@@ -118,7 +120,7 @@ def _compact(statements: list[Statement]) -> list[Statement]:
     others = [
         _abbreviated(one, _TAGGED_WILDCARDS) if _needs_tag(one) else one for one in statements if one not in plain
     ]
-    return [*others, _abbreviated(merged, _ARN_WILDCARDS)]
+    return [_abbreviated(one, _TAGGING_WILDCARDS) for one in (*others, _abbreviated(merged, _ARN_WILDCARDS))]
 
 
 def _needs_tag(statement: Statement) -> bool:
@@ -178,7 +180,7 @@ def _general(scope: Scope) -> list[Statement]:
             GetSubnetCidrReservations ecr:DescribeImages eks:Describe* List* elasticloadbalancing:Describe*
             freetier:GetAccountPlanState
             iam:GetOpenIDConnectProvider GetRole ListAttachedRolePolicies ListInstanceProfiles*
-            ListOpenIDConnectProviders ListPolicies ListRole* ListServerCertificates SimulatePrincipalPolicy
+            ListOpenIDConnectProviders ListPolicies ListRole* ListServerCertificate* SimulatePrincipalPolicy
             kms:DescribeKey GetKeyPolicy ListGrants logs:DescribeLogGroups pricing:GetProducts
             servicequotas:GetServiceQuota"""
         ),
@@ -194,7 +196,7 @@ def _general(scope: Scope) -> list[Statement]:
             ec2:{children} AssociateRouteTable AttachInternetGateway AuthorizeSecurityGroupEgress
             AuthorizeSecurityGroupIngress CreateLaunchTemplateVersion CreateRoute CreateSubnetCidrReservation CreateTags
             DeleteInternetGateway DeleteKeyPair DeleteLaunchTemplate DeleteNatGateway DeleteNetworkInterface DeleteRoute
-            DeleteRouteTable DeleteSecurityGroup DeleteSubnet DeleteVolume DeleteVpc DetachInternetGateway
+            DeleteRouteTable DeleteSecurityGroup DeleteSubnet DeleteTags DeleteVolume DeleteVpc DetachInternetGateway
             DisassociateAddress DisassociateRouteTable GetConsoleOutput ModifyInstanceAttribute ModifyLaunchTemplate
             ModifySubnetAttribute ModifyVolume ModifyVpcAttribute ReleaseAddress ReplaceRoute RevokeSecurityGroupEgress
             RevokeSecurityGroupIngress StartInstances StopInstances TerminateInstances
@@ -213,13 +215,14 @@ def _general(scope: Scope) -> list[Statement]:
         # Auto Scaling and EKS cannot distinguish tagging on creation from later tagging, so only the name can restrict
         # it
         allow(
-            "autoscaling:CreateOrUpdateTags",
+            "autoscaling:CreateOrUpdateTags DeleteTags",
             scope.arn("autoscaling", "autoScalingGroup:*lambda_fs_clients_ags"),
             scope.arn("autoscaling", "autoScalingGroup:*hopsfs_*_ags"),
             when=_not_of_another_project(scope),
         ),
         allow(
-            "ssm:AddTagsToResource DeleteParameter* GetParameter* PutParameter",
+            """ssm:AddTagsToResource DeleteParameter* GetParameter* ListTagsForResource PutParameter
+            RemoveTagsFromResource""",
             scope.arn("ssm", f"parameter/{scope.project}/*"),
         ),
     ]
@@ -237,7 +240,7 @@ def _kubernetes(scope: Scope) -> list[Statement]:
     name = scope.eks_cluster
     return [
         allow(
-            "eks:TagResource",
+            "eks:TagResource UntagResource",
             scope.arn("eks", f"cluster/{name}"),
             # EKS has been reported to authorize the tags of a new add-on against this ARN
             scope.arn("eks", "/createaddon"),
@@ -245,13 +248,13 @@ def _kubernetes(scope: Scope) -> list[Statement]:
         ),
         allow(
             """eks:AssociateAccessPolicy DeleteAccessEntry DeleteAddon DeleteNodegroup DisassociateAccessPolicy
-            TagResource UpdateAccessEntry UpdateAddon UpdateNodegroupConfig UpdateNodegroupVersion""",
+            TagResource UntagResource UpdateAccessEntry UpdateAddon UpdateNodegroupConfig UpdateNodegroupVersion""",
             *(scope.arn("eks", f"{kind}/{name}/*") for kind in ("nodegroup", "addon", "access-entry")),
         ),
         allow(
             """ec2:AuthorizeSecurityGroupIngress DeleteSecurityGroup DeleteVolume RevokeSecurityGroupEgress
             RevokeSecurityGroupIngress UpdateSecurityGroupRuleDescriptionsIngress
-            elasticloadbalancing:DeleteLoadBalancer""",
+            elasticloadbalancing:AddTags DeleteLoadBalancer RemoveTags""",
             when=_owned(scope),
         ),
         allow("ec2:DeleteNetworkInterface", when=_tagged("cluster.k8s.amazonaws.com/name", name)),
@@ -267,7 +270,7 @@ def _identities(scope: Scope) -> list[Statement]:
     return [
         allow("iam:CreateRole PutRolePermissionsBoundary UpdateAssumeRolePolicy", roles, when={"ArnLike": bounded}),
         allow("iam:AttachRolePolicy", roles, when={"ArnLike": {**bounded, "iam:PolicyARN": attachable}}),
-        allow("iam:DeleteRole DeleteRolePolicy DetachRolePolicy TagRole UpdateRole", roles),
+        allow("iam:DeleteRole DeleteRolePolicy DetachRolePolicy TagRole UntagRole UpdateRole", roles),
         allow(
             "iam:PassRole",
             roles,
@@ -278,12 +281,13 @@ def _identities(scope: Scope) -> list[Statement]:
         # IAM takes the tags of a request that creates a resource as that resource's tags
         allow(
             """iam:AddClientIDToOpenIDConnectProvider DeleteOpenIDConnectProvider
-            RemoveClientIDFromOpenIDConnectProvider TagOpenIDConnectProvider UpdateOpenIDConnectProviderThumbprint""",
+            RemoveClientIDFromOpenIDConnectProvider TagOpenIDConnectProvider UntagOpenIDConnectProvider
+            UpdateOpenIDConnectProviderThumbprint""",
             providers,
             when=_tagged("Project", scope.project),
         ),
         allow(
-            "iam:DeleteServerCertificate TagServerCertificate UploadServerCertificate",
+            "iam:DeleteServerCertificate TagServerCertificate UntagServerCertificate UploadServerCertificate",
             scope.arn("iam", f"server-certificate/{scope.project}/*"),
         ),
         allow(

@@ -27,9 +27,23 @@ ANY_RESOURCE = "*"
 REMOVING = ("Delete", "Detach", "Disassociate", "Release", "Remove", "Revoke", "Terminate", "Untag")
 # Actions that earlier policies for operators lack, and that only the repair of a security group needs
 _REPAIRING = ("ec2:UpdateSecurityGroupRuleDescriptionsEgress", "ec2:UpdateSecurityGroupRuleDescriptionsIngress")
-# Actions that earlier policies lack, and that the playbooks use only where they are allowed or a volume grows
+# Actions that earlier policies lack, and that the playbooks use only where they are allowed, a volume grows, or
+# lambdafs_tags changes
 _OPTIONAL = frozenset(
-    {"ec2:GetEbsDefaultKmsKeyId", "ec2:ModifyVolume", "iam:ListPolicies", "iam:PutRolePermissionsBoundary"}
+    [
+        "autoscaling:DeleteTags",
+        "ec2:DeleteTags",
+        "ec2:GetEbsDefaultKmsKeyId",
+        "ec2:ModifyVolume",
+        "eks:UntagResource",
+        "elasticloadbalancing:AddTags",
+        "elasticloadbalancing:RemoveTags",
+        "iam:ListPolicies",
+        "iam:PutRolePermissionsBoundary",
+        "iam:UntagOpenIDConnectProvider",
+        "iam:UntagRole",
+        "iam:UntagServerCertificate",
+    ]
 )
 # The simulator denies an action on an ARN of another resource type, even to administrators. These actions apply to
 # another type than the first one of their statement

@@ -18,6 +18,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_
     ssh_rules,
     today,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import record_additions
 
 _SOURCES = {
     "ip_ranges": "cidr_ip",
@@ -41,7 +42,7 @@ def security_group_plan(groups: Sequence[Mapping[str, Any]], wanted: Mapping[str
     own = [one for one in groups if one["vpc_id"] == wanted["vpc_id"]]
     group = select_group(own, wanted["name"], wanted["cluster_name"])
     name, problems = (group["group_name"], []) if group else _unused_name(wanted)
-    tags = {**wanted["tags"], "Name": name}
+    tags = {**wanted["tags"], "Name": name, **record_additions(group.get("tags", {}), wanted["tags"])}
     ssh = dict.fromkeys(wanted["cidrs"], DESCRIPTION) or rules_with_address(
         ssh_rules(group), wanted["address"], today(), dates_all=True
     )

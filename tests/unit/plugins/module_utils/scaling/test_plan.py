@@ -405,3 +405,11 @@ def test_a_group_is_waited_for_until_it_is_settled(
     live: dict[str, Any], refresh: dict[str, Any] | None, text: str
 ) -> None:
     assert waited_for(live, refresh=refresh) == text
+
+
+def test_a_template_loses_a_removed_tag_and_keeps_those_of_others() -> None:
+    live = template(latest=as_aws_tells(template_data(tier(), NETWORK, TAGS | {"Grant": "old", "Theirs": "1"})))
+    found = {"launch_templates": [live], "auto_scaling_groups": [group()], "taken": []}
+    assert scaling_plan([tier()], found, NETWORK, TAGS)["templates"] == []
+    (changed,) = scaling_plan([tier()], found, NETWORK | {"removed_tags": ["Grant"]}, TAGS)["templates"]
+    assert [one["tags"] for one in changed["data"]["tag_specifications"]] == [OWN_TAGS | {"Theirs": "1"}] * 2

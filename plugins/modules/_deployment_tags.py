@@ -1,0 +1,80 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _deployment_tags
+short_description: Update the tags of all resources of a deployment (internal)
+version_added: 0.6.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Sets O(tags), and removes the other tags whose names the security group's tags C(UserTags:N) list. All others stay.
+  - Does nothing if the group does not exist.
+options:
+  group_name:
+    description: Name of the security group.
+    type: str
+    required: true
+  tags:
+    description: The tags of the deployment.
+    type: dict
+    required: true
+  parameter_path:
+    description: The path of the deployment's parameters in Parameter Store, if it has any.
+    type: str
+    default: ''
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.deployment
+  - lambdafs.cluster.deployment.eks_cluster
+  - lambdafs.cluster.attributes
+  - amazon.aws.common.modules
+  - amazon.aws.region.modules
+  - amazon.aws.boto3
+"""
+
+EXAMPLES = r"""
+- name: Update the tags of all resources
+  lambdafs.cluster._deployment_tags:
+    region: us-east-1
+    cluster_name: lambdafs
+    group_name: lambda-fs-security-group
+    tags:
+      Grant: "2027"
+"""
+
+RETURN = r""" # """
+
+from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import GROUP_SPEC
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import EKS_SPEC
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._sync import sync_tags
+
+ARGUMENT_SPEC = {
+    **GROUP_SPEC,
+    **EKS_SPEC,
+    "tags": {"type": "dict", "required": True},
+    "parameter_path": {"type": "str", "default": ""},
+}
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
+    try:
+        result = sync_tags(module)
+    except AnsibleAWSError as error:
+        module.fail_json(msg=str(error))
+    for warning in result.pop("warnings", []):
+        module.warn(warning)
+    if result.pop("failed", False):
+        module.fail_json(**result)
+    module.exit_json(**result)
+
+
+if __name__ == "__main__":
+    main()
