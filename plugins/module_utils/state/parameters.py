@@ -50,7 +50,12 @@ class ParameterStore:
         }
         # AWS accepts tags only for a new parameter
         request |= {"Tags": self._tags} if is_new else {"Overwrite": True}
-        self._client.put_parameter(**request)
+        try:
+            self._client.put_parameter(**request)
+        except self._client.exceptions.ParameterAlreadyExists:  # a listing may lack what this run has just written
+            found = self._client.get_parameter(Name=request["Name"], WithDecryption=True)["Parameter"]
+            if found["Value"] != request["Value"]:
+                raise
 
     def remove(self) -> list[str]:
         """Delete the parameters of the deployment, except the passphrase of its backups; returns their names."""

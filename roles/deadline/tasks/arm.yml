@@ -55,6 +55,11 @@
     stop_after: "{{ _deadline_plan.stop_after }}"
     timeout: "{{ lambdafs_instance_timeout }}"
     wait: "{{ _deadline_waits | default(false) }}"
+  register: __deadline_moved
+  # Step Functions may not know a new state machine yet
+  until: "'StateMachineDoesNotExist' not in __deadline_moved.msg | default('')"
+  retries: 12
+  delay: 5
 
 - name: Print the deadline
   ansible.builtin.debug:
