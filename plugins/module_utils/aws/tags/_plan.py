@@ -11,21 +11,22 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from urllib.parse import quote, unquote
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.rules import RESERVED_TAGS
+
 _PREFIX = "UserTags:"
 _LONGEST_VALUE = 256
-_OWNER = ("Cluster", "Project")
 
 
 def user_tags(tags: Mapping[str, str]) -> dict[str, str]:
-    """The deployment's tags without those that identify it."""
-    return {name: value for name, value in tags.items() if name not in _OWNER}
+    """The deployment's tags without those that the collection sets."""
+    return {name: value for name, value in tags.items() if name not in RESERVED_TAGS}
 
 
 def recorded_names(group_tags: Mapping[str, str]) -> list[str]:
     """The names in the record."""
     parts = _parts(group_tags)
     text = "".join(parts[number] for number in sorted(parts))
-    return sorted({unquote(name) for name in text.split(",") if name}.difference(_OWNER))
+    return sorted({unquote(name) for name in text.split(",") if name}.difference(RESERVED_TAGS))
 
 
 def removed_names(group_tags: Mapping[str, str], tags: Mapping[str, str]) -> list[str]:
