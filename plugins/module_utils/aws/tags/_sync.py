@@ -8,6 +8,7 @@ from collections.abc import Collection
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import request_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import own_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import tags_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._listing import Listing, Tagged
@@ -45,7 +46,7 @@ def sync_tags(task: Any) -> dict[str, Any]:
         except AnsibleAWSError as error:
             if not code_of(error).startswith(_DENIALS):
                 raise
-            sync.unread.append(label)
+            sync.unread[label] = error
     if removed and not (task.check_mode or sync.denied or sync.unread):
         # EKS keeps the launch template of a node group, whose next nodes thus get a removed tag again
         names = [*tags, *_launched_with(ec2, listing).intersection(removed)]
@@ -66,16 +67,16 @@ class _Sync:
     """Changes resources, and collects the outcome.
 
     Attributes:
-        denied: the resources that the caller may not change.
-        unread: the kinds of resources that the caller may not read.
+        denied: the error for each resource that the caller may not change.
+        unread: the error for each kind of resource that the caller may not read.
     """
 
     def __init__(self, task: Any, tags: Tags, removed: Collection[str]) -> None:
         self._task, self._tags, self._removed = task, tags, removed
         self._clients: dict[str, Any] = {}
         self._diff: dict[str, dict[str, Tags]] = {"before": {}, "after": {}}
-        self.denied: list[str] = []
-        self.unread: list[str] = []
+        self.denied: dict[str, AnsibleAWSError] = {}
+        self.unread: dict[str, AnsibleAWSError] = {}
 
     def apply(self, label: str, resource: Tagged) -> None:
         """Update the tags of one resource."""
@@ -93,7 +94,7 @@ class _Sync:
         except AnsibleAWSError as error:
             code = code_of(error)
             if code.startswith(_DENIALS):
-                self.denied.append(title)
+                self.denied[title] = error
             elif code not in MISSING and "NotFound" not in code:  # deleted since it was listed
                 raise
         else:
@@ -113,10 +114,14 @@ class _Sync:
     def result(self) -> dict[str, Any]:
         """Tags that cannot be read are only an error if one has to be removed."""
         result: dict[str, Any] = {"changed": bool(self._diff["after"]), "diff": self._diff}
-        refused = [*(f"change the tags of {one}" for one in self.denied[:1])]
-        refused += [f"read the tags of any {one}" for one in self.unread]
-        more = f" ({len(self.denied)} resources are unchanged)" if len(self.denied) > 1 else ""
-        text = f"Not allowed to {', or to '.join(refused)}{more}; expected permission to apply lambdafs_tags: "
-        if self.denied or (self.unread and self._removed):
-            return result | {"failed": True, "msg": text + _NEW_POLICY}
-        return result | {"warnings": [text + _NEW_POLICY] * bool(self.unread)}
+        errors = self.denied or self.unread
+        if not errors:
+            return result
+        title, error = next(iter(errors.items()))
+        action = f"change the tags of {title}" if self.denied else f"read the tags of any {title}"
+        more = f", and {len(errors) - 1} more" if len(errors) > 1 else ""
+        text = (
+            f"Not allowed to {action}{more} ({error}); expected permission to apply lambdafs_tags: "
+            f"{request_advice(error, _NEW_POLICY)}"
+        )
+        return result | ({"failed": True, "msg": text} if self.denied or self._removed else {"warnings": [text]})
