@@ -62,7 +62,7 @@ class Listing:
             **{
                 kind.label: partial(by_service[kind.service], kind)
                 for kind in KINDS
-                if kind.service in by_service and not kind.mark
+                if kind.service in by_service and not kind.mark and not kind.name.startswith("guardduty_")
             },
             "Auto Scaling group": self._groups,
             "IAM role": self._roles,
