@@ -10,6 +10,7 @@ action_groups:
     - _deployment_release
     - _deployment_search
     - _deployment_software
+    - _deployment_tags
     - _ec2_volumes
     - aws_deployment_info
     - aws_deployment_teardown
