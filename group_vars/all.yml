@@ -189,6 +189,9 @@
 ## The public key itself, as a line of ssh-add -L, instead of lambdafs_ssh_public_key_file.
 # lambdafs_ssh_public_key: ""
 
+## The public SSH keys of all operators, including yours. Every VM accepts them, and removing one revokes it.
+# lambdafs_operator_keys: []
+
 ### VMs, by tier
 
 ## How long to wait, in seconds, for the VMs to start or terminate.

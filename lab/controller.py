@@ -19,7 +19,7 @@ class Vm:
 
     Attributes:
         state: pending, running, stopping, stopped, shutting-down or terminated.
-        authorized_key: public key of the instance's key pair in OpenSSH form, or an empty string.
+        authorized_key: the public keys of the instance's key pair and user data in OpenSSH form, one on each line.
         reboot_requested: RebootInstances was called and the reboot is pending.
     """
 

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import base64
 import copy
 from collections.abc import Iterator
 from typing import Any
 
+import yaml
 from moto.core.utils import utcnow
 from moto.ec2.models import ec2_backends
 from moto.ec2.models.instance_types import INSTANCE_TYPES
@@ -38,6 +40,16 @@ def find(instance_id: str) -> Instance | None:
     return next((instance for instance in all_instances() if instance.id == instance_id), None)
 
 
+def _cloud_config_keys(instance: Instance) -> list[str]:
+    """What cloud-init authorizes for the default user. The lab ignores all other user data."""
+    text = base64.b64decode(str(instance.user_data or "")).decode(errors="replace")
+    try:
+        config = yaml.safe_load(text) if text.startswith("#cloud-config") else None
+    except yaml.YAMLError:
+        return []
+    return [str(key) for key in config.get("ssh_authorized_keys") or []] if isinstance(config, dict) else []
+
+
 def as_vm(instance: Instance) -> Vm:
     """The controller's view of an instance."""
     pair = instance.ec2_backend.key_pairs.get(instance.key_name)
@@ -47,7 +59,7 @@ def as_vm(instance: Instance) -> Vm:
         address=address,
         hostname=hostname(address),
         state=instance.state,
-        authorized_key=pair.public_key.strip() if pair else "",
+        authorized_key="\n".join([*([pair.public_key.strip()] if pair else []), *_cloud_config_keys(instance)]),
         reboot_requested=getattr(instance, "lab_reboot_requested", False),
         image_id=instance.image_id,
     )

@@ -36,6 +36,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream
     upstream_sources,
     upstream_value_problem,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._operator_keys import operator_key_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._ssh_agent import agent_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys import (
     KeyFile,
@@ -100,6 +101,9 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             private = read_private_key(settings["lambdafs_ssh_private_key_file"])
             public = KeyFile("", text) if text else read_key_file(settings["lambdafs_ssh_public_key_file"])
             problems += key_pair_problems(private, public) or agent_problems(private, public)
+            if "lambdafs_operator_keys" in settings:  # as it was given: other lists are split at spaces
+                keys = plain(self._templar.template(variables["lambdafs_operator_keys"]))
+                problems += operator_key_problems(keys, public.text)
         problems = [name_upstream_sources(problem, sources) for problem in problems]
         warnings += operator_cidr_warnings(settings) + unused_names_warnings(names)
         warnings += shared_database_warnings(settings, len(variables.get("groups", {}).get("namenode_hopsfs", [])))

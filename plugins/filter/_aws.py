@@ -38,6 +38,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._duratio
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import deadline_policies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import node_stop_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._inventory_freshness import inventory_is_current
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._operator_keys import (
+    key_changes,
+    operator_keys,
+    user_data,
+)
 
 
 class FilterModule:
@@ -54,6 +59,9 @@ class FilterModule:
             "_instances_of": instances_of,
             "_inventory_is_current": inventory_is_current,
             "_network_plan": network_plan,
+            "_operator_key_changes": key_changes,
+            "_operator_keys": operator_keys,
+            "_operator_user_data": user_data,
             "_own_group": select_group,
             "_pending_sizing": pending_sizing,
             "_remembered_settings": still_valid,

@@ -100,6 +100,12 @@ options:
     description: Public key that the key pair must contain, or that it will be created from.
     type: str
     default: ''
+  operator_keys:
+    description: Public keys without comments. If there are any, the key pair must contain one of these instead.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.6.0
   elastic_ips:
     description: Total number of Elastic IPs that the deployment needs.
     type: int
@@ -263,6 +269,7 @@ ARGUMENT_SPEC = {
     "ubuntu_release": {"type": "str", "default": ""},
     "key_name": {"type": "str", "default": "", "no_log": False},
     "public_key": {"type": "str", "default": "", "no_log": False},
+    "operator_keys": {"type": "list", "elements": "str", "default": [], "no_log": False},
     "elastic_ips": {"type": "int", "default": 0},
     "eks_cluster": {"type": "str", "default": ""},
     "eks_version": {"type": "str", "default": ""},
@@ -286,6 +293,7 @@ def examine_account(module: AnsibleAWSModule) -> Report:
         ubuntu_release=params["ubuntu_release"],
         key_name=params["key_name"],
         public_key=params["public_key"],
+        operator_keys=params["operator_keys"],
         elastic_ips=params["elastic_ips"],
         eks_cluster=params["eks_cluster"],
         eks_version=params["eks_version"],

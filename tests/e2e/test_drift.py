@@ -5,14 +5,18 @@ The tests of this module share one lab with one VM, and run in file order.
 
 from __future__ import annotations
 
+import json
 import re
+import subprocess
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
 
+from tests.e2e.lab_under_test import wait_for
 from tests.e2e.result import Result, Task
-from tests.e2e.scaling import identities, running
+from tests.e2e.scaling import CLIENTS, identities, running
 from tests.e2e.shell import extra_vars
 from tests.e2e.site import CLUSTER, ONLY_ZOOKEEPER, Site, running_site
 
@@ -112,3 +116,29 @@ def test_another_instance_type_needs_a_confirmation_and_no_termination(site: Sit
     assert "confirm_resize=" in result.text
     assert not re.search(r"\bterminate\b", result.text)
     assert [one["InstanceType"] for one in running(site)] == ["t3.small"]
+
+
+def test_a_colleague_is_admitted_adds_a_client_and_revokes_the_first_operator(site: Site, tmp_path: Path) -> None:
+    theirs = tmp_path / "colleague"
+    subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", theirs], check=True)
+    first, second = (Path(f"{key}.pub").read_text(encoding="utf-8") for key in (site.key, theirs))
+    both, only_second = (json.dumps({"lambdafs_operator_keys": keys}) for keys in ([first, second], [second]))
+    colleague = f"lambdafs_ssh_private_key_file={theirs}"
+
+    def admitted(key: Path) -> list[bool]:
+        options = ["IdentitiesOnly=yes", "BatchMode=yes", "StrictHostKeyChecking=no", "UserKnownHostsFile=/dev/null"]
+        ssh = ["ssh", "-F", "none", "-i", str(key), *(f"-o{option}" for option in options)]
+        logins = ([*ssh, f"ubuntu@{one['PrivateIpAddress']}", "true"] for one in running(site))
+        return [subprocess.run(login, capture_output=True, check=False).returncode == 0 for login in logins]
+
+    def versions() -> list[int]:
+        return [one["LatestVersionNumber"] for one in site.client("ec2").describe_launch_templates()["LaunchTemplates"]]
+
+    provision(site, both).succeeded()
+    before = versions()
+    provision(site, both, colleague, "lambdafs_client_count=1").succeeded()
+    assert (versions(), len(running(site, Component=CLIENTS))) == (before, 1)
+    wait_for(lambda: admitted(site.key) == admitted(theirs) == [True, True], "both keys on both VMs")
+    provision(site, only_second, colleague).rejected("lambdafs_key_name")
+    provision(site, only_second, colleague, "lambdafs_key_name=colleague").succeeded()
+    assert (admitted(site.key), admitted(theirs)) == ([False, False], [True, True])

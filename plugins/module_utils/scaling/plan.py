@@ -6,11 +6,13 @@ Makes no AWS calls: tiers, templates and groups come in as plain data, and a pla
 
 from __future__ import annotations
 
+import base64
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import root_volume
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import updated
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._operator_keys import marked_keys, user_data
 
 Resource = Mapping[str, Any]
 Tier = Mapping[str, Any]
@@ -38,7 +40,9 @@ def template_data(tier: Tier, network: Mapping[str, Any], tags: Mapping[str, str
         tags: tags of the instances and their volumes, without Component.
     """
     tagged = {**tags, "Component": tier["component"]}
+    keys = user_data(network.get("operator_keys", ()))
     return {
+        **({"user_data": base64.b64encode(keys.encode()).decode()} if keys else {}),
         "image_id": tier["image"]["id"],
         "instance_type": tier["instance_type"],
         "key_name": network["key_name"],
@@ -288,8 +292,8 @@ def scaling_plan(
             `refresh` (whether its VMs are to be replaced).
         found: `launch_templates` (each with `latest`, the data of its latest version), `auto_scaling_groups`, and
             `taken` (`kind`, `name`, `tags` of foreign resources that have one of the names).
-        network: `subnets` (ids), `security_group` (id), `key_name`, and optionally `removed_tags`, the names of tags
-            that the deployment no longer has.
+        network: `subnets` (ids), `security_group` (id), `key_name`, and optionally `operator_keys` and
+            `removed_tags`, the names of tags that the deployment no longer has.
         tags: tags of everything of the deployment.
 
     Returns:
@@ -305,10 +309,31 @@ def scaling_plan(
     plan |= {"refresh": {}, "present": {}, "members": 0}
     templates = {one["launch_template_name"]: one for one in found["launch_templates"]}
     groups = {one["auto_scaling_group_name"]: one for one in found["auto_scaling_groups"]}
+    plan["problems"] += _user_data_problems(templates, network.get("operator_keys", ()))[:1]
     for tier in tiers:
         plan["problems"] += taken_problems(tier, found["taken"])
         _plan_tier(plan, tier, templates.get(tier["template"]), groups.get(tier["group"]), network, tags)
     return plan
+
+
+def _user_data_problems(templates: Mapping[str, Resource], keys: Sequence[str]) -> list[str]:
+    """A run without the operators' keys would not maintain them. One with them must not replace other user data."""
+    problems = []
+    for name, template in templates.items():
+        text = base64.b64decode(template["latest"].get("user_data", "")).decode(errors="replace")
+        found = marked_keys(text)
+        if found and not keys:
+            problems.append(
+                f"Found the SSH keys of {len(found)} operators in launch template {name}, expected them in "
+                "lambdafs_operator_keys, which is empty: set it to those that keep their access, at least your own. "
+                f"They are: {', '.join(found)}"
+            )
+        elif keys and text != user_data(found):
+            problems.append(
+                f"Found user data in launch template {name} that someone else has added, expected none, because "
+                "lambdafs_operator_keys would replace it: create a version without it."
+            )
+    return problems
 
 
 def _plan_tier(
@@ -389,7 +414,12 @@ def _plan_template(
         plan["changes"].append(f"{tier['template']}: set the tags {missing}")
     live = comparable(template["latest"])
     texts = _merge_tags(data, live["tag_specifications"], network.get("removed_tags", ()))
-    texts += differences(comparable(data), live)
+    if "user_data" in data and data["user_data"] == live.get("user_data"):
+        # Its key pair is one of the same operators', so another operator's would change nothing
+        data["key_name"] = live.get("key_name", data["key_name"])
+    elif "user_data" in data:
+        texts.append("new VMs get the keys in lambdafs_operator_keys")
+    texts += differences({key: value for key, value in comparable(data).items() if key != "user_data"}, live)
     if texts:
         plan["templates"].append(entry)
         plan["changes"] += [f"{tier['template']}: {text}" for text in texts]

@@ -58,6 +58,7 @@
     image_id: "{{ item.image_id }}"
     instance_type: "{{ item.instance_type }}"
     key_name: "{{ lambdafs_key_name }}"
+    user_data: "{{ lambdafs_operator_keys | lambdafs.cluster._operator_keys | lambdafs.cluster._operator_user_data or omit }}"
     vpc_subnet_id: "{{ item.subnet_id }}"
     network_interfaces:
       - device_index: 0

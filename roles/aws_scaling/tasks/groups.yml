@@ -40,6 +40,7 @@
     image_id: "{{ item.data.image_id }}"
     instance_type: "{{ item.data.instance_type }}"
     key_name: "{{ item.data.key_name }}"
+    user_data: "{{ item.data.user_data | default(omit) }}"
     network_interfaces: "{{ item.data.network_interfaces }}"
     block_device_mappings: "{{ item.data.block_device_mappings }}"
     metadata_options: "{{ item.data.metadata_options }}"

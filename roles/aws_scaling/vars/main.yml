@@ -48,6 +48,7 @@ __aws_scaling_network:
        | default([__aws_scaling_placeholder_id], true) }}
   security_group: "{{ __aws_scaling_group.id | default(__aws_scaling_placeholder_id) }}"
   key_name: "{{ lambdafs_key_name }}"
+  operator_keys: "{{ lambdafs_operator_keys | lambdafs.cluster._operator_keys }}"
   removed_tags: "{{ __aws_scaling_group.tags | default({}) | lambdafs.cluster._removed_tags(__lambdafs_tags) }}"
 __aws_scaling_group: >-
   {{ __aws_scaling_resources.security_groups | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name) }}

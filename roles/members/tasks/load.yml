@@ -6,7 +6,7 @@
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     kinds: [instances]
-    expected_ids: "{{ hostvars['localhost'].__members_new_ids | default([]) }}"
+    expected_ids: "{{ hostvars['localhost']._members_new_ids | default([]) }}"
   register: _members_vms
   connection: local
   delegate_to: localhost

@@ -3,7 +3,7 @@
 - name: Record whether this run changed any VMs
   ansible.builtin.set_fact:
     __members_vms_unchanged: "{{ __members_no_vm_changes and __members_inventory_is_current }}"
-    __members_new_ids: "{{ _aws_compute_new_ids | default([]) + __members_scaled_ids }}"
+    _members_new_ids: "{{ _aws_compute_new_ids | default([]) + __members_scaled_ids }}"
     __members_attempts: 0
 
 - name: Skip the inventory refresh if no VMs changed

@@ -33,7 +33,7 @@ __members_scaled_ids: >-
      | map(attribute='instance_id') }}
 # Only the collection's inventory can gain hosts
 __members_unlisted: >-
-  {{ __members_new_ids | difference(groups['aws_ec2'] | map('extract', hostvars, 'instance_id'))
+  {{ _members_new_ids | difference(groups['aws_ec2'] | map('extract', hostvars, 'instance_id'))
      if __lambdafs_inventory is defined else [] }}
 
 # The hosts of the groups left_out and without_sql_node, which plays exclude

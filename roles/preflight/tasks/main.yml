@@ -51,6 +51,7 @@
         ubuntu_release: "{{ preflight_ubuntu_release | lambdafs.cluster._or_empty }}"
         key_name: "{{ lambdafs_key_name }}"
         public_key: "{{ __lambdafs_ssh_public_key }}"
+        operator_keys: "{{ lambdafs_operator_keys | lambdafs.cluster._operator_keys }}"
         elastic_ips: "{{ lambdafs_nat_gateway | bool | ternary(1, 0) }}"
         eks_cluster: "{{ lambdafs_eks | bool | ternary(lambdafs_eks_cluster_name, '') }}"
         eks_version: "{{ lambdafs_eks_version }}"

@@ -68,6 +68,7 @@ lambdafs_ssh_user: ubuntu
 lambdafs_ssh_private_key_file: "{{ ssh_key_path | default('~/.ssh/id_ed25519' | expanduser) }}"
 lambdafs_ssh_public_key_file: "{{ lambdafs_ssh_private_key_file }}.pub"
 lambdafs_ssh_public_key: ""
+lambdafs_operator_keys: []
 
 # VMs, by tier
 lambdafs_instance_timeout: 600

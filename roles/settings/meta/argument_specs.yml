@@ -273,6 +273,12 @@ argument_specs:
         default: ""
         description:
           - The public key itself, as a line of C(ssh-add -L), instead of O(lambdafs_ssh_public_key_file).
+      lambdafs_operator_keys:
+        type: list
+        elements: str
+        default: []
+        description:
+          - The public SSH keys of all operators, including yours. Every VM accepts them, and removing one revokes it.
       lambdafs_instance_timeout:
         type: int
         default: 600

@@ -8,6 +8,7 @@ lambdafs_private_subnet_cidrs:
   - "{{ lambdafs_vpc_cidr | ansible.utils.ipsubnet(20, 8) }}"
   - "{{ lambdafs_vpc_cidr | ansible.utils.ipsubnet(20, 9) }}"
 lambdafs_operator_cidrs: []
+lambdafs_operator_keys: []
 lambdafs_connection: public
 lambdafs_ssh_user: ubuntu
 lambdafs_ssh_public_key_file: "{{ lambdafs_ssh_private_key_file }}.pub"

@@ -472,7 +472,9 @@ def free_plan_problem(plan: str | None, tiers: Sequence[Tier], paid_types: Seque
     )
 
 
-def key_pair_problem(name: str, public_key: str, key_pairs: Iterable[Answer], deployed: str = "") -> str | None:
+def key_pair_problem(
+    name: str, public_key: str, key_pairs: Iterable[Answer], deployed: str = "", operator_keys: Sequence[str] = ()
+) -> str | None:
     """The message for an unusable key pair, or None. A missing one can be imported from ``public_key``.
 
     Args:
@@ -480,6 +482,7 @@ def key_pair_problem(name: str, public_key: str, key_pairs: Iterable[Answer], de
         public_key: text of the local public key file, or nothing.
         key_pairs: ``KeyPairs`` of DescribeKeyPairs, with public keys.
         deployed: the cluster name, if the deployment has instances.
+        operator_keys: type and body of each operator's key. If there are any, the key pair may be any of them.
     """
     found = next((pair for pair in key_pairs if pair["KeyName"] == name), None)
     if found is None:
@@ -489,7 +492,12 @@ def key_pair_problem(name: str, public_key: str, key_pairs: Iterable[Answer], de
             f"key pair {name} does not exist and there is no public key to import; expected a key pair or a public key"
         )
     there = found.get("PublicKey", "").split()[:2]
-    if there and public_key and there != public_key.split()[:2]:
+    if there and operator_keys and " ".join(there) not in operator_keys:
+        return (
+            f"key pair {name} has a key that lambdafs_operator_keys lacks, and new VMs would accept it; expected an "
+            f"operator's key; set lambdafs_key_name to an unused name, or, if it is one, add {' '.join(there)}"
+        )
+    if there and public_key and not operator_keys and there != public_key.split()[:2]:
         return (
             f"key pair {name} exists with a different public key ({found.get('KeyPairId', 'no id')}); expected the "
             f"one in lambdafs_ssh_public_key_file; set that file, or {_new_key_advice(public_key, deployed)}"
@@ -504,8 +512,9 @@ def _new_key_advice(public_key: str, deployed: str) -> str:
     group = re.sub(r"\W", "_", f"cluster_{deployed}")
     key = " ".join(public_key.split()[:2])
     return (
-        "authorize the new key on the running VMs and then choose another lambdafs_key_name (see Change the SSH key "
-        "in docs/access.md). With the old key in the settings, run:\n"
+        "have an operator list both keys in lambdafs_operator_keys and run site.yml (see docs/access.md). Or authorize "
+        "the new key on the running VMs and then choose another lambdafs_key_name; with the old key in the settings, "
+        "run:\n"
         f"  ansible {group} -m ansible.posix.authorized_key -a 'user={{{{ ansible_user }}}} key=\"{key}\"'"
     )
 

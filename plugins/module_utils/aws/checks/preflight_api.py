@@ -108,6 +108,7 @@ class Wanted:
     policy: Answer = field(default_factory=dict)
     project: str = "LambdaFS"
     eks_public_cidrs: Sequence[str] = ()
+    operator_keys: Sequence[str] = ()
 
 
 @dataclass
@@ -334,7 +335,7 @@ def _examine_key_pair(account: Account, wanted: Wanted, report: Report) -> None:
         pairs = account.read("ec2", "describe_key_pairs", "KeyPairs", IncludePublicKey=True, Filters=filters)
         report.note(wanted, "key_pairs", pairs)
         deployed = wanted.cluster_name if "instances" in report.resources else ""
-        report.add(key_pair_problem(wanted.key_name, wanted.public_key, pairs, deployed))
+        report.add(key_pair_problem(wanted.key_name, wanted.public_key, pairs, deployed, wanted.operator_keys))
 
 
 def _examine_eks(account: Account, wanted: Wanted, report: Report) -> None:

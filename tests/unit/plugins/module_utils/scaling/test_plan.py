@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import base64
 import copy
 from typing import Any
 
@@ -413,3 +414,28 @@ def test_a_template_loses_a_removed_tag_and_keeps_those_of_others() -> None:
     assert scaling_plan([tier()], found, NETWORK, TAGS)["templates"] == []
     (changed,) = scaling_plan([tier()], found, NETWORK | {"removed_tags": ["Grant"]}, TAGS)["templates"]
     assert [one["tags"] for one in changed["data"]["tag_specifications"]] == [OWN_TAGS | {"Theirs": "1"}] * 2
+
+
+OPERATORS = ["ssh-ed25519 Ann", "ssh-ed25519 Bob"]
+
+
+def plan_for_operators(latest: dict[str, Any], keys: list[str]) -> dict[str, Any]:
+    found = {"launch_templates": [template(latest=latest)], "auto_scaling_groups": [group()], "taken": []}
+    return scaling_plan([tier()], found, NETWORK | {"operator_keys": keys, "key_name": "bob"}, TAGS)
+
+
+def test_a_template_changes_with_the_operators_but_not_with_who_runs() -> None:
+    latest = as_aws_tells(template_data(tier(), NETWORK | {"operator_keys": OPERATORS}, TAGS))
+    same = plan_for_operators(latest, OPERATORS)
+    assert same["changes"] == same["problems"] == []
+    (changed,) = plan_for_operators(latest, OPERATORS[1:])["templates"]
+    assert changed["data"]["key_name"] == "bob"
+    assert b"Ann" not in base64.b64decode(changed["data"]["user_data"])
+    (problem,) = plan_for_operators(latest, [])["problems"]
+    assert all(key in problem for key in OPERATORS)
+
+
+def test_user_data_of_others_is_not_replaced() -> None:
+    latest = template()["latest"] | {"user_data": base64.b64encode(b"#!/bin/sh\n").decode()}
+    assert plan_for_operators(latest, [])["problems"] == []
+    assert "user data" in plan_for_operators(latest, OPERATORS)["problems"][0]

@@ -316,3 +316,9 @@ def test_elastic_ip_quota() -> None:
 def test_key_pair(public_key: str, pairs: list[dict[str, Any]], expected: str | None) -> None:
     problem = key_pair_problem("k", public_key, pairs)
     assert problem is None if expected is None else expected in str(problem)
+
+
+def test_the_key_pair_may_be_that_of_any_listed_operator() -> None:
+    pairs, own = [{"KeyName": "k", "PublicKey": "ssh-rsa BBBB k"}], "ssh-rsa AAAA"
+    assert key_pair_problem("k", own, pairs, "one", [own, "ssh-rsa BBBB"]) is None
+    assert "lambdafs_key_name" in str(key_pair_problem("k", own, pairs, "one", [own]))
