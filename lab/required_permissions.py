@@ -243,7 +243,7 @@ def _states(request: ApiRequest, parameters: Parameters) -> Iterator[Permission]
 
 def _ssm(request: ApiRequest, parameters: Parameters) -> Iterator[Permission]:
     place = f"arn:aws:ssm:{request.region}:{DEFAULT_ACCOUNT_ID}:parameter"
-    names = parameters.get("Names") or [parameters.get("Name") or parameters.get("Path") or "*"]
+    names = parameters.get("Names") or [next(filter(None, map(parameters.get, ("Name", "Path", "ResourceId"))), "*")]
     yield from (Permission(f"ssm:{request.action}", f"{place}{name}") for name in names)
     if parameters.get("Tags"):
         yield Permission("ssm:AddTagsToResource", f"{place}{names[0]}")
