@@ -126,9 +126,12 @@ def test_a_colleague_is_admitted_adds_a_client_and_revokes_the_first_operator(si
     colleague = f"lambdafs_ssh_private_key_file={theirs}"
 
     def admitted(key: Path) -> list[bool]:
-        options = ["IdentitiesOnly=yes", "BatchMode=yes", "StrictHostKeyChecking=no", "UserKnownHostsFile=/dev/null"]
+        options = ["IdentitiesOnly=yes", "BatchMode=yes", f"UserKnownHostsFile={site.state}/known_hosts"]
         ssh = ["ssh", "-F", "none", "-i", str(key), *(f"-o{option}" for option in options)]
-        logins = ([*ssh, f"ubuntu@{one['PrivateIpAddress']}", "true"] for one in running(site))
+        logins = (
+            [*ssh, f"-oHostKeyAlias={one['InstanceId']}", f"ubuntu@{one['PrivateIpAddress']}", "true"]
+            for one in running(site)
+        )
         return [subprocess.run(login, capture_output=True, check=False).returncode == 0 for login in logins]
 
     def versions() -> list[int]:
