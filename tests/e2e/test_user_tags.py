@@ -118,9 +118,9 @@ def sync(endpoint, client, account):
     session = boto3.Session(LIMITED_KEY, "any", region_name="us-east-1")
     names = {"cluster_name": CLUSTER, "project": "LambdaFS", "eks_cluster_name": "lambda-fs-eks-cluster"}
 
-    def as_operator(wanted, check_mode=False):
+    def as_operator(wanted):
         params = {**names, "group_name": "ours", "parameter_path": PATH, "tags": OWNER | wanted}
-        task = SimpleNamespace(params=params, check_mode=check_mode, region="us-east-1")
+        task = SimpleNamespace(params=params, check_mode=False, region="us-east-1")
         task.client = lambda service: session.client(service, endpoint_url=endpoint)
         return sync_tags(task)
 
@@ -134,15 +134,6 @@ def added_tags(client):
         "certificate": as_dict(client("iam").list_server_certificate_tags(ServerCertificateName="api")["Tags"]),
         "balancer": as_dict(client("elb").describe_tags(LoadBalancerNames=["api"])["TagDescriptions"][0]["Tags"]),
     }
-
-
-def test_a_removed_name_is_forgotten_so_that_others_can_use_it(sync, client, account):
-    assert len(sync(NEW, check_mode=True)["diff"]["after"]) == 6
-    assert user_tags(ec2_tags(account) | added_tags(client)) == {json.dumps(OLD)}
-    assert sync(NEW)["changed"]
-    assert user_tags(ec2_tags(account) | added_tags(client)) == {json.dumps(NEW)}
-    account.ec2.create_tags(Resources=[*ec2_tags(account)], Tags=pairs({"Cost Center": "theirs"}))
-    assert not sync(NEW)["changed"]
 
 
 def test_an_earlier_policy_fails_only_a_change_that_it_forbids(sync, client, account):

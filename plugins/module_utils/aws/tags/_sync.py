@@ -57,10 +57,11 @@ def sync_tags(task: Any) -> dict[str, Any]:
 
 
 def _launched_with(ec2: Any, listing: Listing) -> set[str]:
-    """The names of the tags that the deployment's launch templates give to new resources."""
+    """The names of the tags that the deployment's launch templates give to new instances and volumes."""
     latest = latest_versions({"ec2": ec2})
     templates = (latest.get(one["id"], {}) for one in listing.resources("launch_templates"))
-    return {name for data in templates for one in data.get("TagSpecifications", []) for name in tags_of(one)}
+    specifications = (one for data in templates for one in data.get("TagSpecifications", []))
+    return {name for one in specifications if one["ResourceType"] in ("instance", "volume") for name in tags_of(one)}
 
 
 class _Sync:
