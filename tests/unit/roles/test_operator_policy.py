@@ -63,8 +63,8 @@ IN_PASSING = {
     "iam:CreateServiceLinkedRole",
     "iam:PassRole",
 }
-# Part of the name of a botocore event, and also an operation of KMS
-NO_CALLS = {"sign"}
+# Part of the name of a botocore event, and a playbook tag; both are also operations of KMS
+NO_CALLS = {"sign", "verify"}
 # IAM's limit for a managed policy, without white space
 LARGEST = 6144
 

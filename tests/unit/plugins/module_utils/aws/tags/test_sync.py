@@ -128,7 +128,7 @@ def test_every_resource_follows_and_all_other_tags_stay(account, read_tags):
     assert read_tags() == expected
 
     account.ec2.create_tags(Resources=[group], Tags=pairs({"Cost Center": "now theirs"}))
-    assert not sync(NEW)["changed"]
+    assert sync(NEW)["diff"] == {"before": {}, "after": {}}
 
 
 def test_a_name_stays_recorded_while_a_template_gives_it_to_new_nodes(account):
