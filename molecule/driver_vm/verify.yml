@@ -10,3 +10,6 @@
 
 - name: A second archive replaces the first
   ansible.builtin.import_playbook: verify/upgraded.yml
+
+- name: Nothing else has failed
+  ansible.builtin.import_playbook: ../resources/journals.yml

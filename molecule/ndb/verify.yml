@@ -25,3 +25,8 @@
 
 - name: Lost data is not replaced
   ansible.builtin.import_playbook: verify/data_lost.yml
+
+- name: Nothing else has failed
+  ansible.builtin.import_playbook: ../resources/journals.yml
+  vars:
+    failing_units: [ndb-datanode, ndb-mgmd]

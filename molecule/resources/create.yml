@@ -21,6 +21,12 @@
       register: manager
       changed_when: false
 
+    - name: Create the directory of the journals, which outlive a stop
+      ansible.builtin.file:
+        path: "{{ molecule_ephemeral_directory }}/journals"
+        state: directory
+        mode: "0755"
+
     - name: Start the containers
       containers.podman.podman_container:
         name: "{{ item.name }}"
@@ -29,6 +35,7 @@
         pull: never
         command: /sbin/init
         systemd: always
+        volume: ["{{ molecule_ephemeral_directory }}/journals:/var/log/journal"]
         cap_add: [SYS_PTRACE] # root of a VM has it, and needrestart needs it
         network: "molecule-{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
         ip: "{{ item.ip }}"

@@ -11,6 +11,11 @@
       loop_control:
         label: "{{ item.name }}"
 
+    - name: Remove their journals
+      ansible.builtin.file:
+        path: "{{ molecule_ephemeral_directory }}/journals"
+        state: absent
+
     - name: Remove the network
       containers.podman.podman_network:
         name: "molecule-{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"

@@ -16,3 +16,8 @@
 
 - name: ZooKeeper also runs from Apache's archive
   ansible.builtin.import_playbook: verify/archive.yml
+
+- name: Nothing else has failed
+  ansible.builtin.import_playbook: ../resources/journals.yml
+  vars:
+    failing_units: [zookeeper]

@@ -6,6 +6,21 @@
   vars:
     vms: "{{ groups['ndb_mgmd'] + groups['ndb_datanode'] }}"
   tasks:
+    - name: Begin the shutdown of the management server's VM
+      ansible.builtin.command:
+        argv: [podman, kill, --signal=SIGRTMIN+3, "{{ groups['ndb_mgmd'] | first }}"] # as podman stop does
+      changed_when: true
+
+    # EC2's VMs do not begin in the same second. Without this lead, a server that does not wait may still get the stop requests
+    - name: Check that the management server keeps running
+      ansible.builtin.wait_for:
+        host: "{{ ndb_cluster | split(':') | first }}"
+        port: "{{ ndb_cluster | split(':') | last }}"
+        state: stopped
+        timeout: 15
+      register: server_exit
+      failed_when: server_exit.elapsed < 15
+
     - name: Shut down the VMs
       ansible.builtin.command:
         argv: "{{ ['podman', 'stop', '--time=300'] + vms }}"
