@@ -31,12 +31,13 @@ _TYPES = {
     "subnet": "subnet",
     "vol": "volume",
     "vpc": "vpc",
+    "vpce": "vpc-endpoint",
 }
 # Parameters that name a resource which AWS authorizes; the targets of routes and rules are not among them
 _RESOURCE_PARAMETER = re.compile(
     r"(?:NetworkInterface\.\d+\.|LaunchTemplate\.)?"
     r"(?:(?:Allocation|Group|Image|Instance|InternetGateway|KeyPair|LaunchTemplate|NatGateway|NetworkInterface|Resource"
-    r"|RouteTable|SecurityGroup|Subnet|Volume|Vpc)Id(?:\.\d+)?|KeyName|LaunchTemplateName)"
+    r"|RouteTable|SecurityGroup|Subnet|Volume|Vpc|VpcEndpoint)Id(?:\.\d+)?|KeyName|LaunchTemplateName)"
 )
 _CREATED = {
     "AllocateAddress": ("elastic-ip",),

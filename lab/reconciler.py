@@ -20,7 +20,7 @@ from moto.ec2.models.instances import Instance
 from lab import podman, upstream_amis
 from lab.controller import Action, Kind, Vm, plan
 from lab.errors import LabError
-from lab.moto_fixes import auto_scaling, instances, nat_gateways, node_instances
+from lab.moto_fixes import auto_scaling, instances, nat_gateways, node_instances, vpc_endpoints
 from lab.network import network_name, pin_address
 from lab.settings import LabSettings
 from lab.ssh_probe import await_ssh
@@ -119,6 +119,7 @@ class Reconciler(threading.Thread):
         busy_before = set(self._busy)
         with self._lock:
             nat_gateways.settle(utcnow())
+            vpc_endpoints.settle(utcnow())
             auto_scaling.settle()
             vms = self._vms()
         unsettled = any(vm.state in _UNSETTLED or vm.reboot_requested for vm in vms)

@@ -29,6 +29,7 @@ _AREAS = (
     "step_functions",
     "tags",
     "volumes",
+    "vpc_endpoints",
     "zones",
 )
 

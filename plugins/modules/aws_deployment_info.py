@@ -49,6 +49,8 @@ options:
       - kubernetes_security_groups
       - kubernetes_volumes
       - kubernetes_network_interfaces
+      - guardduty_endpoints
+      - guardduty_security_groups
       - log_groups
   eks_support:
     description: >-

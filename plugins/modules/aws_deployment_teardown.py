@@ -8,8 +8,8 @@ module: aws_deployment_teardown
 version_added: 0.1.0
 short_description: Delete the AWS resources of a cluster
 description:
-  - Deletes every AWS resource that has the C(Cluster) and C(Project) tags of a cluster, and nothing else. The stages
-    run in order, and independent resources are deleted in parallel.
+  - Deletes every AWS resource that has the C(Cluster) and C(Project) tags of a cluster, and what Kubernetes and
+    GuardDuty created for it. The stages run in order, and independent resources are deleted in parallel.
   - To finish an interrupted run, run the module again.
   - If a resource cannot be deleted, the module continues with the others, then fails and reports what blocks it.
   - The modules of C(amazon.aws) and C(community.aws) each delete one resource type, and do not order the deletions

@@ -16,6 +16,7 @@ LISTINGS = {
     "describe_security_groups": ("SecurityGroups", "GroupId"),
     "describe_volumes": ("Volumes", "VolumeId"),
     "describe_network_interfaces": ("NetworkInterfaces", "NetworkInterfaceId"),
+    "describe_vpc_endpoints": ("VpcEndpoints", "VpcEndpointId"),
     "describe_key_pairs": ("KeyPairs", "KeyPairId"),
     "describe_launch_templates": ("LaunchTemplates", "LaunchTemplateId"),
 }
@@ -110,6 +111,20 @@ class Account:
         table = self.ec2.create_route_table(VpcId=vpc, **spec("route-table", tags))["RouteTable"]
         self.ec2.associate_route_table(RouteTableId=table["RouteTableId"], SubnetId=subnet["SubnetId"])
         self._add_group(vpc, "in-a-foreign-vpc", tags)
+
+    def add_guardduty(self, vpc: str, *subnets: str) -> tuple[str, str]:
+        """Create the endpoint and the security group that GuardDuty's Runtime Monitoring adds to a VPC."""
+        tags = [{"Key": "GuardDutyManaged", "Value": "true"}]
+        group = self._add_group(vpc, f"GuardDutyManagedSecurityGroup-{vpc}", tags)
+        created = self.ec2.create_vpc_endpoint(
+            VpcId=vpc,
+            VpcEndpointType="Interface",
+            ServiceName="com.amazonaws.us-east-1.guardduty-data",
+            SubnetIds=list(subnets),
+            SecurityGroupIds=[group],
+            **spec("vpc-endpoint", tags),
+        )
+        return created["VpcEndpoint"]["VpcEndpointId"], group
 
     def _add_network(self, cidr: str, tags: list[dict[str, str]]) -> Network:
         vpc = self.ec2.create_vpc(CidrBlock=cidr, **spec("vpc", tags))["Vpc"]["VpcId"]

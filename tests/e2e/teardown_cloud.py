@@ -18,7 +18,7 @@ from moto.moto_server.werkzeug_app import DomainDispatcherApplication, create_ba
 from werkzeug.serving import WSGIRequestHandler, make_server
 
 from lab import moto_fixes, policy
-from lab.moto_fixes import auto_scaling, eks_store, instances, nat_gateways, node_instances
+from lab.moto_fixes import auto_scaling, eks_store, instances, nat_gateways, node_instances, vpc_endpoints
 from lab.moto_fixes.eks_roles import listed
 from lab.permissions import PolicyEnforcer
 
@@ -51,6 +51,7 @@ def settle() -> None:
     node_instances.settle()
     auto_scaling.settle()
     nat_gateways.settle(utcnow())
+    vpc_endpoints.settle(utcnow())
 
 
 def settle_group(cluster: eks_store.Cluster, group: eks_store.NodeGroup) -> None:

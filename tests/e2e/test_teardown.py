@@ -6,14 +6,19 @@ import os
 import re
 import signal
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
 
 from tests.e2e.api_only import CLUSTER, await_settled, changed, play, playbook_command
+from tests.e2e.api_operator import SET, client, deadline, policies, run
 from tests.e2e.lab_under_test import wait_for
-from tests.e2e.teardown_account import Account
+from tests.e2e.result import Result
+from tests.e2e.teardown_account import Account, cluster_tags, spec
 from tests.repository import ROOT
+
+__all__ = ["client", "deadline", "policies", "run"]
 
 
 def interrupt_teardown(environment: dict[str, str], account: Account) -> None:
@@ -62,13 +67,16 @@ def test_interrupted_teardown_is_finished_by_the_next_and_keeps_other_resources(
     environment: dict[str, str], account: Account, tmp_path: Path
 ) -> None:
     foreign = account.add_foreign()
+    account.add_guardduty(foreign.vpc, foreign.subnet)
     await_settled(account)
     before = account.everything()
-    account.add_cluster(CLUSTER, "10.0.0.0/16")
+    network = account.add_cluster(CLUSTER, "10.0.0.0/16")
+    account.add_guardduty(network.vpc, network.subnet)
     account.add_leftovers(CLUSTER, foreign.vpc)
     known_hosts = tmp_path / CLUSTER / "known_hosts"
     known_hosts.parent.mkdir()
-    known_hosts.write_text("i-1 ssh-ed25519 AAAA\n")
+    instance = next(one for one in account.everything().keys() - before.keys() if one.startswith("i-"))
+    known_hosts.write_text(f"{instance} ssh-ed25519 AAAA\n")
 
     interrupt_teardown(environment, account)
     second = play(environment, "-e", f"confirm_teardown={CLUSTER}")
@@ -97,3 +105,48 @@ def test_a_foreign_interface_in_a_subnet_is_reported(environment: dict[str, str]
     assert guest_id in left
     assert {network.subnet, network.vpc} <= left.keys()
     assert network.group not in left
+
+
+def follow(text, environment):
+    """Run each AWS command of a message, once."""
+    for command in dict.fromkeys(re.findall(r"\baws (ec2 [\w-]+(?: --[\w-]+ [\w-]+)+)", text)):
+        subprocess.run([sys.executable, "-m", "awscli", *command.split()], env=environment, check=True)
+        yield command.split()[1]
+
+
+def test_an_operator_who_may_not_delete_guarddutys_resources_gets_the_commands(
+    run, policies, deadline, account, environment
+):
+    before = account.everything().keys()
+    run(SET).succeeded()
+    network = account.add_cluster(CLUSTER, "10.0.0.0/16")
+    endpoint, group = account.add_guardduty(network.vpc, network.subnet)
+    confirmed = f"confirm_teardown={CLUSTER}", "teardown_release_timeout=15"
+
+    result = run(*confirmed, playbook="playbooks/teardown.yml").failed(endpoint, group)
+
+    assert deadline.machines() == []
+    done = []
+    for name in follow(result.errors, environment):
+        wait_for(lambda: endpoint not in account.everything(), "the deletion of the endpoint")
+        done.append(name)
+    assert done == ["delete-vpc-endpoints", "delete-security-group"]
+    run(*confirmed, playbook="playbooks/teardown.yml").succeeded()
+    assert account.everything().keys() == before
+
+
+def test_the_command_for_an_endpoint_of_a_foreign_vpc_frees_our_subnet(environment, account):
+    vpc = account.ec2.create_vpc(CidrBlock="10.0.0.0/16")["Vpc"]["VpcId"]
+    theirs, ours = (
+        account.ec2.create_subnet(VpcId=vpc, CidrBlock=cidr, **spec("subnet", cluster_tags(name)))["Subnet"]["SubnetId"]
+        for cidr, name in (("10.0.0.0/24", "other"), ("10.0.1.0/24", CLUSTER))
+    )
+    endpoint, group = account.add_guardduty(vpc, theirs, ours)
+    confirmed = "-e", f"confirm_teardown={CLUSTER} teardown_release_timeout=0"
+
+    first = play(environment, *confirmed)
+    errors = Result(first.returncode, first.stdout).failed(ours).errors
+    assert list(follow(errors, environment)) == ["modify-vpc-endpoint"]
+    assert play(environment, *confirmed).returncode == 0
+
+    assert account.everything().keys() & {endpoint, group, theirs, ours} == {endpoint, group, theirs}

@@ -35,6 +35,18 @@
       register: __teardown_remaining
       when: not ansible_check_mode
 
+    # After the instances, so that the deadline still stops them if the teardown is interrupted
+    - name: Delete the state machine of the deadline
+      lambdafs.cluster._deadline:
+        region: "{{ lambdafs_region }}"
+        cluster_name: "{{ lambdafs_cluster_name }}"
+        project: "{{ lambdafs_project }}"
+        operation: remove
+      register: __teardown_deadline
+      # Without a deadline, the operator needs no access to Step Functions
+      failed_when: __teardown_deadline is failed and __teardown_plan.has_deadline
+      when: ansible_check_mode or not __teardown_has_instances
+
     - name: Check that no resources remain
       ansible.builtin.assert:
         that: __teardown_remaining.total == 0
@@ -44,17 +56,6 @@
           {{ __teardown_reasons }}
         success_msg: "No resources have the tags of {{ __teardown_location }} any more"
       when: not ansible_check_mode
-
-# After the instances, so that the deadline still stops them if the teardown is interrupted
-- name: Delete the state machine of the deadline
-  lambdafs.cluster._deadline:
-    region: "{{ lambdafs_region }}"
-    cluster_name: "{{ lambdafs_cluster_name }}"
-    project: "{{ lambdafs_project }}"
-    operation: remove
-  register: __teardown_deadline
-  # Without a deadline, the operator needs no access to Step Functions
-  failed_when: __teardown_deadline is failed and __teardown_plan.has_deadline
 
 - name: Delete the shared deployment state
   ansible.builtin.include_role:

@@ -3,6 +3,8 @@ __teardown_location: "{{ _state_deployment.text }}"
 __teardown_plan: "{{ __teardown_found | lambdafs.cluster._teardown_plan(_state_deployment, teardown_wait_timeout) }}"
 __teardown_remaining_ids: >-
   {{ __teardown_remaining.resources.values() | flatten | map(attribute='id') | join(', ') }}
+__teardown_has_instances: >-
+  {{ ['instances', 'auto_scaling_groups', 'eks_nodegroups'] | map('extract', __teardown_remaining.resources) is any }}
 __teardown_reasons: >-
   {{
     __teardown_removal.results | default([]) | map(attribute='left', default=[]) | flatten

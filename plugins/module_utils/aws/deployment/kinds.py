@@ -240,6 +240,27 @@ KINDS: tuple[Kind, ...] = (
         state_path=("Status",),
         mark=("cluster.k8s.amazonaws.com/name", "{}"),
     ),
+    # GuardDuty's Runtime Monitoring adds these to a VPC, and leaves them there
+    Kind(
+        "guardduty_endpoints",
+        "GuardDuty VPC endpoint",
+        "ec2",
+        "describe_vpc_endpoints",
+        ("VpcEndpoints",),
+        "VpcEndpointId",
+        name_key="ServiceName",
+        state_path=("State",),
+        gone=frozenset({"deleted", "Deleted"}),  # the API's reference and its responses differ
+    ),
+    Kind(
+        "guardduty_security_groups",
+        "GuardDuty security group",
+        "ec2",
+        "describe_security_groups",
+        ("SecurityGroups",),
+        "GroupId",
+        name_key="GroupName",
+    ),
     # EKS creates it without tags, so its name identifies its owner
     Kind(
         "log_groups",

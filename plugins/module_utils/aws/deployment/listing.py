@@ -28,6 +28,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.se
 
 Clients = Mapping[str, Any]
 THREADS = 8
+_GUARDDUTY_TAGS = {"GuardDutyManaged": "true"}
 
 
 def connect(module: AnsibleAWSModule, kinds: Iterable[str]) -> Clients:
@@ -69,6 +70,8 @@ def list_kind(clients: Clients, kind: Kind, owner: Owner) -> list[Resource]:
 
     Raises AnsibleAWSError, which names the kind, when it cannot be listed.
     """
+    if kind.name.startswith("guardduty_"):
+        return _list_guardduty(clients, kind, owner)
     tags = owner.tags_of(kind)
     if kind.mark and (not tags or is_foreign(clients["eks"], owner)):
         return []
@@ -81,6 +84,17 @@ def list_kind(clients: Clients, kind: Kind, owner: Owner) -> list[Resource]:
     if kind.mark and found:
         subnets = list_kind(clients, KINDS_BY_NAME["subnets"], owner)
         return [one for one in found if _is_created_for(one, owner, subnets)]
+    return found
+
+
+def _list_guardduty(clients: Clients, kind: Kind, owner: Owner) -> list[Resource]:
+    """What GuardDuty added to the owner's VPCs. It keeps monitoring a VPC that has someone else's subnet."""
+    found: list[Resource] = []
+    for vpc in list_kind(clients, KINDS_BY_NAME["vpcs"], owner):
+        within = {"vpc-id": vpc["id"]}
+        subnets = list_items(clients, KINDS_BY_NAME["subnets"], within)
+        if len(to_resources(KINDS_BY_NAME["subnets"], subnets, owner)) == len(subnets):
+            found += to_resources(kind, list_items(clients, kind, within), _GUARDDUTY_TAGS)
     return found
 
 

@@ -31,6 +31,7 @@ Phase = list[Call]
 OPERATIONS: Mapping[str, tuple[str, str, str]] = {
     "eks_clusters": ("delete_cluster", "name", "name"),
     "elastic_ips": ("release_address", "AllocationId", "id"),
+    "guardduty_security_groups": ("delete_security_group", "GroupId", "id"),
     "iam_roles": ("delete_role", "RoleName", "role_name"),
     "instance_profiles": ("delete_instance_profile", "InstanceProfileName", "instance_profile_name"),
     "internet_gateways": ("delete_internet_gateway", "InternetGatewayId", "id"),
@@ -84,6 +85,8 @@ def removals(kind: str, resources: Sequence[Resource]) -> Phase:
             )
             for resource in resources
         ]
+    if kind == "guardduty_endpoints":
+        return [Call("delete_vpc_endpoints", {"VpcEndpointIds": [one["id"]]}, (one,)) for one in resources]
     if kind in EKS_PARTS:
         operation, parameter, key = EKS_PARTS[kind]
         return [

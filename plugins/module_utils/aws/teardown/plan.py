@@ -29,9 +29,16 @@ STAGES: Mapping[str, tuple[str, ...]] = {
         "elastic_ips",
         "network_interfaces",
         "kubernetes_network_interfaces",
+        "guardduty_endpoints",
         "subnet_reservations",
     ),
-    "routing": ("route_tables", "security_groups", "kubernetes_security_groups", "internet_gateways"),
+    "routing": (
+        "route_tables",
+        "security_groups",
+        "kubernetes_security_groups",
+        "guardduty_security_groups",
+        "internet_gateways",
+    ),
     "subnets": ("subnets",),
     # Last, because EKS recreates the log group while the control plane still writes logs
     "vpcs": ("vpcs", "log_groups"),

@@ -31,6 +31,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.li
     list_kind,
     list_resources,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._endpoints import (
+    deletion_advice,
+    endpoints_of,
+    release_advice,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.calls import Call, removal_phases
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.holders import QUERIES, Holder, holds
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan import (
@@ -190,9 +195,11 @@ def try_call(removal: Removal, kind: str, call: Call) -> Outcome:
     """
     client = removal.clients[KINDS_BY_NAME[kind].service]
     try:
-        AWSRetry.jittered_backoff()(getattr(client, call.operation))(**call.arguments)
+        answer = AWSRetry.jittered_backoff()(getattr(client, call.operation))(**call.arguments)
     except ClientError as error:
         return classify_error(removal, kind, call, error.response["Error"])
+    if answer and (failures := answer.get("Unsuccessful")):  # how DeleteVpcEndpoints reports an error
+        return classify_error(removal, kind, call, failures[0]["Error"])
     return Outcome(final=True, reason="")
 
 
@@ -209,7 +216,16 @@ def classify_error(removal: Removal, kind: str, call: Call, error: Mapping[str, 
     # A holder that is ours is deleted in the same stage, which releases the resource
     lasting = [holder for holder in holders if holder.lasting and not is_own_security_group(removal.owner, holder)]
     final = not (code in BUSY_CODES or BUSY_WORDS in message or _UNRESOLVED in message) or bool(lasting)
-    return Outcome(final, f"{call.operation}: {code}: {message}{held}")
+    advice = _advice(removal, kind, call.resources[0]["id"], holders)
+    return Outcome(final, "; ".join([f"{call.operation}: {code}: {message}{held}", *advice]))
+
+
+def _advice(removal: Removal, kind: str, identifier: str, holders: Sequence[Holder]) -> list[str]:
+    region = removal.owner.region
+    if kind == "subnets" and (endpoints := endpoints_of(holders)):
+        own = {one["id"] for one in list_kind(removal.clients, KINDS_BY_NAME["guardduty_endpoints"], removal.owner)}
+        return [release_advice(endpoint, identifier, region) for endpoint in endpoints if endpoint not in own]
+    return deletion_advice(kind, identifier, region)
 
 
 def _still_needed(removal: Removal, kind: str, call: Call) -> bool:

@@ -1,0 +1,39 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The commands for VPC endpoints that block a teardown. Makes no AWS calls.
+
+The operator's policy allows none of them, because IAM cannot limit them to the deployment's VPC.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.holders import Holder
+
+_DELETIONS = {
+    "guardduty_endpoints": "have an administrator run aws ec2 delete-vpc-endpoints --region {} --vpc-endpoint-ids {}",
+    "guardduty_security_groups": (
+        "once its endpoint is gone, have an administrator run aws ec2 delete-security-group --region {} --group-id {}"
+    ),
+}
+
+
+def deletion_advice(kind: str, identifier: str, region: str) -> list[str]:
+    """How to delete a resource of GuardDuty; empty for other kinds."""
+    return [_DELETIONS[kind].format(region, identifier)] if kind in _DELETIONS else []
+
+
+def endpoints_of(holders: Iterable[Holder]) -> list[str]:
+    """The IDs of the VPC endpoints whose network interfaces are among the holders."""
+    interfaces = [one.resource for one in holders if one.resource.get("interface_type") == "vpc_endpoint"]
+    return [found for one in interfaces for found in re.findall(r"vpce-\w+", one.get("description", ""))]
+
+
+def release_advice(endpoint: str, subnet: str, region: str) -> str:
+    """How to free a subnet of an endpoint that stays."""
+    return (
+        f"have the owner of the endpoint run aws ec2 modify-vpc-endpoint --region {region} "
+        f"--vpc-endpoint-id {endpoint} --remove-subnet-ids {subnet}"
+    )
