@@ -11,6 +11,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.exceptions import Ansib
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import has_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import (
+    LISTING_TIMEOUT,
     Call,
     Item,
     Read,
@@ -18,6 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import
     apply,
     create,
     delete,
+    wait_for,
     wait_until_active,
     wait_until_gone,
     wait_until_settled,
@@ -81,7 +83,7 @@ def ensure(client: Any, resource: Resource, params: Mapping[str, Any], check_mod
         if params["wait"]:
             found = wait_until_active(resource.title, resource.describe, timeout)
         elif calls or found is None:
-            found = resource.describe()
+            found = wait_for(resource.title, resource.describe, bool, "EKS to list it", LISTING_TIMEOUT)
     return Result(bool(calls) or not before, found, before, after)
 
 

@@ -8,8 +8,9 @@
         names: ["{{ lambdafs_eks_cluster_name }}"]
       register: __aws_eks_state
       until: >-
-        __aws_eks_state.clusters | length == 0
-        or __aws_eks_state.clusters[0].status not in __aws_eks_in_progress or ansible_check_mode
+        __aws_eks_state is failed or ansible_check_mode
+        or __aws_eks_state.clusters | rejectattr('status', 'in', __aws_eks_in_progress) is any
+        or not (__aws_eks_state.clusters or _aws_eks_requested | default({}) is changed)
       retries: "{{ __aws_eks_retries }}"
       delay: 5
       when: __aws_eks_was_active | length == 0
@@ -34,6 +35,10 @@
         filters:
           group-id: ["{{ __aws_eks_plan.vm_group }}", "{{ __aws_eks_node_group }}"]
       register: __aws_eks_groups_read
+      # A group that is not listed yet would get no rule
+      until: __aws_eks_groups_read is failed or __aws_eks_groups_read.security_groups | length == 2 or ansible_check_mode
+      retries: 24
+      delay: 5
 
     - name: Add security group rules between EKS nodes and VMs
       amazon.aws.ec2_security_group:

@@ -9,6 +9,15 @@
     - name: Create the EKS cluster
       tags: [configure]
       block:
+        - name: Check that the network of the EKS cluster exists
+          ansible.builtin.assert:
+            that: __aws_eks_placeholder_id not in __aws_eks_plan.control_subnets + [__aws_eks_plan.vm_group]
+            fail_msg: >-
+              Found no security group or not all subnets of {{ lambdafs_cluster_name }} for the EKS cluster, expected its
+              network: run site.yml, or only site.yml --tags network, first.
+            quiet: true
+          when: not ansible_check_mode
+
         # First, because the operator's policy allows other changes only to roles that have it
         - name: Set the permissions boundary of existing roles that have none
           amazon.aws.iam_role:

@@ -52,6 +52,12 @@ def test_a_missing_addon_is_created() -> None:
     assert "addonVersion" not in creation(PARAMS)
 
 
+def test_a_new_addon_that_is_listed_late_is_not_taken_for_absent() -> None:
+    created = ("create_addon", creation(PARAMS), {"addon": addon(status="CREATING")})
+    with recorded("eks", NOTHING, created, NOTHING, described(status="CREATING")) as client:
+        assert ensure_addon(client, PARAMS, check_mode=False).found
+
+
 def test_an_update_sends_all_fields_because_eks_resets_the_rest() -> None:
     (call,) = changes(addon(), PARAMS | {"version": "v1.55.0-eksbuild.1", "configuration_values": None})
     assert call.arguments == {
