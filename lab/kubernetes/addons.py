@@ -5,16 +5,16 @@ from __future__ import annotations
 import threading
 
 from lab.kubernetes.api import Api, Object, path_of
-from lab.kubernetes.timing import CHANGE_SECONDS
+from lab.kubernetes.timing import CHANGE_SECONDS, STALE_SECONDS
 from lab.kubernetes.volumes import ACCOUNT, ROLE_ANNOTATION
-from lab.moto_fixes import eks_store
+from lab.moto_fixes import eks_store, node_instances
 from lab.moto_fixes.eks_addons import CATALOGUE
 from lab.moto_fixes.eks_store import Addon, Cluster, now
 from lab.node.software import IDLE_IMAGE
 
 NAMESPACE = "kube-system"
 PATIENCE_SECONDS = 20.0
-"""How long an add-on waits for its pods before it is DEGRADED; EKS waits for 20 minutes."""
+"""How long an add-on waits for its pods before it is DEGRADED, if there are nodes; EKS waits for 20 minutes."""
 
 WORKLOADS: dict[str, list[tuple[str, str, int]]] = {
     "vpc-cni": [("DaemonSet", "aws-node", 0)],
@@ -43,15 +43,24 @@ class Addons:
 
     def round(self) -> None:
         """Reconcile once."""
+        with self._lock:
+            has_nodes = any(
+                group.shown["status"] != "CREATING" and node_instances.of_group(self._cluster, group)
+                for group in self._cluster.node_groups.values()
+            )
         for addon in list(self._cluster.addons.values()):
+            is_stranded = not has_nodes and any(kind == "Deployment" for kind, _, _ in WORKLOADS[addon.name])
+            patience = CHANGE_SECONDS if is_stranded else PATIENCE_SECONDS
             match addon.shown["status"]:
                 case "CREATING" | "UPDATING":
                     self._install(addon)
-                    self._settle(addon)
+                    self._settle(addon, patience)
                 case "DELETING":
                     self._remove(addon)
                 case "DEGRADED":
-                    self._settle(addon)
+                    self._settle(addon, patience)
+                case "ACTIVE" if is_stranded:
+                    self._settle(addon, patience)
 
     def _install(self, addon: Addon) -> None:
         for account in accounts_of(addon):
@@ -64,16 +73,20 @@ class Addons:
             if not self._api.create(path_of(_COLLECTIONS[kind], NAMESPACE), body):
                 self._api.patch(path_of(_COLLECTIONS[kind], NAMESPACE, name), body)
 
-    def _settle(self, addon: Addon) -> None:
+    def _settle(self, addon: Addon, patience: float) -> None:
         """Let the add-on's state follow its pods."""
         age = (now() - addon.since).total_seconds()
         lacking = [name for kind, name, _ in WORKLOADS[addon.name] if not self._is_available(kind, name)]
         with self._lock:
-            if not lacking and age >= CHANGE_SECONDS:
+            if addon.shown["status"] == "DELETING":
+                return
+            lag = STALE_SECONDS if addon.shown["status"] == "DEGRADED" else 0
+            if not lacking and age >= CHANGE_SECONDS and (now() - addon.last_lacking).total_seconds() >= lag:
                 addon.shown["status"] = "ACTIVE"
                 addon.shown["health"] = {"issues": []}
                 eks_store.finish_updates(addon)
-            elif lacking and age >= PATIENCE_SECONDS:
+            elif lacking and age >= patience:
+                addon.last_lacking = now()
                 addon.shown["status"] = "DEGRADED"
                 message = f"The add-on is unhealthy because it doesn't have the desired number of replicas: {lacking}"
                 addon.shown["health"] = {

@@ -9,3 +9,6 @@ CHANGE_SECONDS = float(os.environ.get("LAMBDAFS_LAB_EKS_SECONDS", "2"))
 
 CREATION_SECONDS = float(os.environ.get("LAMBDAFS_LAB_CLUSTER_SECONDS", "0"))
 """How long a cluster stays in the state CREATING, at least."""
+
+STALE_SECONDS = float(os.environ.get("LAMBDAFS_LAB_ADDON_SECONDS", "900"))
+"""How long an add-on stays DEGRADED after its pods are available. Users of EKS report up to 15 minutes."""

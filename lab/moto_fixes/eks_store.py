@@ -58,12 +58,14 @@ class Addon:
 
     Attributes:
         keeps_objects: DeleteAddon was called with `preserve`: its Kubernetes objects are kept.
+        last_lacking: when it was last found to lack pods.
     """
 
     shown: Shown
     since: datetime = field(default_factory=now)
     pending_updates: list[Update] = field(default_factory=list)
     keeps_objects: bool = False
+    last_lacking: datetime = field(default_factory=now)
 
     @property
     def name(self) -> str:

@@ -13,6 +13,7 @@ author: lambdafs.cluster developers (@lambdafs)
 from collections.abc import Callable
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._addon_health import addon_health, workload_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._cluster_plan import (
     eks_cluster_plan,
     node_group_plan,
@@ -42,6 +43,7 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {
+            "_addon_health": addon_health,
             "_certificate_is_current": certificate_is_current,
             "_eks_cluster_plan": eks_cluster_plan,
             "_eks_role_binding_problems": binding_problems,
@@ -60,4 +62,5 @@ class FilterModule:
             "_small_node_groups": _small_node_groups,
             "_source_ranges": source_ranges,
             "_storage_class_plan": storage_class_plan,
+            "_workload_problem": workload_problem,
         }

@@ -98,6 +98,7 @@ class Lab:
             "CONTAINERS_CONF": str(self.state_dir / "containers.conf"),  # as left in a shell by an earlier lab
             "LAMBDAFS_LAB_NAT_SECONDS": "2",
             "LAMBDAFS_LAB_EKS_SECONDS": "1",
+            "LAMBDAFS_LAB_ADDON_SECONDS": "0",
         }
 
     def command(self, *arguments: str) -> subprocess.CompletedProcess[str]:

@@ -34,7 +34,8 @@ OTHER_WORK = {"HELM_DRIVER": "configmap", "HELM_KUBECONTEXT": "another", "GIT_DI
 
 @pytest.fixture
 def site(tmp_path: Path) -> Iterator[Site]:
-    with running_site("install", tmp_path, f"backup_location={tmp_path}/backups") as created:
+    # Earlier releases wait until an add-on's status has recovered
+    with running_site("install", tmp_path, f"backup_location={tmp_path}/backups", ADDON_SECONDS="0") as created:
         yield created
 
 

@@ -75,6 +75,17 @@ def nodes(site: Site) -> list[int]:
     return [group["scalingConfig"]["desiredSize"] for group in groups]
 
 
+def addon_states(site: Site) -> set[str]:
+    eks = site.client("eks")
+    (cluster,) = eks.list_clusters()["clusters"]
+    names = ("coredns", "aws-ebs-csi-driver")
+    return {eks.describe_addon(clusterName=cluster, addonName=name)["addon"]["status"] for name in names}
+
+
+def test_addons_that_need_nodes_are_never_degraded_in_a_first_run(site: Site) -> None:
+    assert addon_states(site) == {"ACTIVE"}
+
+
 def test_a_node_group_that_was_scaled_to_zero_is_reported_and_started(site: Site) -> None:
     eks = site.client("eks")
     (cluster,) = eks.list_clusters()["clusters"]
@@ -107,6 +118,7 @@ def test_stop_and_start_keep_every_row_and_znode(site: Site, tmp_path: Path) -> 
         assert site.play_until_task(START, 1, 0, task=Task("Wait until the VM answers over SSH"))
         started = site.play(START).succeeded()
         assert "\nok: " in started.of_task(Task("Wait until the core nodes are ready"))
+        assert addon_states(site) == {"DEGRADED"}, "the status lags, and the run has not waited for it"
     assert (client_group(site), nodes(site)) == sizes
     # All but the client, which its scaling group has replaced
     after = identities(running(site))

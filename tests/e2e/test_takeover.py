@@ -42,7 +42,7 @@ FORMAT = (
 @pytest.fixture
 def site(tmp_path: Path) -> Iterator[Site]:
     # The first release does not retry every error that EKS returns while a new role propagates
-    with running_site("takeover", tmp_path, *SETTINGS, ROLE_SECONDS="0") as running:
+    with running_site("takeover", tmp_path, *SETTINGS, ROLE_SECONDS="0", ADDON_SECONDS="0") as running:
         yield running
 
 

@@ -26,12 +26,27 @@
   when: __aws_eks_live | length > 0
   tags: [configure]
 
-- name: Create the add-ons and node groups
+- name: Create the node groups
   ansible.builtin.import_tasks: nodes.yml
   tags: [configure]
 
 - name: Grant the administrators access to the EKS cluster
   ansible.builtin.import_tasks: access.yml
+  tags: [configure]
+
+# Without nodes, CoreDNS and the EBS CSI driver would start as DEGRADED
+- name: Wait for the node groups before the add-ons are applied
+  ansible.builtin.include_tasks:
+    file: group_health.yml
+    apply:
+      tags: [configure]
+  vars:
+    __aws_eks_awaited: "{{ __aws_eks_groups | map(attribute='name') }}"
+  when: not ansible_check_mode and not __aws_eks_groups_ready
+  tags: [configure]
+
+- name: Create the add-ons
+  ansible.builtin.import_tasks: addons.yml
   tags: [configure]
 
 - name: Wait for nodes and add-ons

@@ -8,7 +8,7 @@
   register: __aws_eks_group_states
   until: >-
     __aws_eks_group_states.nodegroups | selectattr('status', 'in', __aws_eks_in_progress) | length == 0
-    or ansible_check_mode
+    or ansible_check_mode or __aws_eks_group_states.attempts | default(0) >= __aws_eks_retries
   retries: "{{ __aws_eks_retries }}"
   delay: 5
 

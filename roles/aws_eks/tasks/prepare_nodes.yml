@@ -1,4 +1,10 @@
 ---
+- name: Create the add-ons that nodes need to become ready
+  ansible.builtin.import_tasks: addons.yml
+  vars:
+    __aws_eks_applied_addons: [vpc-cni, kube-proxy]
+  when: not ansible_check_mode # reported with the other add-ons
+
 - name: Create the launch templates of new node groups
   amazon.aws.ec2_launch_template:
     region: "{{ lambdafs_region }}"

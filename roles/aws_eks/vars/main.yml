@@ -133,11 +133,15 @@ __aws_eks_group_disks: >-
   {{ [{'device_name': '/dev/xvda', 'ebs': {'encrypted': true}}, {'device_name': '/dev/xvdb', 'ebs': __aws_eks_group_disk}]
      if item.ami_type is match('BOTTLEROCKET') else [{'device_name': '/dev/xvda', 'ebs': __aws_eks_group_disk}] }}
 
-# Whether this run has applied the node groups and add-ons, and all of them were active
-__aws_eks_ready: >-
-  {{ ((__aws_eks_created_groups | default({})).results | default([{}]) | map(attribute='nodegroup.status', default='')
-      + (__aws_eks_created_addons | default({})).results | default([{}]) | map(attribute='addon.status', default=''))
+# Whether this run has applied the node groups, and all of them were active; and the same for the add-ons too
+__aws_eks_groups_ready: >-
+  {{ (__aws_eks_created_groups | default({})).results | default([]) | map(attribute='nodegroup.status', default='')
      | unique == ['ACTIVE'] }}
+__aws_eks_ready: >-
+  {{ __aws_eks_groups_ready
+     and (__aws_eks_created_addons | default({})).results | default([]) | map(attribute='addon.status', default='')
+         | unique == ['ACTIVE'] }}
+__aws_eks_addon_health: "{{ __aws_eks_addon_states.addons | lambdafs.cluster._addon_health(__aws_eks_addons | list) }}"
 # The most recently read state of the node groups
 __aws_eks_nodegroups: >-
   {{ (__aws_eks_group_states | default({})).nodegroups
