@@ -50,6 +50,17 @@ def test_check_mode_passes_and_creates_nothing(site: Site) -> None:
     assert not password_file(site).exists()
 
 
+def test_a_check_of_the_papers_scale_prints_quota_and_cost(site: Site) -> None:
+    servers = site.shell("ansible-playbook site.yml --check -e @examples/paper_scale.yml", "--tags", "preflight")
+    peak = site.shell(
+        "ansible-playbook site.yml --check -e @examples/paper_scale.yml"
+        " -e lambdafs_hopsfs_client_count=7 -e lambdafs_hopsfs_namenode_count=32"
+    )
+    assert re.search(r"\$50\.\d\d[\s\S]*\b780\b", servers.succeeded().text)
+    assert re.search(r"\$89\.\d\d[\s\S]*--desired-value 1404 ", peak.rejected().text)
+    assert not resource_counts(site.client("ec2"))
+
+
 def test_an_unknown_region(site: Site) -> None:
     assert "us-east-9" in refused(site, "-e", "lambdafs_region=us-east-9")
 
