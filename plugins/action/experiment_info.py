@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import UNTHROTTLED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import build_warnings, register_builds
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import peak_inodes
@@ -67,10 +68,11 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             directory = Path(given["folder"]) / definition["name"]
             stored = read_definition(directory) if (directory / DEFINITION).exists() else {}
             definition |= register_builds(stored.get("builds", {}), given["builds"], given["build_label"].strip())
+            earlier = has_earlier_format(directory) or has_earlier_mix(stored, definition)
+            results = [] if earlier else read_results(directory)
         except OSError as error:
-            msg = (
-                f"{file} cannot be read ({error.strerror}), expected the file of an experiment: correct experiment_file"
-            )
+            advice = file_advice(error, "correct experiment_file")
+            msg = f"{error.filename} cannot be read ({error.strerror}), expected the file of an experiment: {advice}"
             return result | {"failed": True, "msg": msg}
         except ExperimentError as error:
             return result | {"failed": True, "msg": "\n".join(error.problems)}
@@ -86,8 +88,6 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         wait = definition["operations"].get("random_workload", {}).get(unused, default)
         if wait != default or unused in (definition.get("axis") or {}):
             Display().warning(f"{unused} has no effect, because upstream's benchmark utility never uses it: remove it")
-        earlier = has_earlier_format(directory) or has_earlier_mix(stored, definition)
-        results = [] if earlier else read_results(directory)
         plan = plan_of(definition, results)
         present = {system: int(count) for system, count in given["clients"].items()}
         remaining = estimate(plan, results, present)

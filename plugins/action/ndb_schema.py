@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._wait_action import WaitAction
 
 SCRIPTS = Path(__file__).resolve().parents[2] / "sql_scripts"
@@ -24,9 +25,8 @@ def read_directory(folder: Path) -> list[dict[str, str]]:
         paths = sorted(path for path in folder.iterdir() if path.name.endswith(KINDS))
         files = [{"name": path.name, "content": path.read_text(encoding="utf-8")} for path in paths]
     except OSError as error:
-        raise AnsibleActionFail(
-            f"the scripts in {folder} cannot be read: {error.strerror}; correct 'scripts'"
-        ) from error
+        advice = file_advice(error, "correct 'scripts'")
+        raise AnsibleActionFail(f"the scripts in {folder} cannot be read: {error.strerror}; {advice}") from error
     if not files:
         raise AnsibleActionFail(f"{folder} contains no SQL script, expected V, B and template files; correct 'scripts'")
     return files

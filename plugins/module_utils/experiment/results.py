@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import (
     completeness_problems,
     workload_seconds,
@@ -29,6 +30,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs im
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import HOPSFS_CACHE, SCHEDULER
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import openwhisk_settings
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
 
 RUNS = "runs"
 DEFINITION = "experiment.json"
@@ -159,14 +161,21 @@ def _with_mode(manifest: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def read_results(folder: Path) -> list[Result]:
-    """All runs of an experiment that have ended, in the order of time."""
+    """All runs of an experiment that have ended, in the order of time.
+
+    Raises:
+        ExperimentError: the result of one cannot be read.
+    """
     found = []
     earlier = has_earlier_format(folder)
     for file in sorted((folder / RUNS).glob("*/manifest.json")):
         try:
             manifest = json.loads(file.read_text(encoding="utf-8"))
-        except (OSError, ValueError):
+        except ValueError:
             continue  # no manifest of ours: the run is repeated
+        except OSError as error:
+            advice = file_advice(error, "remove it to repeat the run")
+            raise ExperimentError([f"{file} cannot be read ({error.strerror}), expected a result: {advice}"]) from error
         if isinstance(manifest, Mapping):
             manifest = _with_mode(_relabelled(manifest) if earlier else manifest)
             needed = {key: manifest[key] for key in NEEDED if key in manifest}

@@ -15,6 +15,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advi
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import choose, read_catalog
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import BackupError, DirectoryStore
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state import _identity
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import ssh_keys
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import copy
@@ -67,6 +69,9 @@ def forbidden(name):
     with tempfile.TemporaryDirectory() as directory:
         Path(directory).chmod(0o755)
         path = Path(directory, name)
+        for parent in reversed(path.relative_to(directory).parents[:-1]):
+            (directory / parent).mkdir()
+            (directory / parent).chmod(0o755)
         path.mkdir(0) if name.endswith("/") else path.touch(0)
         os.seteuid(user or pwd.getpwnam("nobody").pw_uid)
         try:
@@ -79,6 +84,11 @@ def test_a_forbidden_record_is_not_to_be_deleted():
     with forbidden(_identity.IDENTITY_FILE) as file, pytest.raises(_identity.IdentityError) as raised:
         _identity.read_record(file.parent)
     assert "permissions" in str(raised.value) and "delete" not in str(raised.value)
+
+
+def test_a_run_with_a_forbidden_result_is_not_repeated():
+    with forbidden("runs/1/manifest.json") as file, pytest.raises(ExperimentError, match="permissions"):
+        read_results(file.parents[2])
 
 
 def test_a_forbidden_key_is_not_to_be_replaced():
