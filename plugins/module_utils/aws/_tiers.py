@@ -7,6 +7,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
+DATA_DEVICE = "/dev/sdf"
+"""The first of the names that AWS recommends for EBS data volumes (sdf to sdp)."""
+
 
 class Tier(NamedTuple):
     """EC2 instances with one job.

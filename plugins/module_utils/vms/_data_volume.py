@@ -43,7 +43,7 @@ class Host:
             return True
         for process in self.proc.glob("[0-9]*"):
             with suppress(FileNotFoundError, ProcessLookupError):  # ended meanwhile
-                if any(Path(name).is_relative_to(directory) for name in _open_files(process)):
+                if any(directory in Path(name).parents for name in _open_files(process)):
                     return True
         return False
 

@@ -10,14 +10,15 @@ import ipaddress
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws import _tiers
+
 Instance = Mapping[str, Any]
 Tier = Mapping[str, Any]
 
 LIVE_STATES = frozenset({"pending", "running", "stopping", "stopped"})
 """States of an instance that is running or can be started."""
 
-DATA_DEVICE = "/dev/sdf"
-"""The first of the names that AWS recommends for EBS data volumes (sdf to sdp)."""
+DATA_DEVICE = _tiers.DATA_DEVICE
 
 
 def quorum(count: int) -> int:
