@@ -52,7 +52,7 @@ def test_crashes_before_the_wait_do_not_end_it() -> None:
     assert ends_at([crashed("it", times)] for times in (100, 100, 101, 101, 102)) == 5
 
 
-PULL = 'rpc error: code = NotFound desc = failed to pull and unpack image "docker.io/a/b:1": '
+PULL = 'rpc error: code = NotFound desc = failed to pull and unpack image "registry.example/a/b:1": '
 
 
 def failed_pull(message: str, pauses: int = 1) -> list[list[Object]]:
@@ -65,8 +65,8 @@ def failed_pull(message: str, pauses: int = 1) -> list[list[Object]]:
     ("message", "step"),
     [
         (PULL_LIMIT, 3),
-        (f'{PULL}failed to resolve reference "docker.io/a/b:1": docker.io/a/b:1: not found', 3),
-        (f"{PULL}failed to resolve image: docker.io/a/b:1: not found", 3),
+        (f'{PULL}failed to resolve reference "registry.example/a/b:1": registry.example/a/b:1: not found', 3),
+        (f"{PULL}failed to resolve image: registry.example/a/b:1: not found", 3),
         (f"{PULL}failed to unpack image on snapshotter overlayfs: content digest sha256:0c18: not found", None),
         (f"{PULL}parent snapshot sha256:0c18 does not exist: not found", None),
         ("503 Unavailable", None),
