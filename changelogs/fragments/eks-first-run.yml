@@ -6,9 +6,11 @@ bugfixes:
     Profiles from ``aws login`` work. They need botocore's ``crt`` extra, so install ``requirements.in`` again; a run without it
     prints that command.
   - >-
-    aws_eks - CoreDNS and the EBS CSI driver are created after the nodes. If EKS reports that an add-on lacks pods, as it does for up
-    to 15 minutes after ``start.yml``, the run waits for the pods instead of the status.
-  - aws_eks - a new cluster, node group, add-on or security group that AWS lists late is awaited, and a missing network is reported.
+    aws_eks - CoreDNS and the EBS CSI driver are created after the nodes. If EKS reports that an add-on lacks pods, as it does
+    for up to 15 minutes after ``start.yml``, the run waits for the pods instead of the status.
+  - >-
+    aws_eks - a new cluster, node group, add-on or security group that AWS lists late is awaited, and a missing network is
+    reported.
   - >-
     The default kubeconfig is still accepted after ``aws eks update-kubeconfig`` for the same cluster, or with a renamed context.
   - >-

@@ -7,8 +7,9 @@ from types import SimpleNamespace
 
 import boto3
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment import listing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.removal import teardown
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown import removal
 from moto import mock_aws
 from moto.core.utils import utcnow
 
@@ -20,6 +21,8 @@ from tests.e2e.teardown_account import Account, cluster_tags, spec
 @pytest.fixture
 def session(monkeypatch):
     monkeypatch.delenv("AWS_ENDPOINT_URL", raising=False)
+    for module in (listing, removal):
+        monkeypatch.setattr(module, "THREADS", 1)  # moto is not thread-safe
     moto_fixes.apply()
     with mock_aws():
         created = boto3.Session("any", "any", region_name="us-east-1")
@@ -44,7 +47,7 @@ def test_they_go_with_our_vpc_and_otherwise_the_subnet_gets_a_command(session, v
     params = {"stages": None, "wait_timeout": 0, "release_timeout": 0}
     module = SimpleNamespace(params=params, check_mode=False, client=session.client)
 
-    result = teardown(module, Owner("ours", "LambdaFS", "us-east-1"))
+    result = removal.teardown(module, Owner("ours", "LambdaFS", "us-east-1"))
 
     assert account.everything().keys() & added == (set() if is_deleted else added)
     assert (added <= {step["id"] for step in result["plan"]}) is is_deleted
