@@ -18,7 +18,8 @@ _DELETION = timedelta(seconds=2)
 def settle(now: datetime) -> None:
     """Finish the deletions whose time has come."""
     for backend in [backend for account in list(ec2_backends.values()) for backend in list(account.values())]:
-        for endpoint in backend.vpc_end_points.values():
+        endpoints: Iterable[Any] = backend.vpc_end_points.values()
+        for endpoint in endpoints:
             if endpoint.state == "deleting" and now - endpoint.lab_deleted >= _DELETION:
                 _set_subnets(endpoint, [])
                 endpoint.security_group_ids, endpoint.state = [], "deleted"
