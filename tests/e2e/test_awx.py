@@ -77,12 +77,14 @@ class Laptop:
     def play(self, *arguments: str, checkout: Path | None = None, **environment: str) -> Result:
         """Run the documented command."""
         self.controller.written.clear()
-        command = (
+        command = as_typed(
             "ansible-playbook playbooks/awx.yml -e awx_project_url=https://git.example/lambdafs.cluster.git"
             " -e awx_execution_environment=registry.example/lambdafs-ee:1"
-            """ -e '{"awx_settings": {"lambdafs_operator_cidrs": ["203.0.113.0/24"]}}'"""
+            """ -e '{"awx_settings": {"lambdafs_operator_cidrs": ["203.0.113.0/24"]}}'""",
+            (),
+            arguments,
         )
-        return run(as_typed(command, (), arguments), checkout or self.checkout, self.environment | environment)
+        return run(command, checkout or self.checkout, self.environment | environment)
 
     def new_key(self) -> str:
         key = self.home / ".ssh" / "id_ed25519"

@@ -9,6 +9,9 @@ import pytest
 
 from tests.unit.roles.role_templates import Roles
 
+NEW_HOST = {"method": "package", "package_version": "", "server_packages": {}, "missing": ["ndb_mgmd"]}
+PACKAGES = {"_ndb_common_server": NEW_HOST, "groups": {}, "hostvars": {}}
+
 
 def server(**unit: Any) -> dict[str, Any]:
     """The state of a management server's host."""
@@ -38,8 +41,9 @@ def test_servers_with_a_changed_unit_are_restarted_in_their_order() -> None:
         ({"ndb_common_archive": "/a/mysql-cluster-9.7.4-linux-x86_64.tar.gz"}, "9.7.4"),
         ({"ndb_common_archive": "https://e.example/mysql-cluster-8.4.7-linux-glibc2.28-x86_64.tar.gz"}, "8.4.7"),
         ({"ndb_common_archive": "/a/own.tar.gz"}, ""),
-        ({"_ndb_common_server": {"method": "package"}}, "8.4"),
-        ({"_ndb_common_server": {"method": "package"}, "ndb_common_apt_component": "mysql-innovation"}, ""),
+        (PACKAGES, "8.4"),
+        (PACKAGES | {"ndb_common_package_version": "8.4.7"}, "8.4.7"),
+        (PACKAGES | {"ndb_common_apt_component": "mysql-innovation"}, ""),
     ],
 )
 def test_the_version_to_install_is_read_from_its_name(given: dict[str, Any], version: str) -> None:

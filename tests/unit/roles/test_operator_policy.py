@@ -65,6 +65,8 @@ IN_PASSING = {
 }
 # Part of the name of a botocore event, and a playbook tag; both are also operations of KMS
 NO_CALLS = {"sign", "verify"}
+# IAM cannot limit this to GuardDuty's endpoint in one VPC, so the teardown prints the command
+LEFT_TO_ADMINISTRATORS = {"delete_vpc_endpoints"}
 # IAM's limit for a managed policy, without white space
 LARGEST = 6144
 
@@ -104,7 +106,7 @@ def test_every_call_of_the_collection_is_in_the_policy() -> None:
     called = (words(own_sources()) - NO_CALLS) & operations().keys()
     assert len(called) > 60
     missing = {name for name in called if not any(map(is_allowed, operations()[name]))}
-    assert missing == set()
+    assert missing == LEFT_TO_ADMINISTRATORS
 
 
 def test_every_permission_belongs_to_a_call_that_is_made() -> None:

@@ -8,11 +8,17 @@ import boto3
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._search import search_deployment
 from moto import mock_aws
+from moto.core import DEFAULT_ACCOUNT_ID
+from moto.ec2.models import ec2_backends
+
+from lab import moto_fixes
+from lab.moto_fixes.instances import finish_termination
 
 
 @pytest.fixture
 def ec2(monkeypatch):
     monkeypatch.delenv("AWS_ENDPOINT_URL", raising=False)
+    moto_fixes.apply()
     with mock_aws():
         yield boto3.client("ec2", region_name="us-east-1")
 
@@ -43,7 +49,9 @@ def test_only_deployments_of_the_collection_are_named(ec2):
     for component in ("ZooKeeperVM", "OpenWhiskCoreNode"):
         launch(ec2, Cluster="prod", Project="p", Component=component)
     ec2.stop_instances(InstanceIds=launch(ec2, Cluster="mine", Project="q", Component="ZooKeeperVM"))
-    ec2.terminate_instances(InstanceIds=launch(ec2, Cluster="foreign-gone", Project="p", Component="ZooKeeperVM"))
+    (gone,) = launch(ec2, Cluster="foreign-gone", Project="p", Component="ZooKeeperVM")
+    ec2.terminate_instances(InstanceIds=[gone])
+    finish_termination(ec2_backends[DEFAULT_ACCOUNT_ID]["us-east-1"].get_instance(gone))
     launch(ec2, Cluster="foreign-vm", Project="p", Component="web")
     for name, description in (("new", "Members of cluster new, and SSH from its operator"), ("foreign-group", "web")):
         tags = tagged("security-group", Cluster=name, Project="p")
