@@ -16,6 +16,7 @@ CONSTANT = ("lambdafs_eks | bool", "__file_system_is_first", "intersect(__upgrad
 """Conditions that do not change for a host during a run. Where one is false, there is no earlier result either."""
 
 MAY_BE_OVERWRITTEN = {
+    "__aws_eks_created_addons": "finish.yml registers it again after prepare_nodes.yml, before it is read",
     "__backup_step": "read only by the next task",
     "_driver_vm_jar": "its readers are skipped with it",
     "__driver_vm_inspected": "`skipped` means that the files were not compared, so they are written",
