@@ -12,7 +12,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._namenode_prices import vm_size
 
 # By the name that captions use; None if the run has not recorded it
-Aspects = Mapping[str, float | str | None]
+Aspects = Mapping[str, "float | str | None"]
 
 THREADS = "client threads"
 OPERATIONS, PLACEMENT = "operations per thread", "parent directories"
