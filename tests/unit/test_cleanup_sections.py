@@ -58,6 +58,7 @@ def test_a_failed_export_leaves_no_archives_on_any_driver(tmp_path):
     plays = ("Check the export's settings", "Copy the software of the first driver of each file system")
     playbook = plays_of(tmp_path, "export_software", *plays, "Write the software bundle")
     inventory = write_inventory(tmp_path, {"driver_lambdafs": ["healthy"], "driver_hopsfs": ["faulty"]})
+    (tmp_path / "systemd-detect-virt").symlink_to("/bin/false")  # this machine may have no systemd
     code, output = play(playbook, inventory, "-v", "-e", json.dumps(given), PATH=no_units(tmp_path))
     directories = set(re.findall(r"/var/tmp/lambdafs-software-\w+", output))
     assert (code, len(directories)) == (2, 2), output
