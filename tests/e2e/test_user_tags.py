@@ -28,6 +28,7 @@ SMALL = (
     "lambdafs_client_count=1",
     *(f"lambdafs_{tier}_count=0" for tier in ("ndb_mgmd", "ndb_datanode", "driver_lambdafs", "driver_hopsfs")),
 )
+TAGGING = {"playbook": "tests/e2e/account_tags.yml", "options": ("-i", "inventory/lambdafs.aws_ec2.yml")}
 PATH = f"/LambdaFS/{CLUSTER}"
 
 
@@ -71,7 +72,7 @@ def user_tags(found):
 @pytest.mark.usefixtures("policies")
 def test_a_changed_and_a_removed_tag_reach_every_resource(run, client, account):
     def apply(tags):
-        run(*SMALL, json.dumps({"lambdafs_tags": tags}), playbook="tests/e2e/account_tags.yml").succeeded()
+        run(*SMALL, json.dumps({"lambdafs_tags": tags}), **TAGGING).succeeded()
         await_settled(account)
         return ec2_tags(account) | other_tags(client)
 
