@@ -1,8 +1,8 @@
 """λFS's NameNodes as actions of the lab's OpenWhisk: `--handler lab.hadoop.namenode_handler:handle`.
 
-Each revision of an action gets a pod. Its NameNode keeps the code and the configuration that it started with, and runs
-until the pod is deleted: as in OpenWhisk, neither updating nor deleting the action stops it. If the lab has the user's
-own build of λFS, NameNodes are its Java programs in containers, otherwise fakes in this process.
+The invoker's pool starts and evicts the pods. A NameNode keeps the code and the configuration that it started with,
+and runs until its pod is deleted: as in OpenWhisk, neither updating nor deleting the action stops it. If the lab has
+the user's own build of λFS, NameNodes are its Java programs in containers, otherwise fakes in this process.
 """
 
 from __future__ import annotations
@@ -10,6 +10,8 @@ from __future__ import annotations
 import json
 import os
 import threading
+from contextlib import AbstractContextManager, nullcontext
+from functools import partial
 from pathlib import Path
 from typing import Any
 from zlib import crc32
@@ -26,7 +28,8 @@ from lab.kubernetes import action_pods, node_logs, pki
 from lab.kubernetes.api import Api, path_of
 from lab.kubernetes.control_plane import MARKER
 from lab.openwhisk.handlers import Invocation, echo
-from lab.openwhisk.release import ReleaseState
+from lab.openwhisk.pool import Pools
+from lab.openwhisk.release import Invoker, ReleaseState
 from lab.settings import LabFiles, LabSettings
 
 VARIABLE = "LAMBDAFS_NAMENODE_CONF"
@@ -77,49 +80,45 @@ class Workers:
 
 
 class Pods:
-    """The action pods that this process has used, by action and revision."""
+    """The action pods of a cluster."""
 
-    def __init__(self) -> None:
-        self._lock = threading.Lock()
-        self._directories: dict[tuple[str, int], Path] = {}
-        self._watcher: threading.Thread | None = None
+    def __init__(self, cluster: Path) -> None:
+        self._cluster = cluster
+        self._pools = Pools(self._start, partial(_delete_pod, cluster))
+        threading.Thread(target=self._watch, daemon=True).start()
 
-    def directory(self, cluster: Path, invocation: Invocation) -> Path:
-        """The directory of the pod that serves an invocation. The pod is created if there is none.
+    def serving(self, invocation: Invocation) -> AbstractContextManager[Path]:
+        """The directory of the pod that serves an invocation.
 
         Raises:
             ActionFailed: no invoker is healthy.
         """
         self._stop_deleted()
-        key = invocation.name, invocation.revision
-        with self._lock:
-            if key not in self._directories:
-                state = ReleaseState.load(cluster)
-                if not state.healthy_invokers:
-                    raise ActionFailed("No invokers available")
-                invoker = state.healthy_invokers[crc32(invocation.name.encode()) % len(state.healthy_invokers)]
-                action = f"{invocation.namespace}/{invocation.name}"
-                self._directories[key] = action_pods.start(
-                    cluster, state.endpoint, invoker, action, invocation.revision, _image_of(invocation.kind)
-                )
-            if self._watcher is None:
-                self._watcher = threading.Thread(target=self._watch, daemon=True)
-                self._watcher.start()
-            return self._directories[key]
+        invokers = ReleaseState.load(self._cluster).healthy_invokers
+        if not invokers:
+            raise ActionFailed("No invokers available")
+        return self._pools.container(invokers[crc32(invocation.name.encode()) % len(invokers)], invocation)
+
+    def _start(self, invoker: Invoker, invocation: Invocation, number: int) -> Path:
+        endpoint, action = ReleaseState.load(self._cluster).endpoint, f"{invocation.namespace}/{invocation.name}"
+        return action_pods.start(self._cluster, endpoint, invoker, action, number, _image_of(invocation.kind))
 
     def _watch(self) -> None:
         while not threading.Event().wait(_POLL_SECONDS):
             self._stop_deleted()
 
     def _stop_deleted(self) -> None:
-        with self._lock:
-            for key, directory in list(self._directories.items()):
-                if directory.exists():
-                    continue
-                del self._directories[key]
-                _workers.kill(directory)
-                if key[0] not in (action for action, _ in self._directories) and (real := containers()):
-                    real.stop(key[0])
+        for container in self._pools.remove_deleted():
+            _workers.kill(container.directory)
+            if not self._pools.runs(container.action) and (real := containers()):
+                real.stop(container.action)
+
+
+def _pods_of(cluster: Path) -> Pods:
+    with _PODS_LOCK:
+        if cluster not in _pods:
+            _pods[cluster] = Pods(cluster)
+        return _pods[cluster]
 
 
 def _delete_pod(cluster: Path, directory: Path) -> None:
@@ -137,7 +136,8 @@ def _image_of(kind: str) -> str:
 
 
 _workers = Workers()
-_pods = Pods()
+_pods: dict[Path, Pods] = {}
+_PODS_LOCK = threading.Lock()
 
 
 def containers() -> Containers | None:
@@ -165,7 +165,11 @@ def handle(invocation: Invocation) -> dict[str, Any]:
         return echo(invocation)
     # The variable is set only if the release mounts the configuration
     cluster = os.environ.get(MARKER) if os.environ.get(VARIABLE) else None
-    conf = _pods.directory(Path(cluster), invocation) if cluster else None
+    with _pods_of(Path(cluster)).serving(invocation) if cluster else nullcontext() as conf:
+        return _run(invocation, cluster, conf)
+
+
+def _run(invocation: Invocation, cluster: str | None, conf: Path | None) -> dict[str, Any]:
     real = containers()
     if real is not None:
         return real.invoke(invocation, conf, node_logs.of_pod(Path(cluster), conf.name) if cluster and conf else [])

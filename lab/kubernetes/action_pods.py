@@ -82,8 +82,8 @@ def variables(container: Object, placed: dict[str, Path]) -> dict[str, str]:
     return {NAMENODE_DIRECTORY: str(placed[found.pop()])} if is_complete and len(found) == 1 else {}
 
 
-def action_pod(invoker: Invoker, container: Object, action: str, revision: int, image: str) -> Object:
-    """The pod of a revision of an action, named and labelled as by the real invoker.
+def action_pod(invoker: Invoker, container: Object, action: str, number: int, image: str) -> Object:
+    """A pod of an action, named and labelled as by the real invoker.
 
     Args:
         container: the invoker's container.
@@ -92,7 +92,7 @@ def action_pod(invoker: Invoker, container: Object, action: str, revision: int, 
     spec = template(container).get("spec") or {"containers": [{"name": ACTION_CONTAINER}]}
     suffix = action.replace(".", "").replace("/", "-").lower()
     metadata = {
-        "name": f"wsk{invoker.name}0-{revision % 10**9}-{suffix}",
+        "name": f"wsk{invoker.name}0-{number % 10**9}-{suffix}",
         "labels": {"user-action-pod": "true", "release": invoker.release},
         "annotations": {INVOKER: invoker.uid},
     }
@@ -101,8 +101,8 @@ def action_pod(invoker: Invoker, container: Object, action: str, revision: int, 
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
 
 
-def start(cluster: Path, endpoint: str, invoker: Invoker, action: str, revision: int, image: str) -> Path:
-    """Create the pod of a revision of an action, unless it exists.
+def start(cluster: Path, endpoint: str, invoker: Invoker, action: str, number: int, image: str) -> Path:
+    """Create the pod of an action that has this number, unless it exists.
 
     Returns:
         A directory with the configuration that the pod started with. It is removed with the pod.
@@ -113,7 +113,7 @@ def start(cluster: Path, endpoint: str, invoker: Invoker, action: str, revision:
     api = Api(endpoint, pki.Files(cluster))
     pods = path_of("api/v1/pods", invoker.namespace)
     (container,) = api.request("GET", f"{pods}/{invoker.name}")["spec"]["containers"]
-    pod = action_pod(invoker, container, action, revision, image)
+    pod = action_pod(invoker, container, action, number, image)
     with exclusive(cluster / ACTION_PODS):
         api.create(pods, pod)
         created = api.request("GET", f"{pods}/{pod['metadata']['name']}")

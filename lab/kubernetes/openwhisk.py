@@ -19,7 +19,7 @@ from pathlib import Path
 
 from lab.kubernetes import action_pods, node_logs
 from lab.kubernetes.api import Api, Object, path_of
-from lab.openwhisk import couchdb
+from lab.openwhisk import couchdb, units
 from lab.openwhisk.release import ACTION_PODS, Invoker, ReleaseState
 
 DATABASE_LINK = "couchdb"
@@ -142,6 +142,7 @@ class OpenWhisk:
                 release=pod["metadata"]["labels"]["release"],
                 node=pod["spec"]["nodeName"],
                 is_healthy=(start.has_database if uses_etcd else has_health_action) or not _awaited(pod),
+                pool_mb=0 if uses_etcd else _pool_mb(pod),
             )
             for pod, start in of("invoker")
             if not uses_etcd or start.etcd == now.etcd
@@ -161,6 +162,11 @@ class OpenWhisk:
 
 def _uid(item: Object) -> str:
     return str(item["metadata"]["uid"])
+
+
+def _pool_mb(invoker: Object) -> int:
+    variables = {entry["name"]: entry.get("value") for entry in invoker["spec"]["containers"][0].get("env") or []}
+    return units.megabytes(variables.get("CONFIG_whisk_containerPool_userMemory") or "0m")
 
 
 def _is_ready(pod: Object) -> bool:

@@ -43,7 +43,7 @@ def parser() -> argparse.ArgumentParser:
     options.add_argument(
         "--auth", type=Path, required=True, help="JSON with the key of each namespace, or a directory of key files"
     )
-    options.add_argument("--workers", type=int, default=2, help="number of processes (%(default)s)")
+    options.add_argument("--workers", type=int, default=2, help="number of processes (%(default)s); 1 with --cluster")
     options.add_argument(
         "--handler", default="lab.openwhisk.handlers:echo", help="what answers invocations (%(default)s)"
     )
@@ -120,7 +120,8 @@ def serve(arguments: argparse.Namespace) -> None:
             scheme = "https" if context else "http"
             print(f"{scheme}://{arguments.bind}:{listener.getsockname()[1]}", flush=True)
 
-    workers.run(listeners, arguments.workers, ready)
+    # A pool, and the NameNode of a pod, exist once
+    workers.run(listeners, 1 if arguments.cluster else arguments.workers, ready)
     handlers.end(arguments.handler)
 
 

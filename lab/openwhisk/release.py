@@ -17,7 +17,7 @@ _FILE = "openwhisk.json"
 
 @dataclass(frozen=True)
 class Invoker:
-    """The pod of an invoker that is registered with the controller."""
+    """The pod of an invoker that is registered with the controller. With a `pool_mb` of 0, it evicts nothing."""
 
     name: str
     uid: str
@@ -25,6 +25,7 @@ class Invoker:
     release: str
     node: str
     is_healthy: bool
+    pool_mb: int = 0
 
 
 @dataclass(frozen=True)
