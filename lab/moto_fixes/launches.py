@@ -6,7 +6,8 @@ from typing import Any
 
 from moto.ec2.exceptions import EC2ClientError
 from moto.ec2.models.instances import Instance, InstanceBackend, Reservation
-from moto.ec2.utils import convert_tag_spec
+from moto.ec2.models.launch_templates import LaunchTemplate
+from moto.ec2.utils import convert_tag_spec, parse_user_data
 
 from lab.moto_fixes import capacity
 from lab.moto_fixes.images import check_root_volume
@@ -60,6 +61,12 @@ def apply() -> None:
     """Patch launches."""
     original_run = InstanceBackend.run_instances
     original_interfaces = Instance.prep_nics
+    original_version = LaunchTemplate.create_version
+
+    def create_version(self: Any, data: dict[str, Any], description: str) -> Any:
+        """Launches need the user data as moto stores that of a first version."""
+        parsed = {"UserData": parse_user_data(str(data["UserData"]))} if data.get("UserData") else {}
+        return original_version(self, data | parsed, description)
 
     def run_instances(self: Any, image_id: str, *args: Any, **kwargs: Any) -> Reservation:
         key_name = kwargs.get("key_name")
@@ -94,3 +101,4 @@ def apply() -> None:
 
     replace(InstanceBackend, "run_instances", run_instances)
     replace(Instance, "prep_nics", prep_nics)
+    replace(LaunchTemplate, "create_version", create_version)

@@ -1,7 +1,16 @@
 ---
 # The resources of account_lifecycle.yml, account_eks.yml and the deadline, and what site.yml does to their tags at its end
+- name: Check the account
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  vars:
+    lambdafs_eks: false # the cluster has no Kubernetes API
+  roles:
+    - role: lambdafs.cluster.preflight
+
 - name: Create or update the resources
-  ansible.builtin.import_playbook: account_lifecycle.yml
+  ansible.builtin.import_playbook: ../../playbooks/provision.yml
 
 - name: Apply the deadline
   ansible.builtin.import_playbook: ../../playbooks/_stop_after.yml
