@@ -26,6 +26,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks 
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_plan import sql_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._verification import node_problems, schema_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file import _api_slots
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._checks import (
     ensemble_problems,
     host_problems,
@@ -50,6 +51,7 @@ class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {
             "_mysql_module": _mysql_module,
+            "_ndb_api_slots": _api_slots,
             "_ndb_apparmor_rules": apparmor_rules,
             "_ndb_datanode_plan": datanode_plan,
             "_ndb_install_problems": install_problems,

@@ -11,7 +11,7 @@ short_description: Check that the NameNode deployments fit on the invoker nodes
 description:
   - Gets the CPU and memory of an instance type from EC2 and subtracts what the EKS node, its add-ons and an invoker
     need. Fails unless one NameNode of every deployment can run at the same time.
-  - Warns if OpenWhisk assigns more deployments to one invoker than its memory pool holds.
+  - Warns if the NameNodes can evict each other from an invoker's memory pool, or can use up NDB's API slots.
 author:
   - lambdafs.cluster developers (@lambdafs)
 options:
@@ -68,6 +68,20 @@ options:
     type: bool
     default: false
     version_added: 0.5.0
+  concurrency:
+    description: Concurrent HTTP requests of a NameNode. V(0) selects the lowest number that is safe under load.
+    type: int
+    default: 0
+    version_added: 0.6.0
+  max_concurrency:
+    description: The highest concurrency that OpenWhisk allows.
+    type: int
+    default: 100
+    version_added: 0.6.0
+  api_slots:
+    description: Number of NDB's API slots that are left for λFS's NameNodes.
+    type: int
+    version_added: 0.6.0
   offers_file:
     description: >-
       Cache file of M(lambdafs.cluster.aws_preflight_info). EC2 is not queried for an instance type that is in the
@@ -105,6 +119,12 @@ pool_memory_mb:
   returned: success
   type: int
   sample: 266666
+concurrency:
+  description: O(concurrency), or the selected one.
+  returned: success
+  type: int
+  version_added: 0.6.0
+  sample: 22
 namenode_size:
   description: O(memory_mb) and O(millicpus).
   returned: success
@@ -119,15 +139,8 @@ from ansible_collections.amazon.aws.plugins.module_utils.botocore import get_aws
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import recall
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import eviction_warning
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import (
-    Nodes,
-    Room,
-    pool_memory_mb,
-    problem,
-    room_for_actions,
-    stem_cells,
-)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._capacity_plan import capacity_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import Nodes, room_for_actions
 
 ARGUMENT_SPEC = {
     "instance_type": {"type": "str", "required": True},
@@ -142,6 +155,9 @@ ARGUMENT_SPEC = {
     "pool_memory_mb": {"type": "int", "default": 0},
     "prefix": {"type": "str", "default": "namenode"},
     "scheduler": {"type": "bool", "default": False},
+    "concurrency": {"type": "int", "default": 0},
+    "max_concurrency": {"type": "int", "default": 100},
+    "api_slots": {"type": "int"},
     "offers_file": {"type": "path"},
 }
 
@@ -172,32 +188,13 @@ def nodes_of(module: AnsibleAWSModule) -> Nodes:
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    given = module.params
-    for name in ("memory_mb", "millicpus"):
-        if given[name] < 1:
-            module.fail_json(msg=f"{name} is {given[name]}, expected 1 or more")
-    cells, wrong = stem_cells(given["runtimes"], given["kind"], given["memory_mb"])
-    if wrong:
-        module.fail_json(msg=wrong)
     try:
-        nodes = nodes_of(module)
-    except AwsCallError as refusal:
-        module.fail_json(msg=str(refusal))
-    pod = Room(given["millicpus"], given["memory_mb"])
-    lacking = problem(nodes, pod, given["deployments"], cells * given["invokers"])
-    if lacking:
-        module.fail_json(msg=lacking)
-    pool = pool_memory_mb(nodes, pod, given["invokers"])
-    actions = [f"{given['prefix']}{number}" for number in range(given["deployments"])]
-    slots = (given["pool_memory_mb"] or pool) // pod.memory_mib - cells
-    if warning := eviction_warning(actions, given["invokers"], slots, given["scheduler"]):
+        result, warnings = capacity_plan(module.params, nodes_of(module))
+    except (AwsCallError, ValueError) as error:
+        module.fail_json(msg=str(error))
+    for warning in warnings:
         module.warn(warning)
-    module.exit_json(
-        changed=False,
-        namenodes=nodes.holds(pod),
-        pool_memory_mb=pool,
-        namenode_size={"memory_mb": pod.memory_mib, "millicpus": pod.millicpus},
-    )
+    module.exit_json(changed=False, **result)
 
 
 if __name__ == "__main__":

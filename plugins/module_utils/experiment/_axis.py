@@ -23,6 +23,7 @@ Definition = Mapping[str, Any]
 HOPSFS_CACHE = "hopsfs_cache"
 DEPLOYMENTS, HOPSFS_NAMENODES = "namenode_deployments", "hopsfs_namenodes"
 NAMENODE_LIMIT = "eks_openwhisk_concurrent_invocations"
+NAMENODE_MEMORY = "eks_openwhisk_namenode_memory_mb"
 # The key in a definition's `deployment` and in a run's labels; true where it is missing
 SCHEDULER = "scheduler"
 
@@ -65,7 +66,7 @@ DEPLOYMENT_AXES: Mapping[str, Axis] = {
     "eks_openwhisk_namenode_millicpus": Axis(
         "CPU of a NameNode (millicores)", (LAMBDAFS,), ("deployment", "namenode_size", "millicpus"), is_variable=True
     ),
-    "eks_openwhisk_namenode_memory_mb": Axis(
+    NAMENODE_MEMORY: Axis(
         "memory of a NameNode (MB)", (LAMBDAFS,), ("deployment", "namenode_size", "memory_mb"), is_variable=True
     ),
     "eks_openwhisk_namenode_concurrency": Axis(

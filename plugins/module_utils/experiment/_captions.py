@@ -9,8 +9,9 @@ from statistics import fmean
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import UNTHROTTLED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import NAMENODE_LIMIT
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import NAMENODE_LIMIT, NAMENODE_MEMORY
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import saturation_notes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
 
 SYSTEM_NAMES = {"lambdafs": "λFS", "hopsfs": "HopsFS", "hopsfs_cache": "HopsFS+Cache"}
@@ -70,6 +71,11 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
         yield "The VMs were in several Availability Zones, so their placement affects latency."
     if {row.scheduler for row in rows} - {None} == {True}:
         yield "OpenWhisk ran with its scheduler."
+    yield from saturation_notes(rows)
+    if any(row.axis == NAMENODE_MEMORY for row in rows):
+        yield "A NameNode's memory does not change its Java heap, which the image sets: 7,500 MB in the default one."
+    if len({row.namenode_concurrency is None for row in rows if row.system == LAMBDAFS}) > 1:
+        yield "Runs without namenode_concurrency in results.csv had other defaults, at which λFS can thrash."
     yield from _limit_notes([row for row in rows if row.axis == NAMENODE_LIMIT])
     if any(row.cache_hit_rate is not None for row in rows):
         yield "cache_hit_rate in results.csv counts inode lookups, of which an operation makes many, not operations."

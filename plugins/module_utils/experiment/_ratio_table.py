@@ -35,6 +35,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio
     Ratio,
     comparisons_of,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import (
+    SATURATED_PERCENT,
+    saturated_tiers,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, size_of
 
 _WIDTH = 110
@@ -54,6 +58,8 @@ _COLUMNS = (
     "runs",
     "baseline_runs",
     "note",
+    "saturated",
+    "baseline_saturated",
     "paper_ratio",
     "paper_figure",
     "paper_differences",
@@ -94,7 +100,7 @@ def _csv(comparisons: Sequence[Comparison], rows: Sequence[Row]) -> str:
             paper = (
                 (one.paper[column], figure.name, differences_text(figure, both)) if column in one.paper else ("",) * 3
             )
-            own = (column, *numbers, *ratio.runs, ratio.note)
+            own = (column, *numbers, *ratio.runs, ratio.note, saturated_tiers(one.runs), saturated_tiers(one.baseline))
             writer.writerow((*_names(one, rows), *point, *own, *paper, warning_of(both)))
     return text.getvalue()
 
@@ -138,6 +144,9 @@ def _table(comparisons: Sequence[Comparison], size: str) -> Iterator[str]:
         columns.append([f"{CONFIDENCE:.0%} CI", *(_interval(one.ratios[column]) for one in ordered)])
         if any(column in one.paper for one in ordered):
             columns.append(["paper", *(one.paper.get(column, _MISSING) for one in ordered)])
+    saturated = [(saturated_tiers(one.runs), saturated_tiers(one.baseline)) for one in ordered]
+    if any(map(any, saturated)):
+        columns.append(["saturated", *(" / ".join(tiers or _MISSING for tiers in pair) for pair in saturated)])
     return _aligned(columns)
 
 
@@ -161,6 +170,8 @@ def _interval_notes(comparisons: Sequence[Comparison]) -> Iterator[str]:
         "Each number is a ratio to the baseline: better is a throughput above 1 and a latency below 1. A confidence"
         " interval (CI) that includes 1 does not establish a difference."
     )
+    if any(saturated_tiers(runs) for one in comparisons for runs in (one.runs, one.baseline)):
+        yield f"Saturated: the tiers, of the series / the baseline, with a member at {SATURATED_PERCENT}% CPU or more."
     reasons = {ratio.note for one in comparisons for ratio in one.ratios.values()}
     if ONE_RUN in reasons:
         yield "One run gives no interval: set repetitions to 3 or more."

@@ -17,6 +17,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._repeated_keys im
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import aws_planned_costs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import TIERS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import load_of_run
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import DISTRIBUTION, HOPSFS, LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import measured_trials
@@ -62,6 +63,7 @@ class Row:
     `namespace_inodes` is the size of the whole file system before the run, and `zones` are those of its tiers.
     `scheduler` is whether OpenWhisk's scheduler placed λFS's NameNodes.
     `write_percent` is that of the Spotify workload's mix, and `paper_figure` the figure that the experiment names.
+    `cold_starts` and `evictions` are λFS's, during the measurement. A `cpu` column is that of a tier's busiest member.
     `setup` is not a column.
     """
 
@@ -105,6 +107,13 @@ class Row:
     scheduler: bool | None = None
     write_percent: float | None = None
     paper_figure: int | None = None
+    namenode_concurrency: int | None = None
+    cold_starts: int | None = None
+    evictions: int | None = None
+    cpu_clients_percent: int | None = None
+    cpu_namenodes_percent: int | None = None
+    cpu_ndb_percent: int | None = None
+    cpu_zookeeper_percent: int | None = None
     setup: Setup = field(default_factory=Setup, compare=False)
 
     def series(self) -> tuple[str, ...]:
@@ -209,6 +218,8 @@ def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row
         axis=run.get("axis", ""),
         axis_value=run.get("axis_value"),
         killed_namenodes=len(result.kills),
+        cold_starts=outcome.get("cold_starts"),
+        evictions=outcome.get("evictions"),
         cache_hit_rate=round(sum(trial.cache_hits for trial in trials) / lookups, 4) if has_hit_rate else None,
         **_conditions(PLATFORMS[labels["system"]], result),
     )
@@ -221,7 +232,10 @@ def _conditions(platform: str, result: Result) -> dict[str, Any]:
     write_only = result.outcome.get("properties", {}).get("num.write-only.deployments", "")
     load = load_of_run(result.folder) if result.manifest["labels"]["benchmark"] == "random_workload" else []
     mix = result.manifest["labels"]["settings"].get("workload_percentages")
+    concurrency = result.manifest.get("experiment", {}).get("namenode_concurrency")
     return {
+        **{f"cpu_{tier}_percent": result.manifest.get("cpu_percent", {}).get(tier) for tier in TIERS},
+        "namenode_concurrency": concurrency if platform == LAMBDAFS else None,
         "setup": setup_of(result.manifest),
         "write_percent": write_percent(mix) if mix else None,
         "namespace_inodes": result.manifest.get("experiment", {}).get("namespace_inodes"),

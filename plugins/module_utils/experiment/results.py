@@ -48,6 +48,7 @@ NEEDED = (
     "experiment",
     "workload",
     "zones",
+    "cpu_percent",
 )
 SEED = "benchmark.random.seed"
 

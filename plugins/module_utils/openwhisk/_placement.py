@@ -1,13 +1,17 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Checks that the invokers' pools hold one NameNode of every deployment, given how OpenWhisk assigns them."""
+"""How OpenWhisk assigns deployments to the invokers' pools, and what keeps their NameNodes from evicting each other."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
+from dataclasses import dataclass
 
+UPSTREAM_CONCURRENCY = 4
 _NAMESPACE = "whisk.system"
+# A client process has at most 50 HTTP connections, and the included experiments run at most nine processes
+_PEAK_REQUESTS = 450
 
 
 def home_invoker(action: str, invokers: int) -> int:
@@ -15,24 +19,60 @@ def home_invoker(action: str, invokers: int) -> int:
     return abs(_java_hash(_NAMESPACE) ^ _java_hash(f"{_NAMESPACE}/{action}")) % invokers
 
 
-def eviction_warning(actions: Sequence[str], invokers: int, slots: int, has_scheduler: bool) -> str:
-    """Why NameNodes would evict each other, or an empty string.
+@dataclass(frozen=True)
+class Pools:
+    """The invokers' pools.
+
+    Attributes:
+        slots: the NameNodes that one pool holds.
+        deployments: how many deployments each invoker gets.
+    """
+
+    slots: int
+    deployments: Sequence[int]
+
+    @classmethod
+    def of(cls, actions: Sequence[str], invokers: int, slots: int, has_scheduler: bool) -> Pools:
+        """Assign the actions to the invokers."""
+        invokers = max(invokers, 1)
+        homes = Counter(
+            number % invokers if has_scheduler else home_invoker(name, invokers) for number, name in enumerate(actions)
+        )
+        return cls(slots, [homes[invoker] for invoker in range(invokers)])
+
+    @property
+    def spare(self) -> int:
+        """The NameNodes that the fullest pool holds in addition to one of each of its deployments."""
+        return self.slots - max(self.deployments)
+
+
+def safe_concurrency(pools: Pools, limit: int) -> int:
+    """The lowest concurrency at which a burst of HTTP requests asks for no more NameNodes than a pool holds.
+
+    OpenWhisk starts a NameNode whenever the others of a deployment each have that many requests, and a full pool evicts
+    one for it. Every client soon waits for a deployment that has lost its NameNode, so one may get all requests.
 
     Args:
-        slots: the NameNodes that one invoker's pool holds.
+        limit: the highest concurrency that the platform allows.
     """
-    invokers = max(invokers, 1)
-    homes = [
-        number % invokers if has_scheduler else home_invoker(name, invokers) for number, name in enumerate(actions)
-    ]
-    most = max(Counter(homes).values(), default=0)
-    if most <= slots:
-        return ""
-    return (
-        f"one of {invokers} invokers gets {most} NameNode deployments, expected at most the {slots} that its pool "
-        "holds, so their NameNodes will evict each other; leave eks_openwhisk_pool_memory_mb at 0, and raise "
-        "lambdafs_eks_invoker_count or set eks_openwhisk_invoker_replicas to 1"
-    )
+    return min(max(-(-_PEAK_REQUESTS // (max(pools.spare, 0) + 1)), UPSTREAM_CONCURRENCY), limit)
+
+
+def placement_warning(pools: Pools) -> str:
+    """Why some deployments have too little room in their invoker's pool, or an empty string."""
+    found = f"one of {len(pools.deployments)} invokers gets {max(pools.deployments)} NameNode deployments"
+    if pools.spare < 0:
+        return (
+            f"{found}, expected at most the {pools.slots} that its pool holds, so their NameNodes will evict each "
+            "other; leave eks_openwhisk_pool_memory_mb at 0, and raise lambdafs_eks_invoker_count or set "
+            "eks_openwhisk_invoker_replicas to 1"
+        )
+    if pools.spare == 0 and min(pools.deployments) < pools.slots:
+        return (
+            f"{found}, which fill its pool, expected room for another NameNode as in the other pools; those "
+            "deployments cannot scale out, which biases measurements: set eks_openwhisk_invoker_replicas to 1"
+        )
+    return ""
 
 
 def _java_hash(text: str) -> int:

@@ -36,6 +36,8 @@ def invoker_options(settings: Mapping[str, Any]) -> str:
     properties = {
         # As in λFS's fork of the invoker. The default client blocks a thread for each request
         "whisk.container-pool.akka-client": "true",
+        # CouchDB would keep every HTTP request of λFS with its result. The caller of a blocking invocation has that
+        "whisk.activation.store-blocking-result-level": "STORE_FAILURES",
         f"{TIMEOUTS}.idle-container": settings["idle_container"],
         f"{TIMEOUTS}.pause-grace": settings["pause_grace"],
         f"{PODS}.timeouts.run": f"{settings['pod_start_timeout']} seconds",

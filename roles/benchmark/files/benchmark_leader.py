@@ -21,7 +21,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from time import gmtime, monotonic, strftime
+from time import gmtime, monotonic, strftime, time
 from typing import Any
 from xml.etree import ElementTree
 
@@ -352,6 +352,14 @@ def run(plan: Mapping[str, Any], outcome: Outcome) -> int:
     outcome.write("starting", properties=properties)
     namenodes = NameNodeCounter(properties)
     killer = _killer(plan, properties, namenodes)
+
+    def stop(_number: int, _frame: object) -> None:
+        """Thrashing is a likely reason for a timeout, also during the warm-up."""
+        counts, thrashing = namenodes.turnover(None, None, killer.victims() if killer else ())
+        outcome.write(outcome.values["phase"], **counts, problems=thrashing)
+        sys.exit("ended by a signal")
+
+    signal.signal(signal.SIGTERM, stop)
     leader = Leader(plan["argv"], plan["directory"])
     deadline: float | None = None
     settled: float | None = None
@@ -415,14 +423,18 @@ def run(plan: Mapping[str, Any], outcome: Outcome) -> int:
     if exit_code and not stopped_here:
         dialogue.problems.append(f"the leader ended with exit code {exit_code}, expected 0")
     kills, kill_problems = killer.finish() if killer else ([], [])
-    dialogue.problems += kill_problems
+    measured = dialogue.measured_from, dialogue.measured_until
+    counts, thrashing = namenodes.turnover(*measured, killer.victims() if killer else ())
+    dialogue.problems += kill_problems + thrashing
     outcome.write(
         "ended",
         exit_code=exit_code,
         ended_by_force=forced,
         throughput=dialogue.throughput,
         latency_ms=read_latencies(Path(plan["directory"]) / "latencies", saving[-1]) if saving else {},
-        live_namenodes=namenodes.finish(dialogue.measured_from, dialogue.measured_until),
+        measured=[round(time() - monotonic() + moment, 3) for moment in measured if moment is not None],
+        live_namenodes=namenodes.finish(*measured),
+        **counts,
         kills=kills,
         problems=dialogue.problems,
         **({} if "ended" in outcome.values else {"ended": now()}),
@@ -436,7 +448,6 @@ def main() -> int:
     parser.add_argument("plan", type=Path, help="JSON file, see run()")
     parser.add_argument("outcome", type=Path, help="JSON file to write")
     arguments = parser.parse_args()
-    signal.signal(signal.SIGTERM, lambda _number, _frame: sys.exit("ended by a signal"))
     return run(json.loads(arguments.plan.read_text(encoding="utf-8")), Outcome(arguments.outcome))
 
 

@@ -15,7 +15,8 @@ import threading
 import urllib.error
 import urllib.request
 from bisect import bisect_right
-from collections.abc import Callable, Mapping, Sequence
+from collections import Counter
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from time import monotonic
@@ -33,12 +34,43 @@ _POLL_SECONDS = 0.1
 _ACTION_FAILED = (400, 502)
 
 
+@dataclass(frozen=True)
+class Change:
+    """A NameNode has joined or left ZooKeeper."""
+
+    time: float
+    deployment: int
+    namenode: str
+    has_joined: bool
+
+
+def turnover(changes: Iterable[Change], deployments: int, killed: Collection[str]) -> tuple[dict[str, int], list[str]]:
+    """The `cold_starts` and `evictions`, and a problem if the NameNodes thrashed.
+
+    An eviction is any exit that the benchmark has not caused. It is normal for idle NameNodes to make room for those of
+    another deployment, so only those count as thrashing whose deployment also had to start one.
+    """
+    joined: Counter[int] = Counter()
+    left: Counter[int] = Counter()
+    for change in changes:
+        if change.has_joined or change.namenode not in killed:
+            (joined if change.has_joined else left)[change.deployment] += 1
+    counts = {"cold_starts": sum(joined.values()), "evictions": sum(left.values())}
+    replaced, limit = sum((joined & left).values()), max(deployments // 2, 2)
+    problem = (
+        f"the NameNodes thrashed: {replaced} were evicted or crashed and had to be replaced, expected fewer than"
+        f" {limit}; leave eks_openwhisk_namenode_concurrency at 0 or raise it, or add invoker nodes, and run site.yml"
+    )
+    return counts, [problem] if replaced >= limit else []
+
+
 class NameNodeCounter:
     """Lists the live NameNodes once a second in the background. `members` has the latest IDs of each deployment."""
 
     def __init__(self, properties: Mapping[str, str]) -> None:
         self.members: Sequence[frozenset[str]] = ()
         self._samples: list[tuple[float, int | None]] = []
+        self._changes: list[Change] = []
         self._stop = threading.Event()
         hosts, deployments = properties.get("serverless.zookeepers.hosts"), properties.get("serverless.deployments.max")
         if hosts and deployments:
@@ -54,6 +86,19 @@ class NameNodeCounter:
         moments = (min(start + second + 1, end) for second in range(max(math.ceil(round(end - start, 3)), 1)))
         return [samples[index - 1][1] if (index := bisect_right(times, moment)) else None for moment in moments]
 
+    def turnover(
+        self, start: float | None, end: float | None, killed: Collection[str] = ()
+    ) -> tuple[dict[str, int], list[str]]:
+        """The `turnover` between two monotonic times; nothing if ZooKeeper never answered."""
+        changes = (one for one in list(self._changes) if (start or 0) <= one.time <= (end or math.inf))
+        return turnover(changes, len(self.members), killed) if self.members else ({}, [])
+
+    def _note(self, members: Sequence[frozenset[str]]) -> None:
+        for deployment, before in enumerate(self.members):
+            now = members[deployment]
+            self._changes += [Change(monotonic(), deployment, one, one in now) for one in before ^ now]
+        self.members = members
+
     def _sample(self, hosts: str, deployments: int) -> None:
         # Only λFS's drivers need kazoo
         from kazoo.client import KazooClient
@@ -64,7 +109,7 @@ class NameNodeCounter:
         while not self._stop.is_set():
             try:
                 requests = [client.get_children_async(f"/namenode{one}/permanent") for one in range(deployments)]
-                self.members = [frozenset(request.get(timeout=_ZOOKEEPER_SECONDS)) for request in requests]
+                self._note([frozenset(request.get(timeout=_ZOOKEEPER_SECONDS)) for request in requests])
             except (KazooException, client.handler.timeout_exception):
                 self._samples.append((monotonic(), None))
             else:
@@ -135,6 +180,10 @@ class NameNodeKiller:
         """Kill no more NameNodes."""
         self._stop.set()
 
+    def victims(self) -> set[str]:
+        """The NameNodes whose kill is confirmed."""
+        return {kill.victim for kill in self._kills}
+
     def finish(self) -> tuple[list[dict[str, Any]], list[str]]:
         """Stop, and wait for outstanding confirmations. Returns the attempts, and a problem if none killed anything."""
         self.stop()
@@ -179,7 +228,7 @@ class NameNodeKiller:
 
     def _confirm(self) -> bool:
         """Assign the NameNodes that have left to the attempts; returns whether one may still be confirmed."""
-        accounted = {kill.victim for kill in self._kills}.union(*self._members())
+        accounted = self.victims().union(*self._members())
         pending = False
         for kill in self._kills:
             # A NameNode that leaves later was alive throughout the workload

@@ -56,6 +56,13 @@
           {{ __benchmark_settings | lambdafs.cluster.benchmark_workload if benchmark_name == 'random_workload' else {} }}
   register: __benchmark_logs
 
+- name: Finish recording the CPU use
+  ansible.builtin.include_tasks: cpu.yml
+  vars:
+    __benchmark_cpu_state: stopped
+    __benchmark_period: "{{ __benchmark_leader_outcome.measured | default([]) }}"
+  when: __benchmark_plan.done | length > 0
+
 - name: Write the manifest
   ansible.builtin.copy:
     content: "{{ __benchmark_facts | lambdafs.cluster.benchmark_manifest(hostvars) | to_nice_json }}\n"
@@ -72,6 +79,7 @@
       cluster: "{{ lambdafs_cluster_name }}"
       region: "{{ lambdafs_region }}"
       outcome: "{{ __benchmark_outcome }}"
+      cpu_percent: "{{ __benchmark_cpu_use if __benchmark_plan.done else {} }}"
       unit: "{{ (__benchmark_end | default({})).unit | default({}) }}"
       <<: *inputs
       versions:

@@ -51,3 +51,14 @@
     paths: ["{{ benchmark_dir }}/output", "{{ benchmark_dir }}/random_workload_data"]
     recurse: true
   register: __benchmark_before
+
+- name: Start to record the CPU use
+  ansible.builtin.include_tasks: cpu.yml
+  vars:
+    __benchmark_cpu_state: started
+    __benchmark_period: []
+  when: __benchmark_plan.done | length > 0
+
+- name: Remember the CPU time of λFS's NameNodes
+  ansible.builtin.set_fact:
+    __benchmark_cpu_before: "{{ __benchmark_cpu_times.pods | default(none) }}"

@@ -153,6 +153,16 @@ __benchmark_setting_pattern: >-
 __benchmark_node_groups:
   core: {count: "{{ lambdafs_eks_core_count | int }}", instance_type: "{{ lambdafs_eks_core_instance_type }}"}
   invoker: {count: "{{ lambdafs_eks_invoker_count | int }}", instance_type: "{{ lambdafs_eks_invoker_instance_type }}"}
+__benchmark_cpu_tiers:
+  clients: "{{ __benchmark_hosts }}"
+  namenodes: "{{ __benchmark_tiers.namenode_hopsfs if benchmark_system == 'hopsfs' else [] }}"
+  ndb: "{{ __benchmark_tiers.ndb_datanode }}"
+  zookeeper: "{{ __benchmark_tiers.zookeeper if benchmark_system == 'lambdafs' else [] }}"
+__benchmark_cpu_use: >-
+  {{ __benchmark_cpu_tiers
+     | lambdafs.cluster._cpu_use(__benchmark_cpu_samples.results,
+                                 [__benchmark_cpu_before | default(none), __benchmark_cpu_times.pods | default(none)],
+                                 __benchmark_results, __benchmark_plan.warmup_trials) }}
 __benchmark_tiers:
   zookeeper: "{{ groups['zookeeper'] | default([]) }}"
   ndb_mgmd: "{{ groups['ndb_mgmd'] | default([]) }}"

@@ -56,7 +56,7 @@ eks_openwhisk_runtimes:
 
 # Invokers
 eks_openwhisk_invoker_image: openwhisk/invoker:ef725a6
-eks_openwhisk_invoker_replicas: "{{ [[3, lambdafs_eks_invoker_count | int] | min, 1] | max }}"
+eks_openwhisk_invoker_replicas: 1
 eks_openwhisk_invoker_heap_mb: 2048
 eks_openwhisk_invoker_days: 60
 eks_openwhisk_restart_asked: 0
@@ -91,7 +91,7 @@ eks_openwhisk_namenode_main: org.apache.hadoop.hdfs.serverless.OpenWhiskHandler
 eks_openwhisk_namenode_kind: generic-namenode:10
 eks_openwhisk_namenode_memory_mb: "{{ __lambdafs_sized.namenode_memory_mb }}"
 eks_openwhisk_namenode_millicpus: "{{ __lambdafs_sized.namenode_millicpus }}"
-eks_openwhisk_namenode_concurrency: 4
+eks_openwhisk_namenode_concurrency: 0
 eks_openwhisk_namenode_timeout_ms: 120000
 eks_openwhisk_namenode_logs_mb: 15
 eks_openwhisk_namenode_prune: "{{ lambdafs_namenode_prune }}"

@@ -204,7 +204,7 @@ argument_specs:
         type: int
         default: 999999
         description:
-          - Maximum number of concurrent invocations in a namespace.
+          - Maximum number of concurrent invocations in a namespace. λFS's clients do not repeat a rejected one.
       eks_openwhisk_runtimes:
         type: dict
         default:
@@ -230,9 +230,10 @@ argument_specs:
           - The default is built from the same commit as the chart's controller.
       eks_openwhisk_invoker_replicas:
         type: int
+        default: 1
         description:
-          - Number of invokers, each on its own node.
-          - Defaults to V(3), or to the number of invoker nodes if there are fewer.
+          - Number of invokers, each on its own node. One invoker starts NameNodes on all invoker nodes.
+          - With more, each has a part of the pool, and a hash of their names divides the deployments unevenly.
       eks_openwhisk_invoker_heap_mb:
         type: int
         default: 2048
@@ -376,6 +377,7 @@ argument_specs:
         type: int
         description:
           - Memory of a NameNode, in MB; it also becomes the parameter C(actionMemory).
+          - It does not change the Java heap, which is 7500 MB in the default image.
           - V(20000) by default, V(10000) with C(lambdafs_size=trial).
       eks_openwhisk_namenode_millicpus:
         type: int
@@ -384,9 +386,10 @@ argument_specs:
           - V(3000) by default, V(1000) with C(lambdafs_size=trial).
       eks_openwhisk_namenode_concurrency:
         type: int
-        default: 4
+        default: 0
         description:
-          - Concurrent requests that one NameNode serves.
+          - Concurrent HTTP requests that one NameNode serves before OpenWhisk starts another.
+          - V(0) selects the lowest number at which NameNodes do not evict each other under load, or V(4) with the scheduler.
       eks_openwhisk_namenode_timeout_ms:
         type: int
         default: 120000

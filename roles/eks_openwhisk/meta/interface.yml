@@ -1,6 +1,6 @@
 ---
 results:
-  _eks_openwhisk_capacity: the result of the capacity check, with the pool memory and the size of a NameNode
+  _eks_openwhisk_capacity: the result of the capacity check, with the pool memory and the size and concurrency of a NameNode
   _eks_openwhisk_certificate_info: the properties of the TLS certificate; defined after inspect_certificate.yml
   _eks_openwhisk_found_host: the host of the OpenWhisk API, from the Kubernetes Service
   _eks_openwhisk_git: the result of the chart's checkout

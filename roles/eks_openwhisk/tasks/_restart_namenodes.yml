@@ -3,6 +3,10 @@
 - name: Find the OpenWhisk API
   ansible.builtin.import_tasks: find.yml
 
+- name: Compute the NameNodes' concurrency unless it is known
+  ansible.builtin.include_tasks: capacity.yml
+  when: _eks_openwhisk_capacity is not defined
+
 - name: Mark the running NameNodes as outdated
   kubernetes.core.k8s:
     kubeconfig: "{{ __lambdafs_kubeconfig }}"

@@ -5,9 +5,9 @@
       ansible.builtin.include_tasks:
         file: preflight.yml
         apply:
-          tags: [openwhisk, preflight, install, configure, service, health]
+          tags: [openwhisk, preflight, install, configure, service, health, namenodes]
       when: _eks_openwhisk_capacity is not defined
-      tags: [openwhisk, preflight, install, configure, service, health]
+      tags: [openwhisk, preflight, install, configure, service, health, namenodes]
 
     - name: Load the OpenWhisk credentials
       ansible.builtin.import_tasks: inspect.yml

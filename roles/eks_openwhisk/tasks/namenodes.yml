@@ -61,7 +61,7 @@
         main_class: "{{ eks_openwhisk_namenode_main }}"
         kind: "{{ eks_openwhisk_namenode_kind }}"
         memory: "{{ eks_openwhisk_namenode_memory_mb }}"
-        concurrency: "{{ eks_openwhisk_namenode_concurrency }}"
+        concurrency: "{{ _eks_openwhisk_capacity.concurrency }}"
         timeout: "{{ eks_openwhisk_namenode_timeout_ms }}"
         log_limit: "{{ eks_openwhisk_namenode_logs_mb }}"
         # A new configuration updates the action, which marks the running NameNodes as outdated

@@ -32,23 +32,8 @@
       scheduler: "{{ __eks_openwhisk_values.scheduler.enabled }}"
       secret: "{{ __eks_openwhisk_configuration }}"
 
-- name: Check that the NameNodes fit on the invoker nodes
-  lambdafs.cluster.openwhisk_capacity_info:
-    region: "{{ lambdafs_region }}"
-    instance_type: "{{ lambdafs_eks_invoker_instance_type }}"
-    nodes: "{{ [lambdafs_eks_invoker_count | int, lambdafs_eks_invoker_max_count | int] | max }}"
-    deployments: "{{ eks_openwhisk_namenodes }}"
-    kind: "{{ eks_openwhisk_namenode_kind }}"
-    memory_mb: "{{ eks_openwhisk_namenode_memory_mb }}"
-    millicpus: "{{ eks_openwhisk_namenode_millicpus }}"
-    runtimes: "{{ eks_openwhisk_runtimes }}"
-    invokers: "{{ eks_openwhisk_invoker_replicas }}"
-    invoker_memory_mb: "{{ eks_openwhisk_invoker_heap_mb }}"
-    pool_memory_mb: "{{ eks_openwhisk_pool_memory_mb }}"
-    prefix: "{{ eks_openwhisk_namenode_prefix }}"
-    scheduler: "{{ __eks_openwhisk_values.scheduler.enabled }}"
-    offers_file: "{{ __lambdafs_offers_file }}"
-  register: _eks_openwhisk_capacity
+- name: Check the capacity of the invoker nodes
+  ansible.builtin.import_tasks: capacity.yml
 
 - name: Check that every container image can be pulled
   lambdafs.cluster.openwhisk_images_info:

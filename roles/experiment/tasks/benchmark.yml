@@ -16,6 +16,7 @@
     _benchmark_experiment:
       build: "{{ __experiment_inspection.build }}"
       namespace_inodes: "{{ __experiment_namespace.inodes }}"
+      namenode_concurrency: "{{ __experiment_capacity.concurrency | default(none) }}"
       instance_types: "{{ hostvars['localhost']._preflight_account.instance_types }}"
     benchmark_system: "{{ __experiment_platform }}"
     benchmark_followers: "{{ __experiment_followers }}"

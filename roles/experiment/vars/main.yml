@@ -99,6 +99,7 @@ __experiment_lambdafs_changes: >-
   {{ hostvars['localhost'].__experiment.plan.systems.lambdafs.sizes | default([]) | selectattr('reconfigure') }}
 
 # One point, on the driver. The control node keeps the deployment's own values
+__experiment_capacity: "{{ _eks_openwhisk_capacity | default(hostvars['localhost']._eks_openwhisk_capacity) | default({}) }}"
 __experiment_namenode_properties: >-
   {{ hostvars['localhost'].file_system_namenode_properties | default({})
      | combine({'hdfs_site': __experiment_size.properties}, recursive=true) }}

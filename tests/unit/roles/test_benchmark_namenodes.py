@@ -24,6 +24,25 @@ def test_namenodes_are_counted_for_each_second_of_the_measurement():
     assert counter.finish(6.0, 6.1) == [1]
 
 
+def counted(*samples, killed=(), start=None):
+    """Each sample has a word for each deployment, with a letter for each NameNode."""
+    counter = namenodes.NameNodeCounter({})
+    for sample in samples:
+        counter._note([frozenset(word.strip("-")) for word in sample.split()])
+    counts, problems = counter.turnover(start, None, killed)
+    return counts.get("cold_starts"), counts.get("evictions"), len(problems)
+
+
+def test_a_run_is_invalid_only_if_evicted_namenodes_had_to_be_replaced():
+    assert counted() == (None, None, 0)
+    assert counted("- - -", "a b c") == (3, 0, 0)
+    assert counted("a b cde", "afg b c") == (2, 2, 0)
+    thrashing = ("a b c", "ad - c", "a e c", "a ef -", "a e g")
+    assert counted(*thrashing) == (4, 4, 1)
+    assert counted(*thrashing, start=monotonic() + 60) == (0, 0, 0)
+    assert counted("a b", "c d", killed="ab") == (2, 0, 0)
+
+
 def kill(members, effect, attempts):
     """Run the killer until it has sent a number of requests; returns what it reports."""
     sent = []

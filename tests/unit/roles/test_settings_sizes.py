@@ -21,7 +21,6 @@ FOLLOWS = {
     "lambdafs_eks_core_count": (3, 2),
     "lambdafs_eks_core_max_count": (3, 2),
     "lambdafs_eks_invoker_count": (8, 1),
-    "eks_openwhisk_invoker_replicas": (3, 1),
     "eks_openwhisk_namenode_memory_mb": (20000, 10000),
 }
 IMAGES = [

@@ -64,6 +64,18 @@ def test_a_ratio_without_an_interval_says_why(ours, note, advice):
     assert advice in ratio_tables(rows)["txt"]
 
 
+def test_the_table_names_the_saturated_tier_and_runs_that_measured_only_the_clients():
+    idle = {f"cpu_{tier}_percent": 20 for tier in ("clients", "namenodes", "ndb")}
+    ours, theirs = runs(200, **idle | {"cpu_clients_percent": 97}), runs(100, system="hopsfs", **idle)
+    assert [(line["saturated"], line["baseline_saturated"]) for line in table(ours + theirs)] == [("clients", "none")]
+    text = " ".join(ratio_tables(ours + theirs)["txt"].split())
+    assert "clients / none" in text
+    assert "In 1 of 2 runs only the clients'" in text
+    unknown = runs(200, cpu_ndb_percent=20) + runs(100, system="hopsfs")
+    assert [(line["saturated"], line["baseline_saturated"]) for line in table(unknown)] == [("", "")]
+    assert "aturated" not in ratio_tables(unknown)["txt"]
+
+
 def test_without_scipy_the_ratios_remain(monkeypatch):
     monkeypatch.setattr(_ratios, "HAS_SCIPY", False)
     rows = runs(100, 400) + runs(100, 100, system="hopsfs")

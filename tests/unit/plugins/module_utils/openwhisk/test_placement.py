@@ -2,8 +2,9 @@
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import (
-    eviction_warning,
+    Pools,
     home_invoker,
+    placement_warning,
 )
 
 
@@ -19,9 +20,10 @@ def test_home_invokers_are_those_that_java_computes():
     ("deployments", "invokers", "slots", "has_scheduler", "fits"),
     [
         (4, 1, 5, False, True),  # trial
-        (20, 3, 13, False, True),  # paper
-        (20, 3, 8, False, True),  # the last point of vcpus-paper
-        (30, 3, 13, False, True),
+        (20, 3, 13, False, True),
+        (20, 1, 24, False, True),  # the last point of vcpus-paper
+        (20, 3, 8, False, False),  # one invoker's deployments could not scale out
+        (30, 3, 14, False, True),
         (40, 3, 13, True, False),  # the nodes hold 40, but the pools 39
         (40, 1, 40, False, True),
         (40, 8, 5, True, True),
@@ -30,4 +32,4 @@ def test_home_invokers_are_those_that_java_computes():
     ],
 )
 def test_a_pool_must_hold_the_deployments_of_its_invoker(deployments, invokers, slots, has_scheduler, fits):
-    assert (eviction_warning(actions(deployments), invokers, slots, has_scheduler) == "") is fits
+    assert (placement_warning(Pools.of(actions(deployments), invokers, slots, has_scheduler)) == "") is fits

@@ -1,0 +1,44 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Reads the CPU time of the pods of actions from their kubelets."""
+
+from __future__ import annotations
+
+import re
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Object, Release, name_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import ACTION_CONTAINER
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+
+_COUNTER = re.compile(
+    rf'^container_cpu_usage_seconds_total{{container="{ACTION_CONTAINER}",[^}}]*\bpod="([^"]*)"}} (\S+) (\d+)$',
+    re.MULTILINE,
+)
+
+
+def cpu_times(release: Release, after: float, timeout: float) -> dict[str, dict[str, float]]:
+    """For each running pod that has a CPU limit: that limit in `cores`, the `seconds` used, and their `time`.
+
+    A kubelet updates its counters every 10 to 20 s, so this waits for ones that were taken `after` that time.
+
+    Raises:
+        KubernetesError: a request failed.
+    """
+    pods = release.select("pods", f"user-action-pod=true,release={release.name}")
+    limited = {name_of(pod): pod for pod in pods if _cores(pod) and pod["status"].get("phase") == "Running"}
+    nodes = sorted({pod["spec"]["nodeName"] for pod in limited.values()})
+
+    def read() -> dict[str, dict[str, float]]:
+        text = "".join(release.read(f"/api/v1/nodes/{node}/proxy/metrics/resource").decode() for node in nodes)
+        return {
+            name: {"cores": _cores(limited[name]), "seconds": float(seconds), "time": int(milliseconds) / 1000}
+            for name, seconds, milliseconds in _COUNTER.findall(text)
+            if name in limited
+        }
+
+    return poll(read, lambda found: all(one["time"] >= after for one in found.values()), timeout, 2)
+
+
+def _cores(pod: Object) -> float:
+    limit = str(pod["spec"]["containers"][0].get("resources", {}).get("limits", {}).get("cpu", 0))
+    return float(limit[:-1]) / 1000 if limit.endswith("m") else float(limit)

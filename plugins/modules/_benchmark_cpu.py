@@ -1,0 +1,87 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _benchmark_cpu
+short_description: Sample the CPU use of a VM (internal)
+version_added: 0.6.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Starts a sampler in a transient systemd unit, or stops it and returns its samples.
+options:
+  period:
+    description: Start and end of the measurement, in seconds since 1970.
+    type: list
+    elements: float
+    default: []
+  seconds:
+    description: After how many seconds the sampler ends by itself.
+    type: int
+    default: 3600
+  state:
+    description: Whether to start or to stop the sampler.
+    type: str
+    choices: [started, stopped]
+    required: true
+attributes:
+  check_mode:
+    support: none
+  diff_mode:
+    support: none
+  idempotent:
+    support: none
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes
+"""
+
+EXAMPLES = r"""
+- name: Start to sample the CPU use
+  lambdafs.cluster._benchmark_cpu:
+    state: started
+"""
+
+RETURN = r"""
+percent:
+  description: The CPU use in each second of O(period).
+  returned: if O(state=stopped)
+  type: list
+  elements: int
+"""
+
+import sys
+from collections.abc import Sequence
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_sampler import busy_percent, start, stop
+from ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit import UnitError
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(
+        argument_spec={
+            "period": {"type": "list", "elements": "float", "default": []},
+            "seconds": {"type": "int", "default": 3600},
+            "state": {"type": "str", "choices": ["started", "stopped"], "required": True},
+        },
+    )
+
+    def run(argv: Sequence[str]) -> str:
+        return str(module.run_command(list(argv), check_rc=True)[1])
+
+    try:
+        if module.params["state"] == "stopped":
+            module.exit_json(changed=True, percent=busy_percent(stop(run), module.params["period"]))
+        start(sys.executable, module.params["seconds"], run)
+    except UnitError as error:
+        module.fail_json(msg=str(error))
+    module.exit_json(changed=True)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,60 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _openwhisk_cpu_info
+short_description: Read the CPU time of the NameNodes' pods (internal)
+version_added: 0.6.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Queries the kubelets through the Kubernetes API.
+options:
+  after:
+    description: Waits for counters that were taken after this time, in seconds since 1970.
+    type: float
+    default: 0
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._openwhisk_release
+"""
+
+EXAMPLES = r"""
+- name: Read the CPU time of the NameNodes
+  lambdafs.cluster._openwhisk_cpu_info:
+    kubeconfig: /home/ubuntu/.kube/config
+    namespace: openwhisk
+    release: owdev
+    timeout: 30
+"""
+
+RETURN = r"""
+pods:
+  description: By the name of a pod, its CPU limit in C(cores), the C(seconds) that it has used, and their C(time).
+  returned: success
+  type: dict
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._pod_cpu import cpu_times
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
+    RELEASE_OPTIONS,
+    run_on_release,
+)
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(
+        argument_spec={**RELEASE_OPTIONS, "after": {"type": "float", "default": 0}}, supports_check_mode=True
+    )
+    given = module.params
+    run_on_release(module, lambda release: {"pods": cpu_times(release, given["after"], given["timeout"])})
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,29 @@
+---
+# Before and after the load. A measurement is valid without its CPU use, so a failure only leaves values out
+- name: Start or stop the CPU samplers
+  lambdafs.cluster._benchmark_cpu:
+    state: "{{ __benchmark_cpu_state }}"
+    seconds: "{{ benchmark_timeout }}"
+    period: "{{ __benchmark_period }}"
+  vars:
+    ansible_ssh_retries: 0
+  loop: "{{ __benchmark_cpu_tiers | lambdafs.cluster._sampled_vms }}"
+  delegate_to: "{{ item }}"
+  become: true
+  register: __benchmark_cpu_samples
+  failed_when: false
+  ignore_unreachable: true
+
+- name: Read the CPU time of λFS's NameNodes
+  lambdafs.cluster._openwhisk_cpu_info:
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
+    namespace: "{{ lambdafs_openwhisk_namespace }}"
+    release: "{{ lambdafs_openwhisk_release }}"
+    after: "{{ __benchmark_period | last | default(0) }}"
+    timeout: 30
+  register: __benchmark_cpu_times
+  failed_when: false
+  connection: local
+  delegate_to: localhost
+  become: false
+  when: benchmark_system == 'lambdafs' and lambdafs_eks | bool
