@@ -43,9 +43,9 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import KubernetesError, Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._failure_report import report_failure
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import KubernetesError, Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
     RELEASE_OPTIONS,
     run_on_release,

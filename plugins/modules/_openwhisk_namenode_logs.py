@@ -63,8 +63,8 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._cluster import save_namenode_logs
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
     RELEASE_OPTIONS,
     run_on_release,

@@ -49,7 +49,7 @@ restarted:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Release
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._recovery import recover
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
     RELEASE_OPTIONS,

@@ -215,6 +215,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
 from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import isolated
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import named_secrets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import (
@@ -241,7 +242,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.release impo
     with_chart,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Release
 
 ARGUMENT_SPEC = {
     "release": {"type": "str", "required": True},

@@ -12,6 +12,7 @@ from time import monotonic
 from typing import Any
 
 from ansible.module_utils.common.yaml import yaml_dump
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, Release, name_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evidence import (
     TRUNCATED,
     Evidence,
@@ -24,7 +25,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._reda
     named_secrets,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import parse
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Object, Release, name_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import CONFIGURATION
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 

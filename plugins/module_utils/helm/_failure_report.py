@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, Release, name_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._cluster import (
     _as_yaml,
     _event_line,
@@ -21,7 +22,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._jour
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import Redactor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import containers, last_crash, state
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.diagnosis import diagnosis
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Object, Release, name_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 
 _STEP_SECONDS = 30

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Object
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object
 
 _STARTING = ("ContainerCreating", "PodInitializing")
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, _seconds, name_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import (
     condition,
     containers,
@@ -17,7 +18,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import
     running_init_container,
     state,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Object, _seconds, name_of
 
 # The kubelet pauses for 0, 10, 20, 40, 80, 160 and then 300 s before it restarts a container
 _CRASH_LOOP = 5

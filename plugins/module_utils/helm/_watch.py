@@ -9,14 +9,14 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import blocks_rollout, is_outdated
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._prognosis import Prognosis, is_crashing
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
     KubernetesError,
     Object,
     Release,
     name_of,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import blocks_rollout, is_outdated
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._prognosis import Prognosis, is_crashing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 _INTERVAL = 3

@@ -9,11 +9,11 @@ from contextlib import contextmanager
 from functools import cached_property
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._drift import drifted_objects
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._failure_report import report_failure
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import HelmError, Target
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import Key, Replacement, by_key, parse
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 POLL_SECONDS = 0.5

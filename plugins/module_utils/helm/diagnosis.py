@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import name_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import (
     condition,
     containers,
@@ -19,7 +20,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import
     running_init_container,
     state,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import name_of
 
 Object = Mapping[str, Any]
 _Quotes = Mapping[tuple[str, str], str]

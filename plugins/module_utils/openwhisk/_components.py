@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
     Object,
     created,
     is_ready,

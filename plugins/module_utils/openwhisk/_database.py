@@ -7,7 +7,7 @@ from __future__ import annotations
 import base64
 from collections.abc import Callable, Iterable, Sequence
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
     KubernetesError,
     Object,
     Release,

@@ -7,15 +7,15 @@ from __future__ import annotations
 import hashlib
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import runtime_images
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import COUCHDB, INVOKER, SCHEDULER
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._database import read_state
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
     KubernetesError,
     Object,
     Release,
     name_of,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import runtime_images
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import COUCHDB, INVOKER, SCHEDULER
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._database import read_state
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._recovery import (
     needs_recovery,
     read_components,

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import kubectl
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
     KubernetesError,
     Object,
     Release,

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import re
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Object, Release, name_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, Release, name_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import ACTION_CONTAINER
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 

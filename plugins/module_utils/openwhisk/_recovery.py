@@ -8,6 +8,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import kubectl
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
+    KubernetesError,
+    Object,
+    Release,
+    is_ready,
+    name_of,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import (
     COMPONENTS,
     CONTROLLER,
@@ -19,13 +26,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._compon
     Components,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._database import EMPTY, UNKNOWN, read_state
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import (
-    KubernetesError,
-    Object,
-    Release,
-    is_ready,
-    name_of,
-)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 # CouchDB and the invokers have no readiness probe

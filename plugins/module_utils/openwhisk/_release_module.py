@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import KubernetesError, Release
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import KubernetesError, Release
 
 RELEASE_OPTIONS: dict[str, dict[str, Any]] = {
     "kubeconfig": {"type": "path", "required": True},

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._failure_report import report_failure
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import Release
 
 from tests.unit.kubernetes_api import Api, kubernetes_api
 from tests.unit.plugins.module_utils.helm.pod_states import (

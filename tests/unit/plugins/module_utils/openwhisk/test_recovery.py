@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import KubernetesError, Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import (
     KNOWN_POOLS,
     RESTART_ORDER,
@@ -13,7 +14,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._compon
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._database import state_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._inspection import inspect
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._kubernetes import KubernetesError, Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._namenode_pods import cutoffs_of
 
 from tests.unit.kubernetes_api import kubernetes_api

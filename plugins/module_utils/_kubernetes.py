@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Requests to the Kubernetes API about an OpenWhisk release, without the cost of API discovery."""
+"""Requests to the Kubernetes API about a Helm release, without the cost of API discovery."""
 
 from __future__ import annotations
 
