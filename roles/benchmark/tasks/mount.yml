@@ -1,6 +1,6 @@
 ---
 # After configure.yml
-- name: Put the files that the utility writes on the data volume
+- name: Store the files that the utility writes on the data volume
   ansible.builtin.include_role:
     name: lambdafs.cluster.settings
     tasks_from: data_volume.yml

@@ -1,5 +1,5 @@
 ---
-- name: Put the management server's configuration cache and logs on the data volume
+- name: Store the management server's configuration cache and logs on the data volume
   ansible.builtin.import_role:
     name: lambdafs.cluster.settings
     tasks_from: data_volume.yml

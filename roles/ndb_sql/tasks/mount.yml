@@ -1,5 +1,5 @@
 ---
-- name: Put the SQL node's data directory on the data volume
+- name: Store the SQL node's data directory on the data volume
   ansible.builtin.import_role:
     name: lambdafs.cluster.settings
     tasks_from: data_volume.yml

@@ -1,5 +1,5 @@
 ---
-- name: Put ZooKeeper's snapshots and transaction logs on the data volume
+- name: Store ZooKeeper's snapshots and transaction logs on the data volume
   ansible.builtin.import_role:
     name: lambdafs.cluster.settings
     tasks_from: data_volume.yml
