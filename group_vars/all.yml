@@ -109,8 +109,8 @@
 
 ### Network
 
-## ID of an existing VPC to use; it is never changed or deleted. If empty, the VPC named lambdafs_vpc_name is
-## used, and created if it does not exist.
+## ID of an existing VPC to use. The deployment creates its subnets in it, and never deletes the VPC. If empty,
+## the VPC named lambdafs_vpc_name is used, and created if it does not exist.
 # lambdafs_vpc_id: ""
 
 ## Name of the VPC.
@@ -119,7 +119,8 @@
 ## CIDR block of the VPC.
 # lambdafs_vpc_cidr: 10.0.0.0/16
 
-## Two Availability Zones of the region for the subnets; if empty, the first two that are available.
+## Two Availability Zones of the region for the subnets. If empty, the first two that support EKS and offer all
+## instance types of the deployment.
 # lambdafs_availability_zones: []
 
 ## Whether clients, HopsFS NameNodes and invoker nodes run in the Availability Zone of NDB, that of the first
@@ -143,7 +144,8 @@
 ## lambdafs_cluster_name are appended.
 # lambdafs_security_group_name: lambda-fs-security-group
 
-## CIDR blocks that may connect to the VMs over SSH. If empty, the public address of this control node, as
+## CIDR blocks that may connect to the VMs over SSH, and the default of lambdafs_eks_endpoint_cidrs for the
+## Kubernetes API. If empty, SSH is open to the public address of this control node, as
 ## lambdafs_operator_address_url reports it.
 # lambdafs_operator_cidrs: []
 

@@ -8,6 +8,7 @@ import pytest
 
 from tests.e2e.api_only import account, endpoint, environment
 from tests.e2e.backups import SMALL
+from tests.e2e.builds import write_bundle
 from tests.e2e.packaging import checkout, git_url, tarball
 from tests.e2e.site import COMPLETE, running_site
 
@@ -57,5 +58,8 @@ def without_hopsfs(deployed):
 def measured(tmp_path_factory):
     """Both systems in one zone. They have 26 vCPUs, so the quota leaves room for four clients or NameNodes."""
     with running_site("measured", tmp_path_factory.mktemp("measured"), *COMPLETE, VCPU_QUOTA="34") as site:
-        site.shell("ansible-playbook site.yml -e lambdafs_single_zone=true").succeeded()
+        site.shell(
+            "ansible-playbook site.yml -e lambdafs_single_zone=true -e lambdafs_software=~/baseline",
+            *("-e", f"lambdafs_software={write_bundle(site.state_root / 'baseline')}"),
+        ).succeeded()
         yield site

@@ -150,7 +150,7 @@ argument_specs:
         type: str
         default: ""
         description:
-          - ID of an existing VPC to use; it is never changed or deleted.
+          - ID of an existing VPC to use. The deployment creates its subnets in it, and never deletes the VPC.
           - If empty, the VPC named O(lambdafs_vpc_name) is used, and created if it does not exist.
       lambdafs_vpc_name:
         type: str
@@ -167,7 +167,8 @@ argument_specs:
         elements: str
         default: []
         description:
-          - Two Availability Zones of the region for the subnets; if empty, the first two that are available.
+          - Two Availability Zones of the region for the subnets.
+          - If empty, the first two that support EKS and offer all instance types of the deployment.
       lambdafs_single_zone:
         type: bool
         default: false
@@ -206,8 +207,8 @@ argument_specs:
         elements: str
         default: []
         description:
-          - CIDR blocks that may connect to the VMs over SSH.
-          - If empty, the public address of this control node, as O(lambdafs_operator_address_url) reports it.
+          - CIDR blocks that may connect to the VMs over SSH, and the default of O(lambdafs_eks_endpoint_cidrs) for the Kubernetes API.
+          - If empty, SSH is open to the public address of this control node, as O(lambdafs_operator_address_url) reports it.
       lambdafs_operator_address_url:
         type: str
         default: https://checkip.amazonaws.com
