@@ -26,6 +26,8 @@ SMALL = (
     SET,
     "lambdafs_zookeeper_count=1",
     "lambdafs_client_count=1",
+    "lambdafs_availability_zones=us-east-1b,us-east-1c",  # preflight does not know that EKS needs them
+    "aws_prices_ask=false",
     *(f"lambdafs_{tier}_count=0" for tier in ("ndb_mgmd", "ndb_datanode", "driver_lambdafs", "driver_hopsfs")),
 )
 TAGGING = {"playbook": "tests/e2e/account_tags.yml", "options": ("-i", "inventory/lambdafs.aws_ec2.yml")}
