@@ -48,6 +48,10 @@ def settle() -> None:
             delete_cluster(cluster)
         for group in list(cluster.node_groups.values()):
             settle_group(cluster, group)
+        for addon in cluster.addons.values():
+            if addon.shown["status"] in ("CREATING", "UPDATING"):
+                addon.shown["status"] = "ACTIVE"
+                eks_store.finish_updates(addon)
     node_instances.settle()
     auto_scaling.settle()
     nat_gateways.settle(utcnow())
