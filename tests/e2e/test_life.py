@@ -225,7 +225,9 @@ def test_the_software_is_exported(site):
 def test_a_benchmark_stores_a_valid_result(site):
     site.shell("ansible-playbook playbooks/benchmark.yml -e benchmark_name=write", *SHORT_BENCHMARK).succeeded()
     (manifest,) = site.state.glob("benchmarks/2*/manifest.json")
-    assert json.loads(manifest.read_text(encoding="utf-8"))["outcome"]["problems"] == []
+    stored = json.loads(manifest.read_text(encoding="utf-8"))
+    assert (stored["outcome"]["problems"], stored["outcome"]["evictions"]) == ([], 0)
+    assert stored["cpu_percent"].keys() == {"clients", "ndb", "zookeeper"}
 
 
 def test_an_experiment_with_one_system_ends_with_its_figure_and_no_client(site):

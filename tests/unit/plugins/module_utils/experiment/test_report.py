@@ -248,6 +248,16 @@ def test_stored_results_of_hopsfs_get_the_label_of_what_was_measured(
     ]
 
 
+def test_the_columns_of_load_are_empty_for_runs_that_did_not_record_them(tmp_path: Path) -> None:
+    old, new = measured(tmp_path / "old", ONE_RUN), measured(tmp_path / "new", ONE_RUN, cold_starts=3, evictions=0)
+    change_manifests(new, cpu_percent={"ndb": 0}, experiment={"namenode_concurrency": 22})
+    lines = [
+        line for line in csv.DictReader(io.StringIO(table_of(report_of([old, new])[0]))) if line["system"] == "lambdafs"
+    ]
+    columns = ("cold_starts", "evictions", "cpu_ndb_percent", "cpu_clients_percent", "namenode_concurrency")
+    assert [[line[column] for column in columns] for line in lines] == [[""] * 5, ["3", "0", "0", "", "22"]]
+
+
 def test_two_directories_of_one_experiment_are_not_averaged(tmp_path: Path) -> None:
     old = earlier(tmp_path / "one").rename(tmp_path / "one-earlier")
     rows, _ = report_of([measured(tmp_path / "one", ONE_RUN), old])

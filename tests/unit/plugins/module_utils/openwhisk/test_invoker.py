@@ -42,6 +42,10 @@ def test_every_option_arrives_whole_and_the_users_own_win() -> None:
     assert json.loads(found["whisk.kubernetes.pod-template"]) == pod_template("owdev")
 
 
+def test_couchdb_keeps_no_successful_request_of_lambdafs() -> None:
+    assert properties()["whisk.activation.store-blocking-result-level"] == "STORE_FAILURES"
+
+
 def test_the_template_puts_the_releases_secret_where_the_image_reads_it() -> None:
     spec = pod_template("other")["spec"]
     assert spec["volumes"] == [{"name": "namenode-config", "secret": {"secretName": "other-namenode-config"}}]
