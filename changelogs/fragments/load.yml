@@ -1,8 +1,8 @@
 ---
 minor_changes:
   - >-
-    benchmark, experiment - a run records λFS's cold starts and evictions, and the CPU use of clients, NameNodes, NDB and ZooKeeper.
-    One whose NameNodes thrashed is invalid, and the table of ratios names a saturated tier.
+    benchmark, experiment - a run records λFS's cold starts and evictions, and the CPU use of clients, NameNodes, NDB and
+    ZooKeeper. One whose NameNodes thrashed is invalid, and the table of ratios names a saturated tier.
   - eks_openwhisk - preflight warns if the invoker nodes hold more NameNodes than NDB has API slots.
 bugfixes:
   - >-

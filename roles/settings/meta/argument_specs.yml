@@ -207,7 +207,8 @@ argument_specs:
         elements: str
         default: []
         description:
-          - CIDR blocks that may connect to the VMs over SSH, and the default of O(lambdafs_eks_endpoint_cidrs) for the Kubernetes API.
+          - CIDR blocks that may connect to the VMs over SSH, and the default of O(lambdafs_eks_endpoint_cidrs) for the
+            Kubernetes API.
           - If empty, SSH is open to the public address of this control node, as O(lambdafs_operator_address_url) reports it.
       lambdafs_operator_address_url:
         type: str
