@@ -12,11 +12,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils import transient_
 _UNIT = "lambdafs-benchmark-cpu"
 _FILE = Path(f"/run/{_UNIT}.log")
 PROGRAM = """
-import sys, time
+import sys, threading, time
 for _second in range(int(sys.argv[1])):
     with open("/proc/stat") as counters:
         print(time.time(), *counters.readline().split()[1:9], flush=True)
-    time.sleep(1)
+    threading.Event().wait(1)
 """
 # A line has the time, and the ticks of user, nice, system, idle, iowait, irq, softirq and steal
 _FIELDS = 9

@@ -231,7 +231,8 @@ __eks_openwhisk_chain: >-
 # Each NameNode of either system is an API node of NDB
 __eks_openwhisk_api_slots: >-
   {{ (lambdafs_ndb_sql_count | int or lambdafs_ndb_mgmd_count | int)
-     | lambdafs.cluster._ndb_api_slots(ndb_mgmd_reserved_datanodes | default(none)) - lambdafs_hopsfs_namenode_count | int }}
+     | lambdafs.cluster._ndb_api_slots(ndb_mgmd_reserved_datanodes | default(none))
+     - lambdafs_hopsfs_namenode_count | lambdafs.cluster._or_empty | int }}
 __eks_openwhisk_responds: "{{ (__eks_openwhisk_api.status | default(0)) == 200 }}"
 _eks_openwhisk_jar_is_url: "{{ eks_openwhisk_namenode_jar | lambdafs.cluster._or_empty is match('https?://') }}"
 __eks_openwhisk_jar_settings:
