@@ -1,5 +1,5 @@
 ---
-# Before and after the load. A measurement is valid without its CPU use, so a failure only leaves values out
+# Runs before and after the load
 - name: Start or stop the CPU samplers
   lambdafs.cluster._benchmark_cpu:
     state: "{{ __benchmark_cpu_state }}"
@@ -11,7 +11,7 @@
   delegate_to: "{{ item }}"
   become: true
   register: __benchmark_cpu_samples
-  failed_when: false
+  failed_when: false # a measurement is valid without its CPU use, which then stays empty
   ignore_unreachable: true
 
 - name: Read the CPU time of λFS's NameNodes
@@ -22,7 +22,7 @@
     after: "{{ __benchmark_period | last | default(0) }}"
     timeout: 30
   register: __benchmark_cpu_times
-  failed_when: false
+  failed_when: false # a measurement is valid without its CPU use, which then stays empty
   connection: local
   delegate_to: localhost
   become: false
