@@ -31,6 +31,12 @@
 ## and AWX share them. One of folder, parameter_store.
 # lambdafs_state_store: folder
 
+### Where the deployment runs
+
+## aws creates the VMs and the Kubernetes cluster. none uses the hosts of your inventory and your
+## lambdafs_kubeconfig, and makes no request to AWS; see docs/own_machines.md. One of aws, none.
+# lambdafs_cloud: aws
+
 ### Selects the defaults for counts, instance types and disks
 
 ## Selects the defaults for numbers and types of VMs. paper is the size of upstream's setup script, with about a
@@ -432,7 +438,8 @@
 ## How long to wait, in seconds, for the EKS cluster and for each of its node groups and add-ons.
 # lambdafs_eks_timeout: 1800
 
-## Path of the EKS cluster's kubeconfig on the control node, for kubectl and Helm.
+## Path of the EKS cluster's kubeconfig on the control node, for kubectl and Helm. With lambdafs_cloud=none, the
+## kubeconfig of your own cluster, which is only read.
 # lambdafs_kubeconfig: "{{ lambdafs_state_dir }}/kubeconfig"
 
 ## Number of core nodes, which run OpenWhisk itself. A size that an autoscaler chose is kept until this setting

@@ -63,15 +63,7 @@ def up(lab: LabSettings, report: Report) -> None:
             containers.check_memory()
     with exclusive(lab.files.state_dir) as lock:
         _reject_other_settings(lab)
-        _write_files(lab)
-        image_name = image.ensure(lab.vm, report)
-        kubernetes = packages.ensure(report)
-        zookeeper_distribution.ensure(report)
-        chart_repository.write(lab)
-        if lab.has_real_nodes:
-            software.ensure(lab.files, report)
-        report("packaging the fake Hadoop")
-        archives.write(lab.files.hadoop_archives)
+        image_name, kubernetes = prepare(lab, report)
         if _is_serving(lab):
             network.ensure(lab)
             return
@@ -85,6 +77,20 @@ def up(lab: LabSettings, report: Report) -> None:
             lab.files.amis_withdrawn.touch()
         report(f"starting the AWS API at {lab.endpoint}")
         _start_server(lab, image_name, kubernetes, lock)
+
+
+def prepare(lab: LabSettings, report: Report) -> tuple[str, Path]:
+    """Write the lab's files and build what it needs; returns the VM image and the directory of Kubernetes."""
+    _write_files(lab)
+    image_name = image.ensure(lab.vm, report)
+    kubernetes = packages.ensure(report)
+    zookeeper_distribution.ensure(report)
+    chart_repository.write(lab)
+    if lab.has_real_nodes:
+        software.ensure(lab.files, report)
+    report("packaging the fake Hadoop")
+    archives.write(lab.files.hadoop_archives)
+    return image_name, kubernetes
 
 
 def down(name: str, purge: bool, report: Report) -> None:

@@ -55,6 +55,7 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.aws_eks
         tasks_from: verify.yml
+      when: __lambdafs_on_aws
       tags: [eks]
 
     - name: Check the health of OpenWhisk

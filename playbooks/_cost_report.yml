@@ -11,9 +11,9 @@
   roles:
     - role: lambdafs.cluster.values
   tasks:
-    - name: End the play if an importing playbook has prepared the report
+    - name: End the play if nothing is billed, or an importing playbook has prepared the report
       ansible.builtin.meta: end_play
-      when: __lambdafs_billed_deployment is defined
+      when: not __lambdafs_on_aws or __lambdafs_billed_deployment is defined
     - name: Record the deployment for the running_costs callback
       ansible.builtin.set_fact:
         __lambdafs_billed_deployment:

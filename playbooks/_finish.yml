@@ -15,6 +15,7 @@
         tasks_from: sizing.yml
       vars:
         _state_sizing_stage: metadata
+      when: __lambdafs_on_aws
     - name: Record the interrupted operations that this run has finished
       ansible.builtin.import_role:
         name: lambdafs.cluster.state

@@ -44,3 +44,13 @@
            | dict2items if __lambdafs_listed_sizing is defined else [] }}
       run_once: true
       tags: [always]
+    - name: End the play if the deployment is on AWS
+      ansible.builtin.meta: end_play
+      when: lambdafs_cloud | default('aws') == 'aws' or __scope_nested is defined
+      tags: [always]
+    - name: Use your own machines in place of AWS
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.own_hosts
+        apply:
+          tags: [always]
+      tags: [always]

@@ -13,4 +13,4 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.deadline
         rolespec_validate: false
-      when: _deadline_plan is not defined
+      when: lambdafs_cloud | default('aws') == 'aws' and _deadline_plan is not defined

@@ -27,4 +27,4 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.deadline
         rolespec_validate: false
-      when: _deadline_plan is not defined and __lambdafs_scope.playbook != 'status'
+      when: __lambdafs_on_aws and _deadline_plan is not defined and __lambdafs_scope.playbook != 'status'

@@ -85,7 +85,7 @@
       tags: [preflight, install, service, health]
     - name: Record whether the VM is fully installed
       ansible.builtin.set_fact:
-        __lambdafs_complete: "{{ _zookeeper_complete }}"
+        __lambdafs_complete: "{{ __lambdafs_complete | default(true) and _zookeeper_complete }}"
       tags: [install]
 
 - name: Check the data node VMs before anything is installed
@@ -101,7 +101,7 @@
     - &ndb_complete
       name: Record whether the VM is fully installed
       ansible.builtin.set_fact:
-        __lambdafs_complete: "{{ _ndb_common_complete }}"
+        __lambdafs_complete: "{{ __lambdafs_complete | default(true) and _ndb_common_complete }}"
         _ndb_datanode_state_is_current: "{{ _ndb_common_complete }}"
         _ndb_mgmd_state_is_current: "{{ _ndb_common_complete }}"
       tags: [install]
@@ -150,7 +150,7 @@
       tags: [preflight, install, service, health]
     - name: Record whether the VM is fully installed
       ansible.builtin.set_fact:
-        __lambdafs_complete: "{{ _driver_vm_complete }}"
+        __lambdafs_complete: "{{ __lambdafs_complete | default(true) and _driver_vm_complete }}"
         _driver_vm_state_is_current: "{{ _driver_vm_complete }}"
       tags: [install]
 
@@ -207,6 +207,13 @@
   tasks:
     - name: End the run if a host has failed
       ansible.builtin.import_tasks: tasks/no_vm_lost.yml
+    - name: End the play if the deployment is on AWS
+      ansible.builtin.meta: end_play
+      when: _own_hosts_plan is not defined
+    - name: Record your own machines as part of the deployment
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.own_hosts
+        tasks_from: claim.yml
 
 # Its data nodes start while ZooKeeper is configured
 - name: Start NDB
@@ -268,6 +275,7 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.aws_network
         tasks_from: private_routes.yml
+      when: __lambdafs_on_aws
 
 # Uses the time that EKS needs; otherwise drivers.yml does this
 - name: Install Hadoop on the Auto Scaling groups while the EKS cluster is being created

@@ -29,6 +29,7 @@
   tags: [monitoring]
   roles:
     - role: lambdafs.cluster.deployment_metrics
+      when: inventory_hostname in __lambdafs_hosts
 
 - name: Write the files for Prometheus and Grafana
   hosts: localhost

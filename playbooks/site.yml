@@ -26,12 +26,14 @@
 
 - name: Provision the AWS resources
   ansible.builtin.import_playbook: provision.yml
+  when: &on_aws lambdafs_cloud | default('aws') == 'aws'
 
 - name: Update the operators' SSH keys
   ansible.builtin.import_playbook: _operator_keys.yml
 
 - name: Resize VMs and file systems
   ansible.builtin.import_playbook: _resize.yml
+  when: *on_aws
 
 - name: Stop the NameNodes of surplus deployments
   ansible.builtin.import_playbook: _prune.yml
@@ -48,9 +50,11 @@
 
 - name: Terminate surplus VMs
   ansible.builtin.import_playbook: retire.yml
+  when: *on_aws
 
 - name: Set up EKS
   ansible.builtin.import_playbook: eks.yml
+  when: *on_aws
 
 - name: Set up OpenWhisk
   ansible.builtin.import_playbook: openwhisk.yml

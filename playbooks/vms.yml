@@ -18,8 +18,8 @@
       when: >-
         _members_vms is defined
         or ansible_run_tags | difference(['provision', 'network', 'compute', 'scaling', 'eks', 'state']) | length == 0
-    - name: Compare the inventory with AWS
+    - name: Compare the inventory with the deployment
       ansible.builtin.include_role:
         name: lambdafs.cluster.members
-        tasks_from: load.yml
+        tasks_from: "{{ 'load' if __lambdafs_on_aws else 'load_own' }}.yml"
       run_once: true

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import json
-import subprocess
-import sys
 import threading
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -20,11 +17,11 @@ from lab.kubernetes.api import Api, Object, path_of
 from lab.kubernetes.balancer_plan import Port
 from lab.kubernetes.control_plane import ControlPlane
 from lab.kubernetes.events import Events
+from lab.kubernetes.forwarder_process import ForwarderProcess
 from lab.moto_fixes import node_instances
 from lab.moto_fixes.eks_clusters import OWNED, cluster_tag
 from lab.moto_fixes.eks_store import Cluster
 from lab.moto_fixes.load_balancers import address_of
-from lab.settings import CHECKOUT
 
 FINALIZER = "service.kubernetes.io/load-balancer-cleanup"
 ROLE_TAGS = {True: "kubernetes.io/role/internal-elb", False: "kubernetes.io/role/elb"}
@@ -58,8 +55,7 @@ class LoadBalancers:
         self._lock = lock
         self._publish = publish
         self._events = Events(api, "service-controller")
-        self._forwarder: subprocess.Popen[bytes] | None = None
-        self._configured = "[]"
+        self._forwarder = ForwarderProcess(plane)
         self._published: dict[str, str] = {}
 
     def round(self) -> None:
@@ -84,7 +80,7 @@ class LoadBalancers:
             listeners += opened
             names[balancer.dns_name] = address_of(balancer)
             shown.append((service, balancer.dns_name))
-        self._forward(listeners)
+        self._forwarder.configure(listeners)
         if names != self._published:
             self._publish(self._cluster.key, names)
             self._published = names
@@ -242,31 +238,6 @@ class LoadBalancers:
         if (service.get("status") or {}).get("loadBalancer") != wanted["loadBalancer"]:
             path = path_of(_SERVICES, metadata["namespace"], metadata["name"])
             self._api.patch(f"{path}/status", {"status": wanted})
-
-    def _forward(self, listeners: list[Object]) -> None:
-        """Hand the listeners to the forwarder; it is started when it is first needed."""
-        text = json.dumps(sorted(listeners, key=lambda entry: (entry["address"], entry["port"])))
-        is_running = self._forwarder is not None and self._forwarder.poll() is None
-        if text == self._configured and (is_running or not listeners):
-            return
-        if not is_running:
-            self._start_forwarder()
-        if self._forwarder is not None and self._forwarder.stdin is not None:
-            self._forwarder.stdin.write(f"{text}\n".encode())
-            self._forwarder.stdin.flush()
-            self._configured = text
-
-    def _start_forwarder(self) -> None:
-        with (self._plane.directory / "forwarder.log").open("ab") as log:
-            self._forwarder = subprocess.Popen(
-                [sys.executable, "-m", "lab.kubernetes.forwarder"],
-                cwd=CHECKOUT,
-                env={**self._plane.environment(), "PYTHONPATH": str(CHECKOUT)},
-                stdin=subprocess.PIPE,
-                stdout=log,
-                stderr=log,
-                start_new_session=True,
-            )
 
 
 def _described(ports: list[Port]) -> list[dict[str, str | None]]:

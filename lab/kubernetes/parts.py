@@ -12,6 +12,7 @@ from lab.kubernetes.control_plane import ControlPlane
 from lab.kubernetes.kubelets import Kubelets
 from lab.kubernetes.load_balancers import LoadBalancers
 from lab.kubernetes.node_groups import NodeGroups
+from lab.kubernetes.pod_addresses import VpcAddresses
 from lab.kubernetes.pods import Pods
 from lab.kubernetes.reconciler import Part
 from lab.kubernetes.volumes import Volumes
@@ -37,6 +38,6 @@ def parts_of(
         Access(cluster, api),
         Addons(cluster, api, lock),
         Volumes(cluster, api, plane.directory / "volumes", lock, is_real),
-        Dns(plane, api) if is_real else Pods(settings.name, plane, api, lock),
+        Dns(plane, api) if is_real else Pods(settings.name, plane, api, VpcAddresses(lock)),
         LoadBalancers(cluster, plane, api, lock, publish),
     ]

@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
-import threading
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from lab.kubernetes import nodes, pod_files, pod_status, programs, scheduling
+from lab.kubernetes import pod_files, pod_status, programs, scheduling
 from lab.kubernetes.api import Api, Object, path_of
 from lab.kubernetes.control_plane import ControlPlane
 from lab.kubernetes.events import Events
 from lab.kubernetes.openwhisk import OpenWhisk
+from lab.kubernetes.pod_addresses import BlockAddresses, VpcAddresses
 from lab.kubernetes.pod_files import Lookup, Missing
 from lab.kubernetes.pod_processes import PodProcesses
 from lab.kubernetes.volumes import SELECTED_NODE, zone_of
-from lab.moto_fixes import instances
 
 _PODS = "api/v1/pods"
 _NODES = "api/v1/nodes"
@@ -25,25 +24,20 @@ _CLAIMS = "api/v1/persistentvolumeclaims"
 
 @dataclass
 class Held:
-    """What a pod that was started holds: its address, the subnet that gave it, and its processes."""
+    """What a pod that was started holds: its address and its processes."""
 
     address: str
-    subnet: Any
     processes: PodProcesses
 
 
 class Pods:
-    """Reconciles the pods of a cluster.
+    """Reconciles the pods of a cluster."""
 
-    Args:
-        lock: guards moto's data.
-    """
-
-    def __init__(self, lab: str, plane: ControlPlane, api: Api, lock: threading.RLock) -> None:
+    def __init__(self, lab: str, plane: ControlPlane, api: Api, addresses: VpcAddresses | BlockAddresses) -> None:
         self._lab = lab
         self._plane = plane
         self._api = api
-        self._lock = lock
+        self._addresses = addresses
         self._events = Events(api, "lab")
         self._held: dict[str, Held] = {}
         self._openwhisk = OpenWhisk(api, plane.directory, plane.endpoint, self._volumes_of)
@@ -160,24 +154,13 @@ class Pods:
 
     def _hold(self, pod: Object, node: Object) -> Held:
         metadata = pod["metadata"]
-        address, subnet = self._address(pod, node)
+        address = _internal_address(node) if pod["spec"].get("hostNetwork") else self._addresses.take(node)
         directory = self._plane.directory / "pods" / metadata["uid"]
         processes = PodProcesses(
             self._lab, pod, address, directory, self._plane.directory / "volumes", self._plane.environment()
         )
-        self._held[metadata["uid"]] = Held(address, subnet, processes)
+        self._held[metadata["uid"]] = Held(address, processes)
         return self._held[metadata["uid"]]
-
-    def _address(self, pod: Object, node: Object) -> tuple[str, Any]:
-        """An address for a pod, from its node's subnet as with EKS's network plug-in, and that subnet."""
-        if pod["spec"].get("hostNetwork"):
-            return _internal_address(node), None
-        with self._lock:
-            instance = instances.find(node["metadata"]["annotations"][nodes.INSTANCE_ANNOTATION])
-            if instance is None:
-                raise Missing(f"node {node['metadata']['name']} is gone")
-            subnet = instance.nics[0].subnet
-            return subnet.get_available_subnet_ip(None), subnet
 
     def _update_running(self, pod: Object, node: Object) -> None:
         """Complete a running pod that does not restart, or update its status."""
@@ -208,9 +191,7 @@ class Pods:
         if held is None:
             return
         held.processes.stop()
-        if held.subnet is not None:
-            with self._lock:
-                held.subnet.del_subnet_ip(held.address)
+        self._addresses.release(held.address)
         self._events.forget(uid)
 
     def _volumes_of(self, uid: str) -> dict[str, Path]:

@@ -23,6 +23,8 @@ class ActionModule(AwsAction):
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         arguments = self._task.args
+        if not arguments.get("on_aws", True):
+            return super().run(tmp, task_vars)
         if "profile" not in arguments and (problem := credentials_problem(os.environ)):
             return {"failed": True, "msg": problem, "is_rejected": True}
         arguments.setdefault("region_from_config", is_region_from_config(task_vars or {}, os.environ))

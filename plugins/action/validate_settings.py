@@ -15,6 +15,11 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.plugins.action import ActionBase
 from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._job_settings import names_for_jobs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._repository import RECORD, pushed_settings_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import (
+    NO_CLOUD,
+    in_terms_of_groups,
+    is_checked,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import is_optional, or_empty
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import kubeconfig_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path
@@ -85,7 +90,11 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         variables = {name: value for name, value in variables.items() if name not in blanks}
 
         profile = plain(self._templar.template(variables.get("aws_profile")))
-        problems += profile_problems(profile, os.environ.get("AWS_PROFILE"))
+        is_own = self._templar.template(variables.get("lambdafs_cloud")) == NO_CLOUD
+        if is_own:
+            variables = {name: value for name, value in variables.items() if is_checked(name)}
+        else:
+            problems += profile_problems(profile, os.environ.get("AWS_PROFILE"))
 
         sources = upstream_sources(variables)
         settings, value_problems = self._settings(specs[SETTINGS_ROLE], variables, sources)
@@ -104,7 +113,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             if "lambdafs_operator_keys" in settings:  # as it was given: other lists are split at spaces
                 keys = plain(self._templar.template(variables["lambdafs_operator_keys"]))
                 problems += operator_key_problems(keys, public.text)
-        problems = [name_upstream_sources(problem, sources) for problem in problems]
+        problems = [in_terms_of_groups(one) if is_own else name_upstream_sources(one, sources) for one in problems]
         warnings += operator_cidr_warnings(settings) + unused_names_warnings(names)
         warnings += shared_database_warnings(settings, len(variables.get("groups", {}).get("namenode_hopsfs", [])))
         result.update(changed=False, problems=problems, warnings=warnings)

@@ -29,3 +29,11 @@ options:
     type: str
     default: ''
 """
+
+    _RECORDS = r"""
+options:
+  records_file:
+    description: On the user's own machines, the file that takes the place of the security group's tags.
+    type: str
+    default: ''
+"""

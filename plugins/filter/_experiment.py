@@ -3,6 +3,8 @@
 
 from __future__ import annotations
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import missing_hosts
+
 DOCUMENTATION = r"""
 name: _experiment
 short_description: Internal filters for experiments
@@ -31,6 +33,7 @@ class FilterModule:
             "_build_parts": build_parts,
             "_cpu_use": cpu_use,
             "_memory_verdict": memory_verdict,
+            "_missing_hosts": missing_hosts,
             "_peak_instances": peak_instances,
             "_sampled_vms": sampled_vms,
         }

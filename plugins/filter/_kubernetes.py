@@ -26,9 +26,16 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._role_checks 
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._storage_class_plan import storage_class_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.health import _small_node_groups
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._api_host import api_host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._balancer import scheme_problem, source_ranges
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._certificate import certificate_is_current
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._certificate import (
+    address_in,
+    alternative_names,
+    certificate_is_current,
+    certified_addresses,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._client_files import client_files
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._foreign_cluster import cluster_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._image_digests import image_digests, is_pinned
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import invoker_nodes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_checks import (
@@ -44,7 +51,10 @@ class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {
             "_addon_health": addon_health,
+            "_address_in": address_in,
+            "_alternative_names": alternative_names,
             "_certificate_is_current": certificate_is_current,
+            "_certified_addresses": certified_addresses,
             "_eks_cluster_plan": eks_cluster_plan,
             "_eks_role_binding_problems": binding_problems,
             "_eks_role_ownership_problems": ownership_problems,
@@ -52,7 +62,9 @@ class FilterModule:
             "_node_group_subnets": node_group_subnets,
             "_eks_ingress_plan": eks_ingress_plan,
             "_invoker_nodes": invoker_nodes,
+            "_openwhisk_api_host": api_host,
             "_openwhisk_client_files": client_files,
+            "_openwhisk_cluster_problems": cluster_problems,
             "_openwhisk_image_digests": image_digests,
             "_openwhisk_is_pinned": is_pinned,
             "_openwhisk_health_problems": health_problems,

@@ -25,12 +25,14 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_text imp
 from ansible_collections.lambdafs.cluster.plugins.module_utils._upgrade_plan import upgrade_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_tags import HIDDEN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.control_node import missing_requirements
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import software_tags
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import in_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._renewal_plan import renewal_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status._answers import status_answers, status_schema
 from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished._findings import Evidence
 from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished._plan import plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished._table import Run
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._members import excluded_hosts
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._members import excluded_hosts, scaled_hosts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._ssh_options import ssh_file_options
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.next_commands import playbook_command, public_settings
 
@@ -96,7 +98,10 @@ class FilterModule:
             "_missing_requirements": missing_requirements,
             "_playbook_command": _playbook_command,
             "_public_settings": partial(public_settings, placeholder=HIDDEN),
+            "_recorded_software": lambda file: software_tags(in_file(file).tags),
+            "_recorded_tags": lambda file: in_file(file).tags,
             "_renewal_plan": renewal_plan,
+            "_scaled_hosts": scaled_hosts,
             "_scope_hosts": _scope_hosts,
             "_ssh_file_options": _ssh_file_options,
             "_status_answers": status_answers,

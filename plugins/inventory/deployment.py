@@ -135,6 +135,11 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
         given = self._given_settings(path)
         variables = combine_vars(defaults, given)
         settings = _Settings(loader=loader, variables=variables)
+        if _value(settings, "lambdafs_cloud") != "aws":
+            raise AnsibleParserError(
+                f"lambdafs_cloud is {_value(settings, 'lambdafs_cloud')!r}, expected aws with {path}, which queries "
+                "EC2: pass the inventory of your own machines with -i"
+            )
         sought = {key: _value(settings, name) for key, name in IDENTITY.items()}
         finder = inventory_loader.get(FINDER)
         if finder is None:

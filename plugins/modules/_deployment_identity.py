@@ -26,6 +26,10 @@ options:
     description: The previous result in this run. If it is for the same deployment and directory, AWS is not queried.
     type: dict
     default: {}
+  on_aws:
+    description: V(false) for the user's own machines, whose identity has no account and no region.
+    type: bool
+    default: true
   offline:
     description: Whether to compare an existing record without the account, which needs no credentials.
     type: bool
@@ -95,6 +99,7 @@ ARGUMENT_SPEC = {
     "directory": {"type": "path", "required": True},
     "claim": {"type": "bool", "default": False},
     "earlier": {"type": "dict", "default": {}},
+    "on_aws": {"type": "bool", "default": True},
     "offline": {"type": "bool", "default": False},
     "region_from_config": {"type": "bool", "default": False},
 }

@@ -34,6 +34,7 @@ author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
   - lambdafs.cluster.deployment
+  - lambdafs.cluster.deployment._records
   - lambdafs.cluster.attributes
   - amazon.aws.common.modules
   - amazon.aws.region.modules
@@ -56,10 +57,10 @@ RETURN = r""" # """
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_record import record_operations
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import GROUP_SPEC
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import RECORDS_SPEC
 
 ARGUMENT_SPEC = {
-    **GROUP_SPEC,
+    **RECORDS_SPEC,
     "state": {"type": "str", "choices": ["started", "finished"], "required": True},
     "operations": {"type": "dict", "required": True},
     "note": {"type": "dict", "default": {}},

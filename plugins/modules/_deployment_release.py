@@ -33,6 +33,7 @@ author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
   - lambdafs.cluster.deployment
+  - lambdafs.cluster.deployment._records
   - lambdafs.cluster.attributes
   - amazon.aws.common.modules
   - amazon.aws.region.modules
@@ -62,11 +63,11 @@ pending_tags:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import GROUP_SPEC
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._release import check_release
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import RECORDS_SPEC
 
 ARGUMENT_SPEC = {
-    **GROUP_SPEC,
+    **RECORDS_SPEC,
     "release": {"type": "str", "required": True},
     "scope": {"type": "dict", "required": True},
     "confirm_downgrade": {"type": "str", "default": ""},

@@ -29,6 +29,7 @@ author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
   - lambdafs.cluster.deployment
+  - lambdafs.cluster.deployment._records
   - lambdafs.cluster.attributes
   - amazon.aws.common.modules
   - amazon.aws.region.modules
@@ -48,11 +49,11 @@ RETURN = r""" # """
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import GROUP_SPEC
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._record import record_software
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import RECORDS_SPEC
 
 ARGUMENT_SPEC = {
-    **GROUP_SPEC,
+    **RECORDS_SPEC,
     "files": {"type": "dict", "required": True},
     "known_tags": {"type": "dict", "default": {}},
 }

@@ -16,13 +16,21 @@ author:
   - lambdafs.cluster developers (@lambdafs)
 options:
   instance_type:
-    description: Instance type of the invoker nodes.
+    description: Instance type of the invoker nodes. Required without O(cluster_nodes).
     type: str
-    required: true
   nodes:
-    description: Number of invoker nodes.
+    description: Number of invoker nodes. Required with O(instance_type).
     type: int
-    required: true
+  cluster_nodes:
+    description: The Node objects of a Kubernetes cluster. Their allocatable resources are used, and EC2 is not queried.
+    type: list
+    elements: dict
+    version_added: 0.6.0
+  node_label:
+    description: The C(openwhisk-role) of those O(cluster_nodes) that run NameNodes. If empty, all of them do.
+    type: str
+    default: ""
+    version_added: 0.6.0
   deployments:
     description: Number of NameNode deployments.
     type: int
@@ -134,17 +142,21 @@ namenode_size:
 """
 
 import time
+from functools import partial
 
 from ansible_collections.amazon.aws.plugins.module_utils.botocore import get_aws_connection_info
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import recall
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._capacity_plan import capacity_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._cluster_nodes import cluster_nodes, shortage
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import Nodes, room_for_actions
 
 ARGUMENT_SPEC = {
-    "instance_type": {"type": "str", "required": True},
-    "nodes": {"type": "int", "required": True},
+    "instance_type": {"type": "str"},
+    "nodes": {"type": "int"},
+    "cluster_nodes": {"type": "list", "elements": "dict"},
+    "node_label": {"type": "str", "default": ""},
     "deployments": {"type": "int", "required": True},
     "kind": {"type": "str", "required": True},
     "memory_mb": {"type": "int", "required": True},
@@ -187,9 +199,19 @@ def nodes_of(module: AnsibleAWSModule) -> Nodes:
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
+    module = AnsibleAWSModule(
+        argument_spec=ARGUMENT_SPEC,
+        required_one_of=[("instance_type", "cluster_nodes")],
+        required_together=[("instance_type", "nodes")],
+        supports_check_mode=True,
+    )
+    given = module.params
     try:
-        result, warnings = capacity_plan(module.params, nodes_of(module))
+        if given["cluster_nodes"] is None:
+            result, warnings = capacity_plan(given, lambda: nodes_of(module))
+        else:
+            nodes = partial(cluster_nodes, given["cluster_nodes"], given["node_label"], given["invoker_memory_mb"])
+            result, warnings = capacity_plan(given, nodes, shortage)
     except (AwsCallError, ValueError) as error:
         module.fail_json(msg=str(error))
     for warning in warnings:

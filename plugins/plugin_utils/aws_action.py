@@ -9,6 +9,7 @@ import sys
 from abc import abstractmethod
 from collections.abc import Mapping
 from datetime import datetime
+from functools import cached_property
 from typing import Any, ClassVar
 
 from ansible.errors import AnsibleActionFail
@@ -37,14 +38,24 @@ class AwsTask:
 
     def __init__(self, params: dict[str, Any], check_mode: bool) -> None:
         self.params, self.check_mode = params, check_mode
-        self.region, endpoint_url, connection = get_aws_connection_info(self)
-        self._session: Any = boto3.session.Session(profile_name=connection.pop("profile_name", None))
-        config = connection.pop("aws_config", None)
-        self._options = {"region_name": self.region, "endpoint_url": endpoint_url, "config": config, **connection}
+
+    @property
+    def region(self) -> str:
+        """The region of the options, or else of the environment."""
+        return str(self._connection[1]["region_name"] or "")
 
     def client(self, service: str) -> Any:
         """A boto3 client."""
-        return self._session.client(service, **self._options)
+        session, options = self._connection
+        return session.client(service, **options)
+
+    @cached_property
+    def _connection(self) -> tuple[Any, dict[str, Any]]:
+        """On first use, so that a task without requests does not depend on the shell's AWS configuration."""
+        region, endpoint_url, connection = get_aws_connection_info(self)
+        session = boto3.session.Session(profile_name=connection.pop("profile_name", None))
+        config = connection.pop("aws_config", None)
+        return session, {"region_name": region, "endpoint_url": endpoint_url, "config": config, **connection}
 
     def fail_json(self, msg: str) -> None:
         """How amazon.aws reports connection options that contradict each other."""

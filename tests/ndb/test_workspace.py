@@ -13,7 +13,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._work
     WorkspaceError,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import read_free_memory
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import Login, SqlServer
+from pymysql import OperationalError
+from pymysql.constants import ER
 
 from lab.hadoop import inodes as rows
 from lab.hadoop import operations, shell
@@ -160,6 +162,30 @@ def test_a_directory_that_is_moved_out_keeps_its_files(workspace, namenodes, ino
     after_the_scan(monkeypatch, inodes, move)
     getattr(workspace, step)()
     assert inodes.find("/mine/saved/new") and inodes.find("/mine/saved/below/old")
+
+
+@pytest.mark.parametrize("moved", ["saved", "below"])
+def test_a_directory_cannot_be_moved_out_while_its_files_are_deleted(
+    workspace, namenodes, inodes, sql, monkeypatch, moved
+):
+    workspace.create(namenodes.dfs)
+    namenodes.client.mkdirs("/mine")
+    namenodes.client.create(f"{PATH}/scratch/dir0/saved/below/old")
+    below, mine = inodes.find(f"{PATH}/scratch/dir0/saved/below").id, inodes.find("/mine").id
+    execute, errors = SqlServer.execute, []
+
+    def move_and_execute(server, statement, values=()):
+        if statement.startswith("DELETE") and values[0] == below and not errors:
+            with sql.cursor() as cursor, pytest.raises(OperationalError) as refusal:
+                cursor.execute(
+                    "UPDATE hdfs_inodes SET partition_id = %s, parent_id = %s WHERE name = %s", [mine, mine, moved]
+                )
+            errors.append(refusal.value.args[0])
+        return execute(server, statement, values)
+
+    monkeypatch.setattr(SqlServer, "execute", move_and_execute)
+    workspace.reset()
+    assert (errors, inodes.entries("/mine", 1)) == ([ER.LOCK_WAIT_TIMEOUT], [])
 
 
 @pytest.mark.parametrize("directory", ["scratch", "scratch/dir0"])

@@ -55,6 +55,7 @@ nginx:
   replicaCount: 1
   httpPort: 80
   httpsPort: 443
+  httpsNodePort: 31001
 
 controller:
   imageName: lab.local/openwhisk-controller

@@ -30,12 +30,7 @@ def peak_instances(
         limits: their maximum sizes.
         account: the result of aws_preflight_info for the deployment.
     """
-    points = [
-        {**sizes, f"client_{PLATFORMS[system]}": size["clients"]}
-        | ({"namenode_hopsfs": size["hopsfs_namenodes"]} if PLATFORMS[system] == HOPSFS else {})
-        for system, part in plan["systems"].items()
-        for size in part["sizes"]
-    ] or [dict(sizes)]
+    points = _points(plan, sizes)
     tiers = list(account["tiers"])
     vcpus = {tier["name"]: account["instance_types"].get(tier["instance_type"], {}).get("vcpus", 0) for tier in tiers}
     peak = max(points, key=lambda point: sum(count * vcpus[group] for group, count in point.items()))
@@ -49,6 +44,27 @@ def peak_instances(
             if count > limits[tier.group]
         ],
     }
+
+
+def missing_hosts(plan: Mapping[str, Any], sizes: Mapping[str, int]) -> list[str]:
+    """Return a message for each group of the user's own machines that is too small; `sizes` are by group."""
+    points = _points(plan, sizes)
+    return [
+        f"it needs {count} hosts in the group {group}, which has {size}: add hosts and run site.yml, or lower the "
+        "number in the file"
+        for group, size in sizes.items()
+        if (count := max(point[group] for point in points)) > size
+    ]
+
+
+def _points(plan: Mapping[str, Any], sizes: Mapping[str, int]) -> list[dict[str, int]]:
+    """Return the sizes of the groups at each point."""
+    return [
+        {**sizes, f"client_{PLATFORMS[system]}": size["clients"]}
+        | ({"namenode_hopsfs": size["hopsfs_namenodes"]} if PLATFORMS[system] == HOPSFS else {})
+        for system, part in plan["systems"].items()
+        for size in part["sizes"]
+    ] or [dict(sizes)]
 
 
 def peak_inodes(definition: Mapping[str, Any], plan: Mapping[str, Any]) -> int:

@@ -14,10 +14,11 @@ def driver_ssh_files(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the private key and the known_hosts file, as the module vm_files takes them.
 
     Args:
-        settings: `user`, `home`, `identity` (the key's path), `private_key` (None in check mode before the first run),
-            `known_hosts` (the control node's, by instance ID), and the `ids` and `addresses` of the other hosts.
+        settings: `user`, `group`, `home`, `identity` (the key's path), `private_key` (None in check mode before the
+            first run), `known_hosts` (the control node's, by instance ID), and the `ids` and `addresses` of the other
+            hosts.
     """
-    owner = {"owner": settings["user"], "group": settings["user"]}
+    owner = {"owner": settings["user"], "group": settings["group"]}
     files = []
     if settings["private_key"] is not None:
         key = {"path": settings["identity"], "content": settings["private_key"], "mode": "0600", "secret": True}

@@ -13,6 +13,8 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tier_index import tier_index
+
 MGMD = "mgmd"
 DATANODE = "datanode"
 SQL = "sql"
@@ -33,7 +35,7 @@ def describe_node(name: str, variables: Mapping[str, Any], kind: str) -> dict[st
         variables: its variables: lambdafs_index, private_ip_address, ansible_host.
         kind: mgmd, datanode or sql.
     """
-    index = str(variables.get("lambdafs_index", ""))
+    index = tier_index(variables, f"ndb_{kind}")
     return {
         "name": name,
         "id": FIRST_ID[kind] + int(index) if index.isdigit() else None,

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import (
@@ -22,8 +22,17 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacit
 )
 
 
-def capacity_plan(given: Mapping[str, Any], nodes: Nodes) -> tuple[dict[str, Any], list[str]]:
+def capacity_plan(
+    given: Mapping[str, Any],
+    read_nodes: Callable[[], Nodes],
+    shortage: Callable[[Nodes, Room, int, int], str] = problem,
+) -> tuple[dict[str, Any], list[str]]:
     """The result and the warnings of `openwhisk_capacity_info` for its arguments.
+
+    Args:
+        given: those arguments.
+        read_nodes: called once they are known to be valid.
+        shortage: returns why the deployments do not fit on the nodes.
 
     Raises:
         ValueError: an argument is invalid, or the nodes do not hold one NameNode of each deployment.
@@ -31,9 +40,10 @@ def capacity_plan(given: Mapping[str, Any], nodes: Nodes) -> tuple[dict[str, Any
     for name, least in (("memory_mb", 1), ("millicpus", 1), ("concurrency", 0)):
         if given[name] < least:
             raise ValueError(f"{name} is {given[name]}, expected {least} or more")
+    nodes = read_nodes()
     pod, invokers = Room(given["millicpus"], given["memory_mb"]), given["invokers"]
     cells, wrong = stem_cells(given["runtimes"], given["kind"], pod.memory_mib)
-    if lacking := wrong or problem(nodes, pod, given["deployments"], cells * invokers):
+    if lacking := wrong or shortage(nodes, pod, given["deployments"], cells * invokers):
         raise ValueError(lacking)
     pool = pool_memory_mb(nodes, pod, invokers)
     actions = [f"{given['prefix']}{number}" for number in range(given["deployments"])]

@@ -14,15 +14,15 @@ def client_files(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
 
     Args:
         settings: `ca_file` (where the certificates are stored), `certificate`, `old_certificate` (trusted too during a
-            rotation, otherwise empty), `user` and `wskprops`. `certificate` and `wskprops` are None while they are
-            unknown, as in check mode before the first run.
+            rotation, otherwise empty), `user`, `group`, `home` and `wskprops`. `certificate` and `wskprops` are None
+            while they are unknown, as in check mode before the first run.
     """
-    ca_file, user = settings["ca_file"], settings["user"]
+    ca_file = settings["ca_file"]
     files: list[dict[str, Any]] = [{"path": str(PurePosixPath(ca_file).parent), "state": "directory", "mode": "0755"}]
     if settings["certificate"] is not None:
         trusted = settings["certificate"] + settings["old_certificate"]
         files.append({"path": ca_file, "content": trusted, "mode": "0644"})
     if settings["wskprops"] is not None:
-        private = {"mode": "0600", "secret": True, "owner": user, "group": user}
-        files.append({"path": f"/home/{user}/.wskprops", "content": settings["wskprops"], **private})
+        private = {"mode": "0600", "secret": True, "owner": settings["user"], "group": settings["group"]}
+        files.append({"path": f"{settings['home']}/.wskprops", "content": settings["wskprops"], **private})
     return files

@@ -18,8 +18,12 @@ def invoker_nodes(nodes: Sequence[Mapping[str, Any]], label: str, node_group: st
         labels = node["metadata"].get("labels", {})
         in_group = labels.get("eks.amazonaws.com/nodegroup") == node_group
         role = labels.get("openwhisk-role", label if in_group else "")
-        conditions = node.get("status", {}).get("conditions", ())
-        ready = any(condition["type"] == "Ready" and condition["status"] == "True" for condition in conditions)
-        if role == label and ready and "unschedulable" not in node.get("spec", {}):
+        if role == label and is_ready(node) and "unschedulable" not in node.get("spec", {}):
             names.append(node["metadata"]["name"])
     return names
+
+
+def is_ready(node: Mapping[str, Any]) -> bool:
+    """Return whether a node's kubelet reports that it is ready."""
+    conditions = node.get("status", {}).get("conditions", ())
+    return any(condition["type"] == "Ready" and condition["status"] == "True" for condition in conditions)

@@ -72,16 +72,13 @@ def stop_outdated(
     """
     cutoffs = cutoffs_of(prefix, count, deployments, release.select("pods", f"name={release.name}-invoker"))
 
-    def action_pods() -> list[Object]:
-        return release.select("pods", f"user-action-pod=true,release={release.name}")
-
     now = time.time()
-    outdated = {pod["metadata"]["uid"]: pod for pod in action_pods() if cutoffs.is_outdated(pod)}
+    outdated = {pod["metadata"]["uid"]: pod for pod in action_pods(release) if cutoffs.is_outdated(pod)}
     if outdated and not check_mode:
         for pod in outdated.values():
             release.delete_pod(pod)
         left = poll(
-            lambda: [name_of(pod) for pod in action_pods() if pod["metadata"]["uid"] in outdated],
+            lambda: [name_of(pod) for pod in action_pods(release) if pod["metadata"]["uid"] in outdated],
             lambda names: not names,
             timeout,
         )
@@ -91,3 +88,8 @@ def stop_outdated(
                 f"check their nodes with {kubectl(release.kubeconfig, 'get nodes')}, and run again"
             )
     return sorted(map(name_of, outdated.values())), [*(cutoffs.updated.get(number, 0) for number in range(count)), now]
+
+
+def action_pods(release: Release) -> list[Object]:
+    """The pods that the invokers have started for actions."""
+    return release.select("pods", f"user-action-pod=true,release={release.name}")

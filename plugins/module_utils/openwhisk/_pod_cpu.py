@@ -7,6 +7,7 @@ from __future__ import annotations
 import re
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, Release, name_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._namenode_pods import action_pods
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import ACTION_CONTAINER
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
@@ -24,7 +25,7 @@ def cpu_times(release: Release, after: float, timeout: float) -> dict[str, dict[
     Raises:
         KubernetesError: a request failed.
     """
-    pods = release.select("pods", f"user-action-pod=true,release={release.name}")
+    pods = action_pods(release)
     limited = {name_of(pod): pod for pod in pods if _cores(pod) and pod["status"].get("phase") == "Running"}
     nodes = sorted({pod["spec"]["nodeName"] for pod in limited.values()})
 

@@ -44,6 +44,9 @@ def invoker_options(settings: Mapping[str, Any]) -> str:
         **_cpu_scaling(settings["namenode_memory_mb"], settings["namenode_millicpus"]),
         f"{PODS}.pod-template": json.dumps(template, separators=(",", ":")),
     }
+    if not settings.get("has_labeled_nodes", True):
+        # The chart's affinity.enabled does not reach the pods of actions, which would wait for a labeled node
+        properties[f"{PODS}.user-pod-node-affinity.enabled"] = "false"
     own = " ".join(f"-D{name}='{value}'" for name, value in properties.items())
     return f"{_escaped(own)} {settings['invoker_options']}".strip()
 

@@ -35,7 +35,10 @@ class IdentityError(Exception):
 
 @dataclass(frozen=True)
 class Identity:
-    """What distinguishes a deployment from all others. The account is empty in a run that does not query AWS."""
+    """What distinguishes a deployment from all others.
+
+    The account is empty in a run that does not query AWS. On the user's own machines, the region is empty too.
+    """
 
     account: str
     region: str
@@ -44,7 +47,8 @@ class Identity:
 
     def __str__(self) -> str:
         account = f"account {self.account}, " if self.account else ""
-        return f"deployment {self.cluster_name} (project {self.project}) in {account}region {self.region}"
+        place = f"in {account}region {self.region}" if self.region else "on your own machines"
+        return f"deployment {self.cluster_name} (project {self.project}) {place}"
 
 
 def read_record(directory: Path) -> Identity | None:
@@ -93,7 +97,9 @@ def check_record(directory: Path, recorded: Identity, wanted: Identity) -> None:
         for name in ("region", "project", "cluster_name")
         if getattr(recorded, name) != getattr(wanted, name)
     ]
-    if wanted.account not in ("", recorded.account):
+    if bool(recorded.region) != bool(wanted.region):
+        steps = [f"set lambdafs_cloud={'aws' if recorded.region else 'none'} and use its inventory"]
+    elif wanted.account not in ("", recorded.account):
         steps.append(f"use credentials of account {recorded.account}")
     if steps:
         raise IdentityError(

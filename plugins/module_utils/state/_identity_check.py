@@ -53,7 +53,10 @@ def _check(task: Any) -> dict[str, Any]:
     earlier = params["earlier"].get("identity", {})
     wanted = _identity(params, earlier.get("account", ""))
     is_first = (earlier, params["earlier"].get("directory")) != (asdict(wanted), str(directory))
-    if is_first:
+    if not params["on_aws"]:
+        if recorded is None:
+            check_unrecorded(directory, wanted, None)
+    elif is_first:
         account = _account(task, wanted.region)
         wanted = replace(wanted, account=account.identify())
         if recorded is None:

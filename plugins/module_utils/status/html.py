@@ -51,7 +51,7 @@ def status_html(report: Report, time: str = "") -> str:
         time=time,
         verdict=verdict(report),
         zones=zones,
-        tiers=[tier_row(tier, zones) for tier in report["tiers"]],
+        tiers=[tier_row(tier, zones) for tier in report["tiers"] if report["region"]],
         parts=[{"part": part, "numeric": numeric_columns(part), "title_column": title_column(part)} for part in parts],
     )
 

@@ -52,7 +52,8 @@ class Part:
 
 def status_page(report: Report) -> str:
     """Return the page: lines separated by line breaks, no line break at the end."""
-    title = f"Cluster {report['cluster']} in {report['region']}"
+    place = f"in {report['region']}" if report["region"] else "on your own machines"
+    title = f"Cluster {report['cluster']} {place}"
     if not report["deployed"]:
         return f"{title}: nothing is deployed"
     sections = [section(report) for section in SECTIONS]
@@ -96,7 +97,9 @@ def _login_part(report: Report) -> list[Part]:
 
 
 def network_part(report: Report) -> list[Part]:
-    """Return the network."""
+    """Return the network; nothing on the user's own machines."""
+    if not report["region"]:
+        return []
     network = report["network"]
     rows = [
         *[
@@ -126,6 +129,8 @@ def vm_part(report: Report) -> list[Part]:
     """Return the VMs, tier by tier."""
     if not report["tiers"]:
         return [Part("VMs", "none")]
+    if not report["region"]:
+        return [_hosts_part(report)]
     header = ("VM", "state", "private", "public", "type", "AMI", "id")
     keys = ("private_ip", "public_ip", "type", "ami", "id")
     rows = [
@@ -135,6 +140,20 @@ def vm_part(report: Report) -> list[Part]:
     ]
     counts = "; ".join(f"{tier['name']} {count_states(tier['vms'])}" for tier in report["tiers"])
     return [Part("VMs", counts, header, rows)]
+
+
+def _hosts_part(report: Report) -> Part:
+    """Return the user's own machines, each with its tiers."""
+    hosts = {vm["name"]: vm for tier in report["tiers"] for vm in tier["vms"]}
+    tiers: dict[str, list[str]] = {name: [] for name in hosts}
+    for tier in report["tiers"]:
+        for vm in tier["vms"]:
+            tiers[vm["name"]].append(tier["name"])
+    rows = [
+        (name, state_cell(vm["state"], {"running"}), vm["private_ip"], ", ".join(tiers[name]))
+        for name, vm in sorted(hosts.items())
+    ]
+    return Part("Hosts", count_states(hosts.values()), ("host", "state", "address", "tiers"), rows)
 
 
 def count_states(vms: Iterable[Report]) -> str:

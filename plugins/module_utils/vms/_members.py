@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL, SCALED
 
 
 def excluded_hosts(
@@ -28,3 +28,8 @@ def excluded_hosts(
         left_out += [host for tier in ALL if tier.tag == "driver" for host in groups.get(tier.group, ())]
     sql_nodes = set(sql_hosts if counts["ndb_sql"] else managers) - set(left_out)
     return {"left_out": left_out, "without_sql_node": [one for one in (*managers, *sql_hosts) if one not in sql_nodes]}
+
+
+def scaled_hosts(groups: Mapping[str, Sequence[str]], sizes: Mapping[str, int]) -> dict[str, list[str]]:
+    """Return the hosts of each tier that an experiment scales: all, or the first ones of a group that has a size."""
+    return {tier.group: list(groups.get(tier.group, ()))[: sizes.get(tier.group)] for tier in SCALED}

@@ -6,19 +6,22 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 ENSEMBLE_SIZES = (1, 3, 5, 7)
 
 _SERVER_LINE = re.compile(
     r"^server\.(?P<id>\d+)=(?P<address>.+?):(?P<quorum_port>\d+):(?P<election_port>\d+)"
-    r"(?::(?P<role>participant|observer))?(?:;(?:.*:)?(?P<client_port>\d+))?$"
+    r"(?::(?P<role>participant|observer))?(?:;(?:(?P<listen_address>.*):)?(?P<client_port>\d+))?$"
 )
 
 
 @dataclass(frozen=True)
 class Member:
-    """One server line. Ports are TCP ports; `client_port` is 0 if the line has none."""
+    """One server line. Ports are TCP ports; `client_port` is 0 if the line has none.
+
+    The server listens for clients on `listen_address`, or on every address if that is empty.
+    """
 
     id: int
     address: str
@@ -26,11 +29,13 @@ class Member:
     election_port: int
     role: str
     client_port: int
+    listen_address: str = field(default="", compare=False)
 
     @property
     def line(self) -> str:
-        """The line as ZooKeeper reads it, listening for clients on every address."""
-        clients = f";{self.client_port}" if self.client_port else ""
+        """The line as ZooKeeper reads it."""
+        address = f"{self.listen_address}:" if self.listen_address else ""
+        clients = f";{address}{self.client_port}" if self.client_port else ""
         return f"server.{self.id}={self.address}:{self.quorum_port}:{self.election_port}:{self.role}{clients}"
 
 
@@ -63,6 +68,7 @@ def parse_member(line: str) -> Member:
         election_port=int(match["election_port"]),
         role=match["role"] or "participant",
         client_port=int(match["client_port"] or 0),
+        listen_address=match["listen_address"] if match["listen_address"] == match["address"] else "",
     )
 
 

@@ -27,3 +27,10 @@
   delegate_to: localhost
   become: false
   when: benchmark_system == 'lambdafs' and lambdafs_eks | bool
+
+- name: Report why the CPU use of a tier will be empty
+  ansible.builtin.debug:
+    msg: "{{ __benchmark_cpu_failures | map('lambdafs.cluster._failure_text') }}"
+  vars:
+    __benchmark_cpu_failures: "{{ (__benchmark_cpu_samples.results + [__benchmark_cpu_times]) | selectattr('msg', 'defined') }}"
+  when: __benchmark_cpu_failures | length > 0

@@ -22,7 +22,7 @@
     cmd: >-
       journalctl --unit=hopsfs-namenode --quiet --utc --output=short-iso-precise --lines=20000 --reverse
       --since='{{ __benchmark_begin | to_datetime('%Y-%m-%dT%H%M%SZ') }} UTC'
-  loop: "{{ groups['namenode_hopsfs'] | default([]) if benchmark_system == 'hopsfs' else [] }}"
+  loop: "{{ __lambdafs_scaled.namenode_hopsfs if benchmark_system == 'hopsfs' else [] }}"
   delegate_to: "{{ item }}"
   become: true
   register: __benchmark_journals

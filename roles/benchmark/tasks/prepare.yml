@@ -12,7 +12,7 @@
     path: "{{ __benchmark_run_dir }}"
     state: directory
     owner: "{{ lambdafs_ssh_user }}"
-    group: "{{ lambdafs_ssh_user }}"
+    group: "{{ __lambdafs_ssh_group }}"
     mode: "0755"
   loop: "{{ __benchmark_hosts }}"
   delegate_to: "{{ item }}"

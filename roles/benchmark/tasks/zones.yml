@@ -10,3 +10,4 @@
   connection: local
   delegate_to: localhost
   register: __benchmark_running_instances
+  when: __lambdafs_on_aws

@@ -6,10 +6,10 @@ __benchmark_address: "{{ private_ip_address | default(ansible_host) }}"
 __benchmark_jar: "{{ benchmark_dir }}/{{ benchmark_jar }}"
 __benchmark_installed: "{{ benchmark_jar | basename not in __benchmark_compared.differing | map('basename') }}"
 __benchmark_paths_file: "{{ benchmark_paths_file | lambdafs.cluster._local_path }}"
-__benchmark_key: "/home/{{ lambdafs_ssh_user }}/.ssh/id_rsa"
+__benchmark_key: "{{ __lambdafs_ssh_home }}/.ssh/id_rsa"
 # λFS's clients ignore the address; HopsFS's have that of a NameNode
 __benchmark_namenode: >-
-  {{ groups['namenode_hopsfs'] | default([]) | sort | map('extract', hostvars, 'private_ip_address')
+  {{ __lambdafs_scaled.namenode_hopsfs | sort | map('extract', hostvars, 'private_ip_address')
      | first | default(__benchmark_address) }}
 __benchmark_config:
   system: "{{ benchmark_system }}"
@@ -29,7 +29,7 @@ __benchmark_setup:
       mode: "0755"
       <<: &owner
         owner: "{{ lambdafs_ssh_user }}"
-        group: "{{ lambdafs_ssh_user }}"
+        group: "{{ __lambdafs_ssh_group }}"
   - {path: "{{ benchmark_dir }}/output/..", <<: *directory}
   - {path: "{{ benchmark_dir }}/random_workload_data", <<: *directory}
   - {path: "{{ benchmark_dir }}/latencies", <<: *directory}
@@ -89,7 +89,7 @@ __benchmark_units: [lambdafs-benchmark-leader, lambdafs-benchmark-follower]
 __benchmark_results: "{{ benchmark_results_dir | lambdafs.cluster._local_path }}/{{ __benchmark_begin }}-{{ benchmark_name }}"
 # Where a job of AWX keeps them, in the layout of the state directory
 __benchmark_to_keep: "{{ _benchmark_to_keep | default(__benchmark_results) }}"
-__benchmark_kept_dir: "/home/{{ lambdafs_ssh_user }}/lambdafs-results"
+__benchmark_kept_dir: "{{ __lambdafs_ssh_home }}/lambdafs-results"
 __benchmark_kept: "{{ __benchmark_kept_dir }}/{{ __benchmark_to_keep | relpath(__lambdafs_state_dir) | replace('../', '') }}"
 __benchmark_keeper: "{{ _benchmark_keeper | default(inventory_hostname) }}"
 __benchmark_location: "{{ __benchmark_keeper ~ ':' ~ __benchmark_kept if awx_job_id is defined else __benchmark_results }}"
@@ -170,6 +170,6 @@ __benchmark_tiers:
   ndb_sql: "{{ groups['ndb_sql'] | default([]) }}"
   driver_lambdafs: "{{ groups['driver_lambdafs'] | default([]) }}"
   driver_hopsfs: "{{ groups['driver_hopsfs'] | default([]) }}"
-  client_lambdafs: "{{ groups['client_lambdafs'] | default([]) }}"
-  client_hopsfs: "{{ groups['client_hopsfs'] | default([]) }}"
-  namenode_hopsfs: "{{ groups['namenode_hopsfs'] | default([]) }}"
+  client_lambdafs: "{{ __lambdafs_scaled.client_lambdafs }}"
+  client_hopsfs: "{{ __lambdafs_scaled.client_hopsfs }}"
+  namenode_hopsfs: "{{ __lambdafs_scaled.namenode_hopsfs }}"

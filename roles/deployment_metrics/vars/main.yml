@@ -10,7 +10,7 @@ __deployment_metrics_has_sql: "{{ inventory_hostname in __lambdafs_ndb_sql_hosts
 # Prometheus scrape jobs, with their targets and ports
 __deployment_metrics_jobs:
   vms:
-    hosts: "{{ groups['all'] }}"
+    hosts: "{{ __lambdafs_hosts }}"
     port: 9100
   zookeeper:
     hosts: "{{ __lambdafs_zookeeper_staying }}"

@@ -12,7 +12,7 @@
     dest: "{{ __driver_vm_old_identity }}"
     remote_src: true
     owner: "{{ lambdafs_ssh_user }}"
-    group: "{{ lambdafs_ssh_user }}"
+    group: "{{ __lambdafs_ssh_group }}"
     mode: "0600"
   diff: false
   when: __driver_vm_identity.stat.exists

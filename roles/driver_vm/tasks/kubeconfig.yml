@@ -74,12 +74,12 @@
           - path: "{{ driver_vm_home }}/.kube"
             state: directory
             owner: "{{ lambdafs_ssh_user }}"
-            group: "{{ lambdafs_ssh_user }}"
+            group: "{{ __lambdafs_ssh_group }}"
             mode: "0700"
           - path: "{{ driver_vm_home }}/.kube/config"
             content: "{{ lookup('ansible.builtin.template', 'kubeconfig.yml.j2') }}"
             owner: "{{ lambdafs_ssh_user }}"
-            group: "{{ lambdafs_ssh_user }}"
+            group: "{{ __lambdafs_ssh_group }}"
             mode: "0600"
             secret: true
       no_log: true

@@ -9,6 +9,7 @@
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     group_name: "{{ lambdafs_security_group_name }}"
+    records_file: "{{ __lambdafs_records_file }}"
     files: >-
       {{ (__driver_vm_shared_sources
           | lambdafs.cluster._software_selection(__driver_vm_given_bundle, __lambdafs_software_tags)).record }}

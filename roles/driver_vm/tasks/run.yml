@@ -63,7 +63,7 @@
             insertbefore: BOF
             create: true
             owner: "{{ lambdafs_ssh_user }}"
-            group: "{{ lambdafs_ssh_user }}"
+            group: "{{ __lambdafs_ssh_group }}"
             mode: "{{ __driver_vm_ssh_config.mode }}"
           when: __driver_vm_is_driver
 
@@ -73,7 +73,7 @@
             src: "{{ __lambdafs_ssh_private_key_file }}"
             dest: "{{ driver_vm_home }}/.ssh/id_rsa"
             owner: "{{ lambdafs_ssh_user }}"
-            group: "{{ lambdafs_ssh_user }}"
+            group: "{{ __lambdafs_ssh_group }}"
             mode: "0600"
           diff: false
           when: driver_vm_copy_operator_key | bool and __driver_vm_is_driver

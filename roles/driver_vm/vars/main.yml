@@ -10,7 +10,7 @@ driver_vm_benchmark_dir: >-
   {{ __driver_vm_links.benchmark if _driver_vm_software.benchmark.source
      else driver_vm_preinstalled_benchmark_dirs[driver_vm_system] }}
 driver_vm_database: "{{ driver_vm_databases[driver_vm_system] }}"
-driver_vm_home: "/home/{{ lambdafs_ssh_user }}"
+driver_vm_home: "{{ __lambdafs_ssh_home }}"
 driver_vm_ssh_identity: "{{ driver_vm_home }}/.ssh/id_lambdafs"
 __driver_vm_old_identity: "{{ driver_vm_ssh_identity }}.earlier"
 # The old public key, which hosts still accept during a rotation
@@ -152,7 +152,7 @@ _driver_vm_facts:
 # The files with their desired properties
 __driver_vm_hadoop_files: >-
   {{ _driver_vm_facts | lambdafs.cluster._hadoop_files('client' if driver_vm_system == 'lambdafs' else 'hopsfs',
-                                                        driver_vm_conf_dir, driver_vm_properties, lambdafs_ssh_user) }}
+                                                        driver_vm_conf_dir, driver_vm_properties, __lambdafs_ssh_group) }}
 
 # The environment of login shells and of the roles' commands. Hadoop's scripts ignore CLASSPATH and LD_LIBRARY_PATH
 __driver_vm_class_path: >-
@@ -199,6 +199,7 @@ __driver_vm_ssh_config:
 __driver_vm_known_hosts_file: "{{ __lambdafs_state_dir }}/known_hosts"
 __driver_vm_ssh:
   user: "{{ lambdafs_ssh_user }}"
+  group: "{{ __lambdafs_ssh_group }}"
   home: "{{ driver_vm_home }}"
   identity: "{{ driver_vm_ssh_identity }}"
   private_key: >-
@@ -241,5 +242,5 @@ __driver_vm_ssh_block:
     {{ __driver_vm_ssh_config.text | trim }}
     {{ __driver_vm_ssh_config.marker.format(mark='END') }}
   owner: "{{ lambdafs_ssh_user }}"
-  group: "{{ lambdafs_ssh_user }}"
+  group: "{{ __lambdafs_ssh_group }}"
   mode: "{{ __driver_vm_ssh_config.mode }}"

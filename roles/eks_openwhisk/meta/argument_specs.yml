@@ -96,7 +96,7 @@ argument_specs:
         choices: [LoadBalancer, NodePort]
         default: LoadBalancer
         description:
-          - Whether the API is exposed through an AWS load balancer or through a port on every node.
+          - Whether the API is exposed through a load balancer or through a port on every node.
       eks_openwhisk_internal:
         type: bool
         default: true
@@ -115,7 +115,7 @@ argument_specs:
         type: str
         default: ''
         description:
-          - Host name of the API. If empty, the load balancer's host name is used.
+          - Host name of the API. If empty, the load balancer's name or IP address is used, or a node's address and the NodePort.
       eks_openwhisk_load_balancer_timeout:
         type: int
         default: 600
@@ -131,7 +131,8 @@ argument_specs:
         elements: str
         default: []
         description:
-          - Additional DNS names for the certificate, besides those of the region's load balancers and of the Service.
+          - Additional DNS names or IP addresses for the certificate. It already covers the region's load balancers, the
+            Service, and the IP address of the API.
       eks_openwhisk_tls_certificate_file:
         type: path
         default: ''

@@ -16,7 +16,7 @@
     project: "{{ lambdafs_project }}"
     kinds: "{{ ['subnets'] + ([] if eks_openwhisk_internal | bool else ['instances', 'elastic_ips', 'security_groups']) }}"
   register: __eks_openwhisk_callers
-  when: eks_openwhisk_ingress_type == 'LoadBalancer'
+  when: __lambdafs_on_aws and eks_openwhisk_ingress_type == 'LoadBalancer'
 
 - name: Install or upgrade the release
   ansible.builtin.import_tasks: helm.yml

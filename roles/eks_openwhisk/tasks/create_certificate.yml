@@ -16,7 +16,7 @@
     common_name: "{{ __eks_openwhisk_service }}"
     organizational_unit_name: >-
       {{ __eks_openwhisk_tls_key.fingerprint.sha256 | replace(':', '') if __eks_openwhisk_previous_path is file else omit }}
-    subject_alt_name: "{{ __eks_openwhisk_names | map('regex_replace', '^', 'DNS:') }}"
+    subject_alt_name: "{{ __eks_openwhisk_names | lambdafs.cluster._alternative_names }}"
     basic_constraints: ["CA:TRUE", "pathlen:0"]
     basic_constraints_critical: true
     key_usage: [digitalSignature, keyEncipherment, keyCertSign]

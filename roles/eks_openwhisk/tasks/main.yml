@@ -56,3 +56,13 @@
     - name: Find the host name of the OpenWhisk API
       ansible.builtin.import_tasks: api_host.yml
       tags: [openwhisk, install, configure, service, health, namenodes]
+
+    - name: Add the API's IP address to the self-signed certificate
+      ansible.builtin.include_tasks:
+        file: certify_address.yml
+        apply:
+          tags: [openwhisk, install]
+      when:
+        - __eks_openwhisk_api_address | length > 0 and not _eks_openwhisk_own_certificate
+        - __eks_openwhisk_certificate_path is file and __eks_openwhisk_api_address is not subset(__eks_openwhisk_certified)
+      tags: [openwhisk, install]

@@ -70,12 +70,13 @@
       register: __eks_openwhisk_registration
       when: _driver_vm_jar.jar | length > 0
 
-- name: Record the NameNode jar in AWS
+- name: Record the NameNode jar
   lambdafs.cluster._deployment_software:
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     group_name: "{{ lambdafs_security_group_name }}"
+    records_file: "{{ __lambdafs_records_file }}"
     files:
       eks_openwhisk_namenode_jar:
         source: "{{ __eks_openwhisk_jar.source }}"

@@ -47,6 +47,8 @@ __eks_openwhisk_client_access:
   certificate: "{{ __eks_openwhisk_chain if not ansible_check_mode or __eks_openwhisk_certificate_path is exists else none }}"
   old_certificate: "{{ __eks_openwhisk_previous if _eks_openwhisk_renewing else '' }}"
   user: "{{ lambdafs_ssh_user }}"
+  group: "{{ __lambdafs_ssh_group }}"
+  home: "{{ __lambdafs_ssh_home }}"
   wskprops: >-
     {{ lookup('ansible.builtin.template', 'wskprops.j2')
        if __eks_openwhisk_facts.lambdafs_openwhisk_api_host | default('') | length > 0 else none }}
@@ -59,9 +61,15 @@ __eks_openwhisk_configuration_version: >-
      | default('') }}
 __eks_openwhisk_service: "{{ lambdafs_openwhisk_release }}-nginx"
 __eks_openwhisk_names: >-
-  {{ ['*.' ~ lambdafs_region ~ '.elb.amazonaws.com',
-      __eks_openwhisk_service ~ '.' ~ lambdafs_openwhisk_namespace ~ '.svc.cluster.local',
-      __eks_openwhisk_service] + eks_openwhisk_tls_names }}
+  {{ (['*.' ~ lambdafs_region ~ '.elb.amazonaws.com'] if lambdafs_region else [])
+     + [__eks_openwhisk_service ~ '.' ~ lambdafs_openwhisk_namespace ~ '.svc.cluster.local', __eks_openwhisk_service]
+     + eks_openwhisk_tls_names
+     + (__eks_openwhisk_api_address or __eks_openwhisk_certified) | reject('in', eks_openwhisk_tls_names) }}
+# The IP address that clients connect to, once this run knows it, and those that the certificate has
+__eks_openwhisk_api_address: "{{ lambdafs_openwhisk_api_host | default('') | lambdafs.cluster._address_in }}"
+__eks_openwhisk_certified: >-
+  {{ lookup('ansible.builtin.file', __eks_openwhisk_certificate_path) | community.crypto.x509_certificate_info
+     | lambdafs.cluster._certified_addresses if __eks_openwhisk_certificate_path is file else [] }}
 __eks_openwhisk_iam_prefix: "{{ lambdafs_cluster_name }}-{{ lambdafs_region }}-openwhisk"
 
 # Values of the release
@@ -101,6 +109,7 @@ __eks_openwhisk_settings:
   storage_class: "{{ eks_openwhisk_storage_class | lambdafs.cluster._or_empty }}"
   volume_sizes_mib: "{{ eks_openwhisk_volume_sizes_mib }}"
   affinity: "{{ eks_openwhisk_affinity | bool }}"
+  has_labeled_nodes: "{{ __lambdafs_on_aws or eks_openwhisk_affinity | bool }}"
   core_label: "{{ eks_openwhisk_core_label }}"
   invoker_label: "{{ eks_openwhisk_invoker_label }}"
   image_registry: "{{ eks_openwhisk_image_registry | lambdafs.cluster._or_empty }}"
@@ -220,9 +229,12 @@ __eks_openwhisk_must_recreate: >-
   {{ __eks_openwhisk_cluster.services is defined and __eks_openwhisk_cluster.services
      | lambdafs.cluster._scheme_problem(__eks_openwhisk_values.whisk.ingress) | length > 0 }}
 _eks_openwhisk_found_host: >-
-  {{ (__eks_openwhisk_services | first | default({})).status.loadBalancer.ingress
-     | default([]) | map(attribute='hostname', default='') | select | first | default('') }}
-__eks_openwhisk_invoker_group: invoker-nodes
+  {{ __eks_openwhisk_services | lambdafs.cluster._openwhisk_api_host(
+       __eks_openwhisk_api_nodes, __eks_openwhisk_certified if __eks_openwhisk_api_nodes else []) }}
+__eks_openwhisk_api_nodes: >-
+  {{ __eks_openwhisk_port_nodes.resources | default(_eks_openwhisk_status_nodes.resources) | default([]) }}
+# The EKS node group whose nodes the role labels
+__eks_openwhisk_invoker_group: "{{ 'invoker-nodes' if __lambdafs_on_aws else '' }}"
 __eks_openwhisk_chain: >-
   {{ lookup('ansible.builtin.file', __eks_openwhisk_certificate_path, rstrip=false)
      ~ (lookup('ansible.builtin.file', __eks_openwhisk_tls_chain_file, rstrip=false) if __eks_openwhisk_tls_chain_file else '') }}

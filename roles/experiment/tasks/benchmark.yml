@@ -17,7 +17,7 @@
       build: "{{ __experiment_inspection.build }}"
       namespace_inodes: "{{ __experiment_namespace.inodes }}"
       namenode_concurrency: "{{ __experiment_capacity.concurrency | default(none) }}"
-      instance_types: "{{ hostvars['localhost']._preflight_account.instance_types }}"
+      instance_types: "{{ hostvars['localhost']._preflight_account.instance_types | default({}) }}"
     benchmark_system: "{{ __experiment_platform }}"
     benchmark_followers: "{{ __experiment_followers }}"
     benchmark_results_dir: "{{ __experiment_runs_dir }}"

@@ -10,14 +10,14 @@
     eks_version: "{{ lambdafs_eks_version }}"
     fail: false
   register: __experiment_account
+  when: __lambdafs_on_aws
 
-- name: Check that the VMs of the largest point can be launched
+- name: Check that the largest point can get its hosts
   ansible.builtin.assert:
-    that: __experiment_launch_problems | length == 0
-    fail_msg: "{{ __experiment.definition.name }} cannot run its largest point: {{ __experiment_launch_problems | join('; ') }}"
+    that: __experiment_of_cloud.size_problems | length == 0
+    fail_msg: >-
+      {{ __experiment.definition.name }} cannot run its largest point: {{ __experiment_of_cloud.size_problems | join('; ') }}
     quiet: true
-  vars:
-    __experiment_launch_problems: "{{ __experiment_peak.problems + __experiment_account.problems }}"
 
 - name: Report whether the inodes fit into NDB
   ansible.builtin.debug:

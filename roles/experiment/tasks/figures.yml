@@ -39,7 +39,7 @@
   lambdafs.cluster.experiment_report:
     folders: "{{ [__experiment.folder] + __experiment_other_result_dirs }}"
     path: "{{ __experiment.folder }}"
-    prices: "{{ aws_prices_found }}"
+    prices: "{{ aws_prices_found | default(omit) }}"
   register: __experiment_report
   when: __experiment_end.plan.done > 0
 

@@ -37,7 +37,7 @@
       lambdafs: "{{ __experiment_groups_found.client_lambdafs }}"
       hopsfs: "{{ __experiment_groups_found.client_hopsfs }}"
       hopsfs_namenode: "{{ __experiment_groups_found.namenode_hopsfs }}"
-    hourly_prices: "{{ __experiment_client_prices }}"
+    hourly_prices: "{{ __experiment_of_cloud.client_prices }}"
   register: __experiment
 
 - name: Check that each system has a driver
@@ -91,15 +91,14 @@
     eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
     eks_support: true
   register: __experiment_listed
+  when: __lambdafs_on_aws
 
 - name: Report the remaining runs, duration and cost
   ansible.builtin.debug:
     msg: >-
       {{ __experiment.definition.name }}: {{ __experiment.plan.left }} of {{ __experiment.plan.total }} runs are left,
       plus {{ __experiment.plan.warmups }} warm-ups and {{ __experiment.plan.preparations }} preparations;
-      about {{ __experiment_minutes }} minutes{{ __experiment_estimate_note }};
-      about ${{ __experiment_cost }}, including the ${{ '%.2f' | format(__experiment_hourly | float) }} an hour that the
-      deployment costs anyway
+      about {{ __experiment_minutes }} minutes{{ __experiment_estimate_note }}{{ __experiment_of_cloud.cost_note }}
 
 - name: Check that the account and NDB have room for the remaining runs
   ansible.builtin.include_tasks: check_capacity.yml
@@ -110,7 +109,7 @@
     msg: >-
       Clients, HopsFS NameNodes and invoker nodes may run in another Availability Zone than NDB, so chance affects the
       latencies: set lambdafs_single_zone to true and run site.yml
-  when: __experiment.plan.left > 0 and not lambdafs_single_zone | bool
+  when: __experiment.plan.left > 0 and __experiment_of_cloud.has_several_zones
 
 - name: Warn that figures cannot be drawn
   ansible.builtin.debug:

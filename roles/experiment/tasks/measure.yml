@@ -36,6 +36,8 @@
       loop_control:
         loop_var: __experiment_size
         label: "{{ __experiment_size.clients }}"
+      vars:
+        __lambdafs_scaled_sizes: "{{ {} if __lambdafs_on_aws else __experiment_sizes_wanted }}"
   rescue: &save_error
     - name: Save the error until the deployment is restored
       ansible.builtin.set_fact:

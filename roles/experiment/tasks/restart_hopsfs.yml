@@ -10,7 +10,7 @@
       ansible.builtin.systemd_service:
         name: hopsfs-namenode.service
         state: restarted
-      loop: "{{ groups['namenode_hopsfs'] }}"
+      loop: "{{ __lambdafs_scaled.namenode_hopsfs }}"
       delegate_to: "{{ item }}"
 
     - name: Wait for HopsFS's NameNodes
@@ -19,7 +19,7 @@
         port: "{{ __experiment_hopsfs_port }}"
         msg: >-
           {{ item }} does not listen on port {{ __experiment_hopsfs_port }} after its restart, expected HopsFS's NameNode
-      loop: "{{ groups['namenode_hopsfs'] }}"
+      loop: "{{ __lambdafs_scaled.namenode_hopsfs }}"
       delegate_to: "{{ item }}"
       register: __experiment_hopsfs_waits
       failed_when: false # the next task reports it

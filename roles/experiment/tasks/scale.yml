@@ -1,6 +1,7 @@
 ---
 # __experiment_sizes has the number of VMs by inventory group. On a driver, the tasks are delegated to the control node
 - name: Scale the Auto Scaling groups
+  when: __lambdafs_on_aws
   vars:
     lambdafs_client_count: "{{ __experiment_sizes.client_lambdafs }}"
     lambdafs_hopsfs_client_count: "{{ __experiment_sizes.client_hopsfs }}"
@@ -24,3 +25,4 @@
   ansible.builtin.include_role:
     name: lambdafs.cluster.members
     tasks_from: refresh.yml
+  when: __lambdafs_on_aws

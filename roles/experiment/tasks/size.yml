@@ -6,6 +6,10 @@
     __experiment_sizes: "{{ __experiment_sizes_wanted }}"
   when: __experiment_groups_found != __experiment_sizes_wanted
 
+- name: Use only the first hosts of the group of HopsFS NameNodes
+  ansible.builtin.include_tasks: select_hosts.yml
+  when: __lambdafs_scaled.namenode_hopsfs | length < groups['namenode_hopsfs'] | default([]) | length
+
 - name: Check that the groups have the sizes that the results are labeled with
   ansible.builtin.assert:
     that: __experiment_groups_found == __experiment_sizes_wanted
@@ -31,4 +35,4 @@
     loop_var: __experiment_run
     label: "{{ __experiment_run.benchmark }} {{ __experiment_run.labels.repetition or 'warm-up' }}"
   vars:
-    __experiment_followers: "{{ groups['client_' ~ __experiment_platform] | default([]) | sort }}"
+    __experiment_followers: "{{ __lambdafs_scaled['client_' ~ __experiment_platform] | sort }}"

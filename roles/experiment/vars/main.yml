@@ -61,9 +61,24 @@ __experiment_recorded_groups: "{{ _state_unfinished.experiment.groups | default(
 # Exists while OpenWhisk's release may have the settings of an experiment
 __experiment_release_marker: "{{ __experiment_dir }}/openwhisk-changed"
 __experiment_groups_found:
-  client_lambdafs: "{{ groups['client_lambdafs'] | default([]) | length }}"
-  client_hopsfs: "{{ groups['client_hopsfs'] | default([]) | length }}"
-  namenode_hopsfs: "{{ groups['namenode_hopsfs'] | default([]) | length }}"
+  client_lambdafs: "{{ __lambdafs_scaled.client_lambdafs | length }}"
+  client_hopsfs: "{{ __lambdafs_scaled.client_hopsfs | length }}"
+  namenode_hopsfs: "{{ __lambdafs_scaled.namenode_hopsfs | length }}"
+
+__experiment_of_cloud: "{{ __experiment_clouds[lambdafs_cloud] }}"
+__experiment_clouds:
+  aws:
+    client_prices: "{{ __experiment_client_prices }}"
+    cost_note: >-
+      ; about ${{ __experiment_cost }}, including the ${{ '%.2f' | format(__experiment_hourly | float) }} an hour that the
+      deployment costs anyway
+    has_several_zones: "{{ not lambdafs_single_zone | bool }}"
+    size_problems: "{{ __experiment_peak.problems + __experiment_account.problems }}"
+  none:
+    client_prices: {}
+    cost_note: ""
+    has_several_zones: false
+    size_problems: "{{ __experiment.plan | lambdafs.cluster._missing_hosts(__experiment_groups_found) }}"
 
 __experiment_clients:
   - name: lambdafs
@@ -112,7 +127,7 @@ __experiment_sizes_wanted: >-
      | combine({'namenode_hopsfs': __experiment_size.hopsfs_namenodes} if __experiment_platform == 'hopsfs' else {}) }}
 __experiment_hopsfs_clients: "{{ [inventory_hostname] + groups['client_hopsfs'] | default([]) }}"
 __experiment_hopsfs_addresses: >-
-  {{ groups['namenode_hopsfs'] | map('extract', hostvars, 'private_ip_address') | sort
+  {{ __lambdafs_scaled.namenode_hopsfs | map('extract', hostvars, 'private_ip_address') | sort
      | map('regex_replace', '$', ':' ~ __experiment_hopsfs_port) }}
 __experiment_hopsfs_port: 8020
 __experiment_hopsfs_conf_dir: "{{ hostvars[item]._driver_vm_found.hadoop_home }}/etc/hadoop"

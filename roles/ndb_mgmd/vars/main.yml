@@ -1,6 +1,7 @@
 ---
 __ndb_mgmd_own: "{{ _ndb_common_own | selectattr('kind', '==', 'mgmd') | first }}"
 __ndb_mgmd_own_address: "{{ __ndb_mgmd_own.host }}:{{ ndb_common_mgmd_port }}"
+__ndb_mgmd_bind_option: "{{ ' --bind-address=' ~ __lambdafs_listen_address if __lambdafs_listen_address else '' }}"
 __ndb_mgmd_config: "{{ ndb_mgmd_conf_dir }}/config.ini"
 __ndb_mgmd_unit: /etc/systemd/system/ndb-mgmd.service
 __ndb_mgmd_shutdown_unit: /etc/systemd/system/ndb-mgmd-shutdown.service

@@ -9,6 +9,9 @@ lambdafs_state_dir: >-
      or '~/.local/state/lambdafs' | expanduser }}/{{ lambdafs_cluster_name }}
 lambdafs_state_store: folder
 
+# Where the deployment runs
+lambdafs_cloud: aws
+
 # Selects the defaults for counts, instance types and disks
 lambdafs_size: paper
 

@@ -48,6 +48,14 @@ argument_specs:
           - Where passwords, keys and certificates of the deployment are stored. V(folder) uses only O(lambdafs_state_dir).
             V(parameter_store) also stores them encrypted in AWS Systems Manager Parameter Store, so that other control
             nodes and AWX share them.
+      lambdafs_cloud:
+        type: str
+        choices: [aws, none]
+        default: aws
+        version_added: 0.6.0
+        description:
+          - V(aws) creates the VMs and the Kubernetes cluster. V(none) uses the hosts of your inventory and your
+            O(lambdafs_kubeconfig), and makes no request to AWS; see docs/own_machines.md.
       lambdafs_size:
         type: str
         choices: [paper, trial]
@@ -666,7 +674,8 @@ argument_specs:
         type: path
         default: "{{ lambdafs_state_dir }}/kubeconfig"
         description:
-          - Path of the EKS cluster's kubeconfig on the control node, for kubectl and Helm.
+          - Path of the EKS cluster's kubeconfig on the control node, for kubectl and Helm. With O(lambdafs_cloud=none),
+            the kubeconfig of your own cluster, which is only read.
       lambdafs_eks_core_count:
         type: int
         description:

@@ -5,6 +5,18 @@ __lambdafs_kubeconfig: "{{ lambdafs_kubeconfig | lambdafs.cluster._local_path }}
 __lambdafs_ssh_private_key_file: "{{ lambdafs_ssh_private_key_file | lambdafs.cluster._local_path }}"
 __lambdafs_ssh_public_key_file: "{{ lambdafs_ssh_public_key_file | lambdafs.cluster._local_path }}"
 
+# On the user's own machines, the role own_hosts gives each host __lambdafs_host, and replaces some of these with facts
+__lambdafs_on_aws: "{{ lambdafs_cloud == 'aws' }}"
+__lambdafs_hosts: "{{ groups['all'] }}"
+__lambdafs_ssh_home: "{{ __lambdafs_host.home | default('/home/' ~ lambdafs_ssh_user) }}"
+__lambdafs_ssh_group: "{{ __lambdafs_host.group | default(lambdafs_ssh_user) }}"
+# Empty for all addresses, where a security group protects them
+__lambdafs_listen_address: "{{ __lambdafs_host.address | default('') }}"
+# Empty where the security group's tags hold the records
+__lambdafs_records_file: "{{ '' if __lambdafs_on_aws else __lambdafs_state_dir ~ '/records.json' }}"
+# The clients and HopsFS NameNodes by group. A point of an experiment sets __lambdafs_scaled_sizes to use fewer
+__lambdafs_scaled: "{{ groups | lambdafs.cluster._scaled_hosts(__lambdafs_scaled_sizes | default({})) }}"
+
 __lambdafs_kubeconfig_problems: >-
   {{ __lambdafs_kubeconfig
      | lambdafs.cluster._kubeconfig_problems(__lambdafs_state_dir, lambdafs_region, lambdafs_eks_cluster_name) }}

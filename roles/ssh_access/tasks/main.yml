@@ -1,5 +1,9 @@
 ---
 # Runs once in a play on localhost:all, and delegates to the control node
+- name: End the role if the user provides the keys and known_hosts
+  ansible.builtin.meta: end_role
+  when: not __lambdafs_on_aws
+
 - name: Allow SSH from the control node's IP address
   lambdafs.cluster.ec2_ssh_access:
     region: "{{ lambdafs_region }}"

@@ -6,4 +6,5 @@
     project: "{{ lambdafs_project }}"
     directory: "{{ __lambdafs_state_dir }}"
     earlier: "{{ _state_deployment | default({}) }}"
+    on_aws: "{{ __lambdafs_on_aws }}"
     claim: true

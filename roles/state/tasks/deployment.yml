@@ -6,6 +6,7 @@
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     group_name: "{{ lambdafs_security_group_name }}"
+    records_file: "{{ __lambdafs_records_file }}"
     release: "{{ lookup('community.general.collection_version', 'lambdafs.cluster') }}"
     scope: "{{ __lambdafs_scope }}"
     confirm_downgrade: "{{ confirm_downgrade | default('') | lambdafs.cluster._or_empty }}"

@@ -4,7 +4,8 @@ __state_path: "/{{ lambdafs_project }}/{{ lambdafs_cluster_name }}"
 
 # Unfinished operations. The first of two checks directly follows preflight and release check, and reuses their listings
 __state_known: >-
-  {{ __lambdafs_listed | combine(_state_release.resources | default({})) if _state_checkpoint | default('') == 'first' else {} }}
+  {{ __lambdafs_listed | combine(_state_release.resources | default({}))
+     if _state_checkpoint | default('') == 'first' or not __lambdafs_on_aws else {} }}
 __state_unlisted_kinds: >-
   {{ (['instances', 'security_groups'] + ([] if _state_checkpoint is defined else ['auto_scaling_groups']))
      | difference(__state_known) }}
@@ -13,8 +14,9 @@ __state_queries_ndb: "{{ __lambdafs_scope.playbook != 'status' or 'ndb' not in a
 __state_evidence:
   cluster_name: "{{ lambdafs_cluster_name }}"
   tags: >-
-    {{ (__state_resources.security_groups | default([])
-        | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name)).tags | default({}) }}
+    {{ __lambdafs_records_file | lambdafs.cluster._recorded_tags if __lambdafs_records_file
+       else (__state_resources.security_groups | default([])
+             | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name)).tags | default({}) }}
   instances: "{{ __state_resources.instances | default([]) }}"
   scaling_groups: "{{ __state_listed.resources.auto_scaling_groups | default([]) }}"
   tiers: "{{ __lambdafs_vm_tiers }}"

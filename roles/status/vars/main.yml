@@ -14,7 +14,7 @@ __status_kinds:
   - eks_addons
   - load_balancers
   - kubernetes_volumes
-__status_resources: "{{ __status_rest.resources | default(__status_listed.resources) }}"
+__status_resources: "{{ __status_rest.resources | default(__status_listed.resources) | default(__lambdafs_listed) }}"
 
 __status_ssh_problem: >-
   {{
@@ -74,14 +74,23 @@ __status_report: >-
     | lambdafs.cluster.status_report(
         lambdafs_cluster_name, lambdafs_region, __status_answers, __status_ndb_answers,
         __status_openwhisk_answer | default({}), __status_hosts, __status_certificates)
-    | combine({'costs': __status_resources | lambdafs.cluster.aws_costs(lambdafs_region, aws_prices_found),
-               'software': groups['all']
+    | combine(__status_of_cloud.extras,
+              {'software': groups['all']
                  | lambdafs.cluster._build_report(hostvars, '_driver_vm_build', _eks_openwhisk_jars | default({})),
                'login': __lambdafs_login_commands,
-               'deadline': __status_deadline.report | default({'state': 'unknown', 'text': __status_deadline.msg}),
-               'problems': __status_differences + __status_vm_problems,
+               'problems': __status_of_cloud.problems + __status_vm_problems,
                'unfinished': _state_unfinished.operations | default([])})
   }}
+__status_of_cloud: "{{ __status_clouds[lambdafs_cloud] }}"
+__status_clouds:
+  aws:
+    extras:
+      costs: "{{ __status_resources | lambdafs.cluster.aws_costs(lambdafs_region, aws_prices_found) }}"
+      deadline: "{{ __status_deadline.report | default({'state': 'unknown', 'text': __status_deadline.msg}) }}"
+    problems: "{{ __status_differences }}"
+  none:
+    extras: {}
+    problems: "{{ _own_hosts_plan.unreachable_hosts + _own_hosts_plan.problems }}"
 __status_vm_problems: >-
   {{ groups['all'] | map('extract', hostvars, ['__status_vm_check', 'problems']) | select('defined') | flatten }}
 __status_types: >-

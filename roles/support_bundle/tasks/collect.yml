@@ -2,7 +2,7 @@
 # Stores the result in __support_bundle_found
 - name: Collect from this host
   timeout: "{{ support_bundle_timeout }}"
-  when: inventory_hostname != 'localhost' or lambdafs_eks | bool
+  when: lambdafs_eks | bool if inventory_hostname == 'localhost' else inventory_hostname in __lambdafs_hosts
   block:
     - name: Collect the state, configuration and logs
       ansible.builtin.include_tasks:

@@ -53,11 +53,11 @@
 
 - name: Update the addresses of replaced members
   lambdafs.cluster.zookeeper_ensemble:
-    host: "localhost:{{ zookeeper_client_port }}"
+    host: "{{ hostvars[__zookeeper_member].__lambdafs_host.address | default('localhost') }}:{{ zookeeper_client_port }}"
     members: "{{ __zookeeper_steps.update_addresses }}"
     super_password_file: "{{ zookeeper_super_password_file }}"
     timeout: "{{ zookeeper_quorum_timeout }}"
-  delegate_to: "{{ __zookeeper_plan.member_hosts | first | default(inventory_hostname) }}"
+  delegate_to: "{{ __zookeeper_member }}"
   run_once: true
   when: _zookeeper_live.quorum and __zookeeper_steps.update_addresses | length > 0
 
@@ -105,11 +105,11 @@
 
 - name: Add new servers to the ensemble
   lambdafs.cluster.zookeeper_ensemble:
-    host: "localhost:{{ zookeeper_client_port }}"
+    host: "{{ hostvars[__zookeeper_member].__lambdafs_host.address | default('localhost') }}:{{ zookeeper_client_port }}"
     members: "{{ __zookeeper_plan.joined | rejectattr('id', 'in', _zookeeper_live.member_ids) | map(attribute='line') }}"
     super_password_file: "{{ zookeeper_super_password_file }}"
     timeout: "{{ zookeeper_quorum_timeout }}"
-  delegate_to: "{{ __zookeeper_plan.member_hosts | first | default(inventory_hostname) }}"
+  delegate_to: "{{ __zookeeper_member }}"
   run_once: true
   when:
     - _zookeeper_live.quorum and __zookeeper_steps.join

@@ -39,7 +39,7 @@
 
 - name: Remove the servers from the ensemble
   lambdafs.cluster.zookeeper_ensemble:
-    host: "localhost:{{ zookeeper_client_port }}"
+    host: "{{ (__zookeeper_remaining | first).host }}:{{ zookeeper_client_port }}"
     ids: >-
       {{ __zookeeper_servers | selectattr('name', 'in', zookeeper_leaving_hosts) | map(attribute='id')
          | union(zookeeper_leaving_ids) }}

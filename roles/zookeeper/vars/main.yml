@@ -86,6 +86,7 @@ __zookeeper_common_settings: >-
          'autopurge.purgeInterval': zookeeper_autopurge_interval,
          '4lw.commands.whitelist': zookeeper_four_letter_words,
        },
+       {'admin.serverAddress': __lambdafs_listen_address} if __lambdafs_listen_address else {},
        __zookeeper_fixed_settings) }}
 __zookeeper_expected:
   settings: "{{ __zookeeper_common_settings }}"
@@ -108,5 +109,7 @@ __zookeeper_configure_steps:
   inspect: "{{ not (_zookeeper_server.installed and _zookeeper_server.user_exists and _zookeeper_server.java) }}"
   zoo_cfg: "{{ not _zookeeper_server.configured | default(false) }}"
   units: "{{ __zookeeper_files | lambdafs.cluster.differing_files(_zookeeper_server.fingerprints) | length > 0 }}"
+# The server on which the membership is changed
+__zookeeper_member: "{{ __zookeeper_plan.member_hosts | first | default(inventory_hostname) }}"
 __zookeeper_steps: "{{ __zookeeper_plan.steps }}"
 __zookeeper_serves: "{{ inventory_hostname in __zookeeper_plan.serving }}"

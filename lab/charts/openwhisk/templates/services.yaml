@@ -22,6 +22,9 @@ spec:
       targetPort: http
     - name: https
       port: {{ .Values.nginx.httpsPort }}
+      {{- if eq .Values.whisk.ingress.type "NodePort" }}
+      nodePort: {{ .Values.nginx.httpsNodePort }}
+      {{- end }}
       targetPort: {{ eq (toString .Values.whisk.ingress.awsSSL) "true" | ternary "http" "https" }}
 {{- range $name := list "controller" "invoker" "kafka" }}
 ---

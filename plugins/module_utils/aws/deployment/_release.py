@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The release of the collection that last configured a deployment, in a tag of its security group."""
+"""The release of the collection that last configured a deployment, in its records."""
 
 from __future__ import annotations
 
@@ -8,11 +8,10 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import MAX_TAGS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import select_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import Records, in_file, in_group
 
 TAG = "Release:lambdafs.cluster"
 _VERSION = re.compile(r"(\d+)\.(\d+)\.(\d+)(?:[-+]\S+)?")
@@ -28,28 +27,37 @@ def check_release(task: Any) -> dict[str, Any]:
         AnsibleAWSError: EC2 refuses a request.
     """
     params = task.params
-    name, release, scope = params["cluster_name"], params["release"], params["scope"]
+    if params["records_file"]:
+        return _check(task, in_file(params["records_file"]))
+    name = params["cluster_name"]
     ec2 = task.client("ec2")
     resources = list_resources({"ec2": ec2}, ["security_groups"], Owner(name, params["project"]))
     groups = resources["security_groups"]
     group = next((one for one in groups if TAG in one["tags"]), select_group(groups, params["group_name"], name))
-    result: dict[str, Any] = {"changed": False, "resources": resources}
     if not group:
-        return result | {"pending_tags": {TAG: release}}
-    recorded = group["tags"].get(TAG, "").strip()
+        return {"changed": False, "resources": resources, "pending_tags": {TAG: params["release"]}}
+    result = _check(task, in_group(ec2, group))
+    return result if result.get("failed") else result | {"resources": resources}
+
+
+def _check(task: Any, records: Records) -> dict[str, Any]:
+    params = task.params
+    name, release, scope = params["cluster_name"], params["release"], params["scope"]
+    result: dict[str, Any] = {"changed": False}
+    recorded = records.tags.get(TAG, "").strip()
     problem = _downgrade_problem(name, recorded, release)
     if problem and params["confirm_downgrade"] != name:
         return {"changed": False, "failed": True, "msg": problem}
     if recorded == release or not _records(scope, is_downgrade=bool(problem)):
         return result
-    if len({*group["tags"], TAG}) > MAX_TAGS:  # no reason to refuse a restore
+    if len({*records.tags, TAG}) > records.room:  # no reason to refuse a restore
         warning = (
-            f"Security group {group['id']} has {MAX_TAGS} tags, expected room to record release {release}: remove one "
+            f"{records.name} has {records.room} tags, expected room to record release {release}: remove one "
             "from lambdafs_tags or from the group. Until then, older releases can change the deployment"
         )
         return result | {"warnings": [warning]}
     if not task.check_mode:
-        call(ec2, "create_tags", Resources=[group["id"]], Tags=[{"Key": TAG, "Value": release}])
+        records.add({TAG: release})
     return result | {"changed": True, "diff": {"before": {TAG: recorded}, "after": {TAG: release}}}
 
 

@@ -6,6 +6,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._driv
 
 SETTINGS = {
     "user": "ubuntu",
+    "group": "ubuntu",
+    "home": "/home/ubuntu",
     "home": "/home/ubuntu",
     "identity": "/home/ubuntu/.ssh/id",
     "private_key": "key\n",

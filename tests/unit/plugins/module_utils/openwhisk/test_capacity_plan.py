@@ -25,7 +25,7 @@ def plan(nodes=8, settings=None, **arguments):
         "prefix": "namenode",
         "scheduler": False,
     }
-    return capacity_plan(given | arguments, Nodes("r5.4xlarge", nodes, R5_4XLARGE))
+    return capacity_plan(given | arguments, lambda: Nodes("r5.4xlarge", nodes, R5_4XLARGE))
 
 
 @pytest.mark.parametrize("millicpus", [1000, 2000, 3000, 5000])

@@ -4,7 +4,15 @@ from __future__ import annotations
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._client_files import client_files
 
-SETTINGS = {"ca_file": "/etc/l/ca", "certificate": "new\n", "old_certificate": "", "user": "ubuntu", "wskprops": "AUTH"}
+SETTINGS = {
+    "ca_file": "/etc/l/ca",
+    "certificate": "new\n",
+    "old_certificate": "",
+    "user": "ubuntu",
+    "group": "ubuntu",
+    "home": "/home/ubuntu",
+    "wskprops": "AUTH",
+}
 
 
 def test_only_the_user_may_read_the_api_key():

@@ -1,0 +1,57 @@
+"""Emulates kube-proxy and nginx for OpenWhisk's API in a cluster without a cloud."""
+
+from __future__ import annotations
+
+import base64
+from collections.abc import Sequence
+
+from lab.files import write_atomically
+from lab.kubernetes import balancer_plan
+from lab.kubernetes.api import Api, Object, path_of
+from lab.kubernetes.control_plane import ControlPlane
+from lab.kubernetes.forwarder_process import ForwarderProcess
+from lab.kubernetes.openwhisk import component_of
+
+_SERVICES = "api/v1/services"
+
+
+class NodePorts:
+    """Every node serves a NodePort. As with k3s, a LoadBalancer gets the IP address of a node, here the last one."""
+
+    def __init__(self, plane: ControlPlane, api: Api, addresses: Sequence[str]) -> None:
+        self._plane = plane
+        self._api = api
+        self._addresses = addresses
+        self._forwarder = ForwarderProcess(plane)
+
+    def round(self) -> None:
+        """Reconcile once."""
+        listeners = []
+        for service in self._api.list_all(path_of(_SERVICES)):
+            if service["spec"]["type"] == "ClusterIP":
+                continue
+            place = service["metadata"]["namespace"], service["metadata"]["name"]
+            (https,) = (port for port in service["spec"]["ports"] if port["name"] == "https")
+            opened = [(address, https["nodePort"]) for address in self._addresses]
+            if service["spec"]["type"] == "LoadBalancer":
+                opened.append((self._addresses[-1], https["port"]))
+                if not service["status"]["loadBalancer"]:
+                    status = {"loadBalancer": {"ingress": [{"ip": self._addresses[-1]}]}}
+                    self._api.patch(f"{path_of(_SERVICES, *place)}/status", {"status": status})
+            targets = balancer_plan.targets_of(self._api.get(path_of("api/v1/endpoints", *place)), "http")
+            if certificate := self._certificate(*place):
+                tls: Object = {"certificate": certificate, "is_backend_tls": False, "targets": targets}
+                listeners += [{"address": address, "port": port, **tls} for address, port in opened]
+        self._forwarder.configure(listeners)
+
+    def _certificate(self, namespace: str, name: str) -> str:
+        """The file with what the Secret had when the newest pod of nginx appeared, which reads it only at startup."""
+        pods = [pod for pod in self._api.list_all(path_of("api/v1/pods", namespace)) if component_of(pod) == "nginx"]
+        if not pods:
+            return ""
+        newest = max((pod["metadata"] for pod in pods), key=lambda one: str(one["creationTimestamp"]))
+        file = self._plane.directory / f"nginx-{newest['uid']}.pem"
+        if not file.exists():
+            data = self._api.request("GET", path_of("api/v1/secrets", namespace, name))["data"]
+            write_atomically(file, "".join(base64.b64decode(data[key]).decode() for key in ("tls.crt", "tls.key")))
+        return str(file)

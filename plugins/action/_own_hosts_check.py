@@ -1,0 +1,78 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Controller side of the module _own_hosts_check."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from typing import Any
+
+from ansible.module_utils.parsing.convert_bool import boolean
+from ansible.plugins.action import ActionBase
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inventory import group_problems, tiers_by_host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import SETTINGS, needed_paths
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import (
+    NO_CLOUD,
+    given_problems,
+    is_of_aws,
+    scope_problems,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import given, setting_defaults
+
+_OF_EACH_HOST = ("private_ip_address", "lambdafs_index", *SETTINGS)
+
+
+class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
+    """Rejects what cannot work on the user's own machines, before any of them is contacted."""
+
+    TRANSFERS_FILES = False
+    _requires_connection = False
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Return the module's documented result."""
+        result: dict[str, Any] = super().run(tmp, task_vars) | {"changed": False}
+        _validation, options = self.validate_argument_spec(
+            {"scope": {"type": "dict", "required": True}, "is_repeated": {"type": "bool", "default": False}}
+        )
+        hostvars, groups = (task_vars or {})["hostvars"], (task_vars or {})["groups"]
+        tiers = tiers_by_host(groups)
+        problems = [*_cloud_problems(hostvars, ["localhost", *tiers])]
+        problems = problems or [*scope_problems(options["scope"]["playbook"], options["scope"]["tags"])]
+        if not problems and not options["is_repeated"]:
+            problems = [*group_problems(groups), *_settings_problems(hostvars, groups, tiers)]
+        if problems:
+            return result | {"failed": True, "msg": "\n".join(dict.fromkeys(problems))}
+        documented = {name: setting_defaults()[name] for name in SETTINGS}
+        settings = {host: documented | given(hostvars, host, _OF_EACH_HOST) for host in tiers}
+        paths = {host: needed_paths([*tiers[host], "ndb_sql"], settings[host]) for host in tiers}
+        return result | {"settings": settings, "paths": paths}
+
+
+def _cloud_problems(hostvars: Any, hosts: list[str]) -> Iterator[str]:
+    for host in hosts:
+        cloud = given(hostvars, host, ["lambdafs_cloud"]).get("lambdafs_cloud", "aws")
+        if cloud != NO_CLOUD:
+            yield (
+                f"lambdafs_cloud is {cloud!r} for {host}, expected aws or {NO_CLOUD} for the whole deployment: set it "
+                "once, in the variables of the group all"
+            )
+            return
+
+
+def _settings_problems(hostvars: Any, groups: Mapping[str, Any], hosts: Mapping[str, Any]) -> Iterator[str]:
+    names = {"backup_location", *filter(is_of_aws, setting_defaults())}
+    for host in ("localhost", *hosts):
+        yield from given_problems(given(hostvars, host, names), groups)
+        # A variable overrides the keyword `become: false` of the tasks that write the user's own files
+        if boolean(given(hostvars, host, ["ansible_become"]).get("ansible_become"), strict=False):
+            yield "ansible_become is true, expected it unset: remove it; the playbooks use sudo where they need it"
+    cluster = given(hostvars, "localhost", ["lambdafs_eks", "lambdafs_kubeconfig"])
+    if boolean(cluster.get("lambdafs_eks", "lambdafs_kubeconfig" in cluster), strict=False):
+        path = local_path(str(cluster.get("lambdafs_kubeconfig") or ""))
+        if not Path(path).is_file():
+            yield (
+                f"lambdafs_kubeconfig is {path or 'not set'}, expected the kubeconfig file of your Kubernetes cluster: "
+                "correct it, or remove it and lambdafs_eks to deploy HopsFS alone"
+            )

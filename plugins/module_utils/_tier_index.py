@@ -1,0 +1,16 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The index of a host in a tier, from which the ID of its server derives."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+
+def tier_index(variables: Mapping[str, Any], group: str) -> str:
+    """The index as text. An EC2 instance has one tier; one of the user's own machines may have several."""
+    own = variables.get("__lambdafs_host", {}).get("indexes", {})
+    if group == "ndb_sql" and group not in own:  # without hosts of their own, SQL nodes run beside management servers
+        group = "ndb_mgmd"
+    return str(own.get(group, variables.get("lambdafs_index", "")))

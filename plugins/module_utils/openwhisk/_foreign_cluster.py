@@ -1,0 +1,39 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What is in the way of OpenWhisk in a Kubernetes cluster that the user runs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+_DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
+
+
+def cluster_problems(found: Mapping[str, Any]) -> Iterator[str]:
+    """One message for each obstacle.
+
+    Args:
+        found: the cluster's `nodes` and storage `classes`; the `values` of the release; its `release` and `namespace`,
+            and whether it exists with other keys than the state directory has (`is_foreign`).
+    """
+    if found["is_foreign"]:
+        yield (
+            f"The namespace {found['namespace']} has an OpenWhisk release {found['release']} whose keys are not in the "
+            "state directory, expected none or this deployment's: set another lambdafs_openwhisk_namespace, or if it "
+            "is this deployment's, recover its state with restore.yml --tags state"
+        )
+    persistence, affinity = found["values"]["k8s"]["persistence"], found["values"]["affinity"]
+    has_default = any(one["metadata"].get("annotations", {}).get(_DEFAULT_CLASS) == "true" for one in found["classes"])
+    if persistence["enabled"] and persistence["hasDefaultStorageClass"] and not has_default:
+        names = ", ".join(one["metadata"]["name"] for one in found["classes"]) or "none"
+        yield (
+            f"The cluster has no default StorageClass (it has {names}), expected one for eks_openwhisk_persistence: "
+            "set that to false, or set eks_openwhisk_storage_class"
+        )
+    roles = {node["metadata"].get("labels", {}).get("openwhisk-role") for node in found["nodes"]}
+    if affinity["enabled"] and affinity["coreNodeLabel"] not in roles:
+        yield (
+            f"No node has the label openwhisk-role={affinity['coreNodeLabel']}, expected one for OpenWhisk's own pods: "
+            "label it, or set eks_openwhisk_affinity to false"
+        )

@@ -1,0 +1,63 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Reads what the playbooks need to know about one of the user's own machines. Runs there, as the login user."""
+
+from __future__ import annotations
+
+import grp
+import os
+import pwd
+import re
+import socket
+from collections.abc import Iterable
+from pathlib import Path
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.processes import _listening_ports
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
+
+OWNER_FILE = "/etc/lambdafs/deployment"
+"""Holds the name and the ID of the deployment that uses the host."""
+_LOCAL_ADDRESS = re.compile(r"\|-- (\S+)\n(?: +/.*\n)*? +/32 host LOCAL")
+# Reserved for documentation. A UDP socket only looks its route up, and sends nothing
+_ELSEWHERE = ("192.0.2.1", 9)
+
+
+def inspect_host(paths: Iterable[str], root: Path = Path("/")) -> dict[str, Any]:
+    """The result of the module _own_host_info."""
+    user = pwd.getpwuid(os.getuid())
+    release = dict(re.findall(r'^(\w+)="?(.*?)"?$', read_text(root / "etc/os-release") or "", re.MULTILINE))
+    addresses = set(_LOCAL_ADDRESS.findall(read_text(root / "proc/net/fib_trie") or ""))
+    connected = os.environ.get("SSH_CONNECTION", "").split()[2:3]
+    memory = re.findall(r"MemTotal:\s*(\d+)", read_text(root / "proc/meminfo") or "")
+    return {
+        "system": release.get("PRETTY_NAME", "an unknown system"),
+        "is_debian": "debian" in f"{release.get('ID')} {release.get('ID_LIKE')}".split(),
+        "has_systemd": (root / "run/systemd/system").is_dir(),
+        "user": user.pw_name,
+        "group": grp.getgrgid(user.pw_gid).gr_name,
+        "home": user.pw_dir,
+        "memory_mb": int(memory[0]) // 1024 if memory else 0,
+        "addresses": sorted(one for one in addresses if not one.startswith("127.")),
+        "likely_addresses": [*connected, *_routed_address()],
+        "host_keys": [
+            " ".join((read_text(path) or "").split()[:2]) for path in sorted(root.glob("etc/ssh/ssh_host_*_key.pub"))
+        ],
+        "owner": (read_text(root / OWNER_FILE[1:]) or "").strip(),
+        "ports": sorted(set(_listening_ports(root / "proc").values())),
+        "occupied": [path for path in paths if _is_occupied(Path(path).expanduser())],
+    }
+
+
+def _routed_address() -> list[str]:
+    """The source address of the default route, if there is one."""
+    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
+        return [] if probe.connect_ex(_ELSEWHERE) else [probe.getsockname()[0]]
+
+
+def _is_occupied(path: Path) -> bool:
+    """An empty file system that the user has mounted there is not in the way."""
+    try:
+        return any(entry.name != "lost+found" for entry in path.iterdir()) if path.is_dir() else path.exists()
+    except PermissionError:
+        return True

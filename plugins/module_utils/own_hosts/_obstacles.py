@@ -1,0 +1,83 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What is in the way of a tier on a machine that the deployment does not own."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import OWNER_FILE
+
+
+class _Needs(NamedTuple):
+    """The settings that name a tier's ports and directories, and the ports and files that have no setting."""
+
+    ports: tuple[str | int, ...] = ()
+    paths: tuple[str, ...] = ()
+
+
+_UNITS = "/etc/systemd/system"
+_NEEDS = {
+    "zookeeper": _Needs(
+        tuple(f"zookeeper_{name}_port" for name in ("client", "quorum", "election", "admin", "metrics")),
+        ("zookeeper_data_dir", "zookeeper_data_log_dir", f"{_UNITS}/zookeeper.service"),
+    ),
+    "ndb_mgmd": _Needs(("ndb_common_mgmd_port",), ("ndb_mgmd_data_dir", f"{_UNITS}/ndb-mgmd.service")),
+    "ndb_datanode": _Needs(
+        ("ndb_mgmd_datanode_port",), ("ndb_common_datanode_data_dir", f"{_UNITS}/ndb-datanode.service")
+    ),
+    "ndb_sql": _Needs(("ndb_sql_port",), ("ndb_sql_data_dir", f"{_UNITS}/ndb-sql.service")),
+    "driver_lambdafs": _Needs((), ("~/.wskprops",)),
+    "namenode_hopsfs": _Needs((8020,), (f"{_UNITS}/hopsfs-namenode.service",)),
+}
+SETTINGS = frozenset(
+    name for needs in _NEEDS.values() for name in (*needs.ports, *needs.paths) if str(name).isidentifier()
+)
+"""The settings that the functions here read."""
+
+
+def needed_paths(tiers: Sequence[str], settings: Mapping[str, Any]) -> list[str]:
+    """The files and directories that these tiers would write."""
+    return [str(settings.get(path, path)) for tier in tiers for path in _NEEDS.get(tier, _Needs()).paths]
+
+
+def obstacles(
+    host: str, found: Mapping[str, Any], new_tiers: Sequence[str], settings: Mapping[str, Any]
+) -> Iterator[str]:
+    """One message for each obstacle to the tiers that a host does not run yet.
+
+    Args:
+        host: its name.
+        found: the result of _own_host_info.
+        new_tiers: those tiers.
+        settings: the host's values of SETTINGS.
+    """
+    if not (found["is_debian"] and found["has_systemd"]):
+        yield (
+            f"{host} runs {found['system']}{'' if found['has_systemd'] else ' without systemd'}, expected Debian or "
+            "Ubuntu with systemd: use another host"
+        )
+    for tier in new_tiers:
+        needs = _NEEDS.get(tier, _Needs())
+        for name in needs.ports:
+            if str(port := settings.get(str(name), name)).strip() in map(str, found["ports"]):
+                instead = f"set {name}" if name in SETTINGS else "use another host"
+                yield f"{host}: port {port} is in use, expected it to be free for {tier}: stop its server, or {instead}"
+        for name in needs.paths:
+            if (path := str(settings.get(name, name))) in found["occupied"]:
+                instead = f"set {name}" if name in SETTINGS else "use another host"
+                yield (
+                    f"{host}: {path} has content that this deployment did not write, or cannot be read; expected it "
+                    f"to be unused for {tier}: move it away, or {instead}"
+                )
+
+
+def owner_problems(host: str, found: str, own: str) -> Iterator[str]:
+    """A message if the host is marked by another deployment. `found` and `own` have the form of OWNER_FILE."""
+    if found not in ("", own):
+        yield (
+            f"{host} belongs to the deployment {found.split()[0]} of another state directory, says {OWNER_FILE}; "
+            "expected a host that is unused or this deployment's. If that deployment is yours, set its "
+            "lambdafs_cluster_name and lambdafs_state_dir, or recover its state with restore.yml --tags state"
+        )

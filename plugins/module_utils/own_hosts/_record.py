@@ -1,0 +1,80 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What a deployment remembers about the user's own machines, in its state directory."""
+
+from __future__ import annotations
+
+import json
+import re
+import uuid
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, dataclass, field
+from itertools import count
+from pathlib import Path
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+
+HOSTS_FILE = "hosts.json"
+_FORMAT = 1
+
+
+@dataclass(frozen=True)
+class Host:
+    """One machine. `indexes` has its index in each of its tiers, from which the IDs of its servers derive."""
+
+    address: str
+    user: str
+    group: str
+    home: str
+    memory_mb: int
+    host_keys: list[str]
+    indexes: dict[str, int] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class Record:
+    """The hosts by name. The ID tells the deployment from others of the same name."""
+
+    id: str = field(default_factory=lambda: uuid.uuid4().hex)
+    hosts: dict[str, Host] = field(default_factory=dict)
+
+    @property
+    def text(self) -> str:
+        """The content of HOSTS_FILE."""
+        return json.dumps({"format": _FORMAT, **asdict(self)}, indent=2, sort_keys=True) + "\n"
+
+
+def read_record(directory: Path) -> Record:
+    """The record in a state directory, or a new one.
+
+    Raises:
+        ValueError: the file is damaged, or of a newer format.
+    """
+    file = directory / HOSTS_FILE
+    try:
+        stored = json.loads(file.read_bytes())
+        if stored["format"] != _FORMAT:
+            raise ValueError(f"format {stored['format']}")
+        return Record(stored["id"], {name: Host(**host) for name, host in stored["hosts"].items()})
+    except FileNotFoundError:
+        return Record()
+    except (OSError, ValueError, KeyError, TypeError, AttributeError) as error:
+        advice = file_advice(error, "update the collection, or move the file away and run restore.yml --tags state")
+        raise ValueError(f"{file} cannot be read ({error!r}); expected hosts in format {_FORMAT}: {advice}") from None
+
+
+def assign_indexes(hosts: Sequence[str], known: Mapping[str, int]) -> dict[str, int]:
+    """The index of each host of a tier, whatever their order.
+
+    A known host keeps its index. New ones get the lowest that are free, by name, so a replacement takes the place of
+    the host that was removed.
+    """
+    indexes = {host: known[host] for host in hosts if host in known}
+    taken = set(indexes.values())
+    free = (index for index in count() if index not in taken)
+    return indexes | dict(zip(sorted(set(hosts) - set(indexes), key=_natural_order), free, strict=False))
+
+
+def _natural_order(name: str) -> tuple[list[str | int], str]:
+    """node2 precedes node10."""
+    return [int(part) if place % 2 else part for place, part in enumerate(re.split("([0-9]+)", name))], name

@@ -1,0 +1,116 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What only AWS has, and the settings that follow from the inventory of the user's own machines."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL, FIXED
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import SETTINGS as UPSTREAM_SETTINGS
+
+Groups = Mapping[str, Sequence[str]]
+
+NO_CLOUD = "none"
+"""The value of `lambdafs_cloud` for the user's own machines."""
+# A new deployment setting is rejected until it is listed here
+_PORTABLE = re.compile(
+    r"lambdafs_(cloud|cluster_name|project|state_dir|size|software|ssh_timeout|eks|kubeconfig|openwhisk_.+"
+    r"|namenode_(deployments|prune)|random_http_percent|straggler_mitigation|write_only_deployments"
+    r"|access_time_precision_ms|hopsfs_(cache|handlers|database)|ndb_(replicas|database|user|password))"
+)
+_OF_AWS = re.compile(
+    r"(aws_(eks|prices|scaling)|lambdafs|preflight|teardown)_.+|confirm_(eks_upgrade|resize|shrink)"
+    r"|eks_openwhisk_(internal|source_cidrs|iam_certificate)|driver_vm_(kubeconfig|copy_operator_key)"
+)
+_INSTEAD = {
+    "lambdafs_ssh_user": "set ansible_user",
+    "lambdafs_ssh_private_key_file": "set ansible_ssh_private_key_file",
+    "lambdafs_bastion": "set ProxyJump in your SSH configuration",
+    **{f"lambdafs_{tier.setting}_count": f"change the group {tier.group} of the inventory" for tier in ALL},
+    **{f"lambdafs_{tier.setting}_private_ips": "set private_ip_address for each host" for tier in FIXED},
+}
+_PLAYBOOKS = {
+    "awx": "its job templates need the EC2 inventory",
+    "iam_policy": "your own machines need no IAM policy",
+    "scale": "add hosts to the inventory and run site.yml",
+    "start": "power the machines on and run site.yml",
+    "stop": "shut the machines down yourself",
+    "teardown": "docs/own_machines.md lists what to remove",
+}
+_TAGS = frozenset({"compute", "eks", "network", "provision", "scaling"})
+
+
+def is_of_aws(name: str) -> bool:
+    """Whether a setting only means something on AWS."""
+    setting = UPSTREAM_SETTINGS.get(name, name)
+    return bool(_OF_AWS.fullmatch(setting)) and not _PORTABLE.fullmatch(setting)
+
+
+def is_checked(name: str) -> bool:
+    """Whether preflight validates a setting. The rules for the counts of tiers apply to the inventory's groups."""
+    return not is_of_aws(name) or name in (f"lambdafs_{tier.setting}_count" for tier in ALL)
+
+
+def scope_problems(playbook: str, tags: Collection[str]) -> Iterator[str]:
+    """Reject the playbooks and tags that work on AWS resources."""
+    if playbook in _PLAYBOOKS:
+        yield f"{playbook}.yml is only for AWS, and lambdafs_cloud is {NO_CLOUD}: {_PLAYBOOKS[playbook]}"
+    else:
+        for tag in sorted(_TAGS.intersection(tags)):
+            yield f"--tags {tag} is only for AWS, and lambdafs_cloud is {NO_CLOUD}: remove it"
+
+
+def fixed_settings(groups: Groups) -> dict[str, Any]:
+    """The values that the settings of AWS have here."""
+    return {
+        **{f"lambdafs_{tier.setting}_count": len(groups.get(tier.group, ())) for tier in ALL},
+        **{f"lambdafs_{tier.setting}_instance_type": "" for tier in ALL},
+        **{f"lambdafs_eks_{group}_count": 0 for group in ("core", "invoker")},
+        **{f"lambdafs_eks_{group}_instance_type": "" for group in ("core", "invoker")},
+        "lambdafs_ndb_datanode_data_volume_gib": 0,
+        "lambdafs_region": "",
+        "lambdafs_state_store": "folder",
+        "eks_openwhisk_iam_certificate": False,
+    }
+
+
+def defaults(given: Mapping[str, Any], datanode_memory_mb: Sequence[int], host: Host | None) -> dict[str, Any]:
+    """The defaults that differ from those on AWS, for a host or the control node; not those that are given."""
+    found: dict[str, Any] = {
+        "lambdafs_size": "trial",
+        "lambdafs_eks": "lambdafs_kubeconfig" in given,
+        # No disk is formatted, and no clock is set
+        "ndb_datanode_data_device": "",
+        "driver_vm_time_sync": False,
+        # Other tiers may share the host, now or later
+        "ndb_mgmd_datanode_memory_mb": min(datanode_memory_mb, default=0) // 2,
+        # What works on any Kubernetes
+        "eks_openwhisk_ingress_type": "NodePort",
+        "eks_openwhisk_affinity": False,
+        "eks_openwhisk_persistence": bool(given.get("eks_openwhisk_storage_class")),
+    }
+    if host:
+        found |= {"ndb_sql_bind_address": host.address, "driver_vm_basic_test_jar": f"{host.home}/BasicTest.jar"}
+    return {name: value for name, value in found.items() if name not in given}
+
+
+def given_problems(given: Mapping[str, Any], groups: Groups) -> Iterator[str]:
+    """Reject the settings of AWS. Those of a backup have the fixed values, and pass."""
+    fixed = fixed_settings(groups)
+    for name, value in sorted(given.items()):
+        if is_of_aws(name) and not (name in fixed and str(fixed[name]) == str(value)):
+            advice = f"remove it, and {_INSTEAD[name]}" if name in _INSTEAD else "remove it"
+            yield f"{name} is only for AWS, and lambdafs_cloud is {NO_CLOUD}: {advice}"
+    if str(given.get("backup_location", "")).strip().startswith("s3://"):
+        yield f"backup_location in S3 is only for AWS, and lambdafs_cloud is {NO_CLOUD}: set it to a directory"
+
+
+def in_terms_of_groups(problem: str) -> str:
+    """A message about the counts of tiers, for a user who lists hosts instead."""
+    for tier in ALL:
+        problem = problem.replace(f"lambdafs_{tier.setting}_count", f"the number of hosts in the group {tier.group}")
+    return problem

@@ -1,0 +1,75 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _own_host_info
+short_description: Inspect one of the user's own machines (internal)
+version_added: 0.6.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Runs as the login user. An unreachable host is a result, not a failure.
+options:
+  paths:
+    description: The files and directories that the host's tiers would write.
+    type: list
+    elements: str
+    default: []
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes.info
+"""
+
+EXAMPLES = r"""
+- name: Inspect the host
+  lambdafs.cluster._own_host_info:
+    paths: [/data/ndb]
+"""
+
+RETURN = r"""
+problem:
+  description: Why the host could not be inspected. The other values are then missing.
+  returned: if the host is unreachable, or the module cannot run there
+  type: str
+addresses:
+  description: The IPv4 addresses of the host, without those of loopback.
+  returned: success
+  type: list
+  elements: str
+likely_addresses:
+  description: The address that SSH connected to, and the source address of the default route.
+  returned: success
+  type: list
+  elements: str
+occupied:
+  description: Those of O(paths) that have content, or cannot be read.
+  returned: success
+  type: list
+  elements: str
+ports:
+  description: The TCP ports that are in use.
+  returned: success
+  type: list
+  elements: int
+owner:
+  description: The name and ID of the deployment that uses the host, or an empty string.
+  returned: success
+  type: str
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import inspect_host
+
+
+def main() -> None:
+    """Inspect and report."""
+    spec = {"paths": {"type": "list", "elements": "str", "default": []}}
+    module = AnsibleModule(argument_spec=spec, supports_check_mode=True)
+    module.exit_json(changed=False, **inspect_host(module.params["paths"]))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,44 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _own_hosts_check
+short_description: Check the playbook, inventory and settings for the user's own machines (internal)
+version_added: 0.6.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Fails for playbooks, tags and settings that are only for AWS, and for groups that cannot form a deployment.
+options:
+  scope:
+    description: The result of M(lambdafs.cluster.validate_scope) for the playbook.
+    type: dict
+    required: true
+  is_repeated:
+    description: Whether an earlier playbook of this run has checked the settings, and then added its own.
+    type: bool
+    default: false
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes.info
+"""
+
+EXAMPLES = r"""
+- name: Check the inventory and the settings
+  lambdafs.cluster._own_hosts_check:
+    scope: {playbook: site, tags: [all]}
+"""
+
+RETURN = r"""
+settings:
+  description: For each host of the deployment, the settings that name its address, index, ports and directories.
+  returned: success
+  type: dict
+paths:
+  description: For each host, the files and directories that its tiers would write.
+  returned: success
+  type: dict
+"""

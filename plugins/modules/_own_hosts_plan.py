@@ -1,0 +1,69 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _own_hosts_plan
+short_description: Derive addresses, IDs and settings from the user's own machines (internal)
+version_added: 0.6.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Changes nothing. A host that was not reached keeps what the state directory records about it.
+options:
+  cluster_name:
+    description: Name of the deployment.
+    type: str
+    required: true
+  directory:
+    description: The state directory.
+    type: path
+    required: true
+  settings:
+    description: What M(lambdafs.cluster._own_hosts_check) returns under this name.
+    type: dict
+    required: true
+  found:
+    description: For each host of the play, the result of M(lambdafs.cluster._own_host_info) in the key C(found).
+    type: dict
+    required: true
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes.info
+"""
+
+EXAMPLES = r"""
+- name: Derive addresses, IDs and settings
+  lambdafs.cluster._own_hosts_plan:
+    cluster_name: lambdafs
+    directory: ~/.local/state/lambdafs/lambdafs
+    settings: "{{ checked.settings }}"
+    found: "{{ ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {'found': 'inspected'}) }}"
+"""
+
+RETURN = r"""
+hosts:
+  description: The address, login, host keys and indexes of each host.
+  returned: success
+  type: dict
+settings:
+  description: The settings to apply to each host of the play.
+  returned: success
+  type: dict
+listing:
+  description: The hosts, as M(lambdafs.cluster.aws_deployment_info) lists instances.
+  returned: success
+  type: dict
+problems:
+  description: The reasons not to change any host.
+  returned: success
+  type: list
+  elements: str
+undeployed:
+  description: The hosts with a tier that C(site.yml) has not set up.
+  returned: success
+  type: list
+  elements: str
+"""

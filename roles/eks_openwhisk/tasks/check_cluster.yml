@@ -1,0 +1,28 @@
+---
+# For a cluster that the user runs, after capacity.yml. On AWS, the role aws_eks creates what this checks
+- name: Load the OpenWhisk credentials
+  ansible.builtin.import_tasks: inspect.yml
+
+- name: List the StorageClasses
+  kubernetes.core.k8s_info:
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
+    api_version: storage.k8s.io/v1
+    kind: StorageClass
+  register: __eks_openwhisk_classes
+  when: eks_openwhisk_persistence | bool
+
+- name: Check that nothing is in the way in the Kubernetes cluster
+  ansible.builtin.assert:
+    that: __eks_openwhisk_problems | length == 0
+    fail_msg: "{{ __eks_openwhisk_problems | join('\n') }}"
+    quiet: true
+  vars:
+    __eks_openwhisk_problems: "{{ __eks_openwhisk_given | lambdafs.cluster._openwhisk_cluster_problems }}"
+    __eks_openwhisk_given:
+      nodes: "{{ __eks_openwhisk_own_nodes.resources }}"
+      classes: "{{ __eks_openwhisk_classes.resources | default([]) }}"
+      values: "{{ __eks_openwhisk_values }}"
+      release: "{{ lambdafs_openwhisk_release }}"
+      namespace: "{{ lambdafs_openwhisk_namespace }}"
+      is_foreign: >-
+        {{ __eks_openwhisk_live | length > 0 and __eks_openwhisk_keys.system != __eks_openwhisk_saved_keys.system | default('') }}

@@ -1,0 +1,13 @@
+---
+# Takes the place of scaling on the user's own machines. Clients would find every NameNode that runs
+- name: Stop the HopsFS NameNodes that this point does not use
+  ansible.builtin.systemd_service:
+    name: hopsfs-namenode.service
+    state: stopped
+  loop: "{{ groups['namenode_hopsfs'] | difference(__lambdafs_scaled.namenode_hopsfs) }}"
+  delegate_to: "{{ item }}"
+  become: true
+
+- name: Point HopsFS at the remaining NameNodes
+  ansible.builtin.include_tasks: hopsfs.yml
+  when: not __experiment_size.reconfigure

@@ -1,0 +1,22 @@
+---
+- name: Check that nothing is in the way on the hosts
+  ansible.builtin.assert:
+    that: _own_hosts_plan.problems | length == 0
+    fail_msg: "{{ _own_hosts_plan.problems | join('\n') }}"
+    quiet: true
+
+- name: Check that site.yml has set up every host
+  ansible.builtin.assert:
+    that: _own_hosts_plan.undeployed | length == 0
+    fail_msg: >-
+      The deployment {{ lambdafs_cluster_name }} has not set up {{ _own_hosts_plan.undeployed | join(', ') }} for all of
+      their groups, expected that before {{ __lambdafs_scope.playbook }}.yml: run site.yml first, or correct lambdafs_cluster_name
+    quiet: true
+  when: __lambdafs_scope.playbook != 'site'
+
+- name: Warn that no security group protects ZooKeeper and NDB
+  ansible.builtin.debug:
+    msg: >-
+      {{ _own_hosts_plan.exposure | first
+         | default('No security group protects ZooKeeper and NDB here: whoever reaches their hosts can change all metadata') }}
+  when: __lambdafs_scope.playbook == 'site' and (_own_hosts_plan.undeployed + _own_hosts_plan.exposure) | length > 0

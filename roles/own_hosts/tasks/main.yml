@@ -1,0 +1,49 @@
+---
+# Runs on localhost:all at the start of every playbook. Its facts replace what the EC2 inventory and the role values provide
+- name: Check the playbook, the inventory and the settings
+  lambdafs.cluster._own_hosts_check:
+    scope: "{{ __lambdafs_scope }}"
+    is_repeated: "{{ _own_hosts_plan is defined }}"
+  register: __own_hosts_checked
+  run_once: true
+
+- name: Inspect the host
+  lambdafs.cluster._own_host_info:
+    paths: "{{ __own_hosts_checked.paths[inventory_hostname] }}"
+  register: __own_hosts_found
+  when: inventory_hostname in __own_hosts_checked.paths
+
+- name: Derive the addresses, IDs and settings of the hosts
+  lambdafs.cluster._own_hosts_plan:
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    directory: "{{ __lambdafs_state_dir }}"
+    settings: "{{ __own_hosts_checked.settings }}"
+    found: "{{ ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {'found': '__own_hosts_found'}) }}"
+  register: _own_hosts_plan
+  run_once: true
+
+# Unlike facts, this also reaches the hosts that --limit excludes
+- name: Add the addresses and IDs to the inventory
+  ansible.builtin.add_host:
+    name: "{{ item.key }}"
+    instance_id: "{{ item.key }}"
+    private_ip_address: "{{ item.value.address }}"
+    __lambdafs_host: "{{ item.value }}"
+  loop: "{{ _own_hosts_plan.hosts | dict2items }}"
+  loop_control:
+    label: "{{ item.key }}"
+  changed_when: false
+
+- name: Apply the settings for your own machines
+  ansible.builtin.set_fact:
+    "{{ item.key }}": "{{ item.value }}" # noqa: var-naming[no-jinja]
+  loop: "{{ _own_hosts_plan.settings[inventory_hostname] | dict2items }}"
+  loop_control:
+    label: "{{ item.key }}"
+
+- name: Replace what is read from AWS
+  ansible.builtin.set_fact: # noqa: var-naming[no-role-prefix]
+    __lambdafs_hosts: "{{ __own_hosts_checked.paths | list }}"
+    __lambdafs_listed: "{{ _own_hosts_plan.listing }}"
+    __lambdafs_may_be_booting: false
+    __lambdafs_software_tags: "{{ __lambdafs_records_file | lambdafs.cluster._recorded_software }}"

@@ -1,0 +1,77 @@
+---
+- name: Check that the inventory belongs to this deployment
+  ansible.builtin.assert:
+    that: __preflight_other_deployment | length == 0
+    fail_msg: "{{ __preflight_other_deployment }}"
+    quiet: true
+
+- name: Compute the memory that NDB data nodes need
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.ndb_mgmd
+    tasks_from: memory.yml
+  when: lambdafs_ndb_datanode_count | int > 0
+
+- name: Check the AWS account
+  lambdafs.cluster.aws_preflight_info:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    offers_file: "{{ __lambdafs_offers_file }}"
+    tiers: "{{ _preflight_tiers }}"
+    availability_zones: "{{ __lambdafs_availability_zones }}"
+    ubuntu_release: "{{ preflight_ubuntu_release | lambdafs.cluster._or_empty }}"
+    key_name: "{{ lambdafs_key_name }}"
+    public_key: "{{ __lambdafs_ssh_public_key }}"
+    operator_keys: "{{ lambdafs_operator_keys | lambdafs.cluster._operator_keys }}"
+    elastic_ips: "{{ lambdafs_nat_gateway | bool | ternary(1, 0) }}"
+    eks_cluster: "{{ lambdafs_eks | bool | ternary(lambdafs_eks_cluster_name, '') }}"
+    eks_version: "{{ lambdafs_eks_version }}"
+    eks_authentication_mode: "{{ lambdafs_eks_authentication_mode }}"
+    eks_public_cidrs: "{{ __lambdafs_eks_endpoint_cidrs if lambdafs_eks_endpoint_public | bool else [] }}"
+    policy: "{{ __preflight_policy }}"
+    defer_vcpu_quota: "{{ ansible_check_mode }}"
+  register: _preflight_account
+
+- name: Store the selected AMIs and Availability Zones as facts
+  ansible.builtin.set_fact:
+    preflight_images: "{{ _preflight_account.images }}"
+    preflight_zones: "{{ _preflight_account.zones }}"
+
+- name: Store the values that most AWS tasks read as facts
+  ansible.builtin.set_fact:
+    __lambdafs_tags: "{{ __lambdafs_derived.tags }}"
+    __lambdafs_public_subnet_cidrs: "{{ __lambdafs_derived.public_subnet_cidrs }}"
+    __lambdafs_private_subnet_cidrs: "{{ __lambdafs_derived.private_subnet_cidrs }}"
+    __lambdafs_vm_tiers: "{{ __lambdafs_derived.vm_tiers }}"
+
+- name: Check the AMIs and volumes of new ZooKeeper servers and data nodes
+  ansible.builtin.include_tasks: new_servers.yml
+  when: __preflight_adds_data_nodes or lambdafs_zookeeper_count | int > groups['zookeeper'] | default([]) | length
+
+- name: Check that new instances will have the λFS and HopsFS software
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.driver_vm
+    tasks_from: image.yml
+  when:
+    - preflight_check_software | bool and lambdafs_ndb_mgmd_count | int > 0
+    - ansible_run_tags | intersect(['all'] + __preflight_provisioning_tags) | length > 0
+
+- name: Look up AWS prices
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.aws_prices
+    rolespec_validate: false
+  vars:
+    aws_prices_instance_types: "{{ __preflight_paid | selectattr('count', 'defined') | map(attribute='instance_type') }}"
+
+- name: Print the estimated cost of the deployment
+  ansible.builtin.debug:
+    msg: >-
+      {{ __preflight_paid | lambdafs.cluster.aws_planned_costs(lambdafs_region, aws_prices_found)
+         | lambdafs.cluster.cost_lines
+         + [lambdafs_stop_after | lambdafs.cluster._or_empty | lambdafs.cluster._deadline_estimate]
+         + [_preflight_account.vcpu_quota] | select | difference(_preflight_account.problems) }}
+
+- name: Report that the vCPU quota is too low
+  ansible.builtin.fail:
+    msg: "{{ _preflight_account.vcpu_quota }}"
+  when: _preflight_account.problems | length > 0

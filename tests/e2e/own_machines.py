@@ -1,0 +1,132 @@
+"""A researcher with the machines of examples/own_machines.yml, who follows docs/own_machines.md."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import select
+import shutil
+import socket
+import sys
+import tempfile
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from unittest.mock import patch
+
+import yaml
+
+from lab import ndb_archive, own_machines, podman
+from lab.kubernetes import packages
+from lab.settings import LabSettings
+from tests.e2e.checkouts import copy_checkout
+from tests.e2e.journals import check_lab
+from tests.e2e.result import Result
+from tests.e2e.shell import as_typed, run
+from tests.e2e.site import free_port
+from tests.e2e.subnets import free_subnet
+from tests.repository import ROOT
+
+PAGE = (ROOT / "docs/own_machines.md").read_text(encoding="utf-8")
+HOSTS = ("node1", "node2", "node3", "node4")
+_FORCED_BY_ONE_MACHINE = ("zookeeper_", "ndb_sql_", "ndb_mgmd_", "benchmark_", "experiment_")
+
+
+@dataclass(frozen=True)
+class Researcher:
+    """A checkout with `hosts.yml`, and a home directory with the bundle and the kubeconfig."""
+
+    machines: own_machines.Machines
+    checkout: Path
+    home: Path
+    environment: Mapping[str, str]
+
+    @property
+    def state_dir(self) -> Path:
+        return self.home / ".local/state/lambdafs/lambdafs"
+
+    def shell(self, command: str, *arguments: str) -> Result:
+        """Run a command after the page's `export`."""
+        (export,) = re.findall(r"^export [^#\n]*", PAGE, re.MULTILINE)
+        *bash, line = as_typed(command, (), arguments)
+        return run([*bash, f"{export}; {line}"], self.checkout, self.environment)
+
+    def play(self, arguments: str) -> Result:
+        """The same for a playbook and its options that the page does not show."""
+        return self.shell(f"ansible-playbook {arguments}")
+
+    def kubectl(self, *arguments: str) -> dict:
+        """The JSON output of a command in OpenWhisk's namespace."""
+        command = ["kubectl", "--namespace=openwhisk", "--output=json", *arguments]
+        return json.loads(run(command, self.checkout, self.environment).succeeded().output)
+
+    def on(self, host: str, script: str) -> str:
+        """The output of a script that root runs on a machine."""
+        return podman.podman("exec", self.machines.container(host), "bash", "-c", script)
+
+    @contextmanager
+    def edited_inventory(self) -> Iterator[dict]:
+        """Yields the inventory to change."""
+        file = self.checkout / "hosts.yml"
+        inventory = yaml.safe_load(file.read_text(encoding="utf-8"))
+        yield inventory
+        file.write_text(yaml.safe_dump(inventory, sort_keys=False), encoding="utf-8")
+
+
+@contextmanager
+def researcher(root: Path, nodes: str = "emulated") -> Iterator[Researcher]:
+    """At the end, checks the journals, and that nothing has connected to the address of AWS."""
+    with (
+        patch.dict(os.environ, XDG_STATE_HOME=str(root)),
+        free_subnet() as subnet,
+        socket.create_server(("127.0.0.1", 0)) as aws,
+        tempfile.TemporaryDirectory() as sockets,
+    ):
+        lab = LabSettings(
+            f"own-{os.getpid()}", subnet, free_port(), os.environ.get("LAMBDAFS_LAB_VM", "debian12"), nodes
+        )
+        with own_machines.running(lab, HOSTS, lambda _line: None) as machines:
+            checkout, home = copy_checkout(root / "checkout"), root / "home"
+            _move_in(machines, checkout, home)
+            kept = {
+                name: value for name, value in os.environ.items() if not name.startswith(("AWS_", "KUBE", "LAMBDAFS_"))
+            }
+            environment = kept | {
+                "HOME": str(home),
+                "PATH": os.pathsep.join(
+                    [str(Path(sys.executable).parent), str(packages.directory()), os.environ["PATH"]]
+                ),
+                "ANSIBLE_CONFIG": str(checkout / "ansible.cfg"),
+                "ANSIBLE_STDOUT_CALLBACK": "default",
+                # ssh finds ~/.ssh/config through /etc/passwd, and the path of a socket is short
+                "ANSIBLE_SSH_COMMON_ARGS": f"-F {machines.ssh_config}",
+                "ANSIBLE_SSH_CONTROL_PATH_DIR": sockets,
+                # With credentials, even a request whose failure is ignored would connect
+                "AWS_ACCESS_KEY_ID": "none",
+                "AWS_SECRET_ACCESS_KEY": "none",
+                "AWS_EC2_METADATA_DISABLED": "true",
+                "AWS_ENDPOINT_URL": f"http://127.0.0.1:{aws.getsockname()[1]}",
+            }
+            yield Researcher(machines, checkout, home, environment)
+            check_lab(lab.files.state_dir)
+        assert not select.select([aws], [], [], 0)[0], "a playbook has connected to AWS"
+
+
+def _move_in(machines: own_machines.Machines, checkout: Path, home: Path) -> None:
+    files = machines.lab.files
+    (home / ".kube").mkdir(parents=True)
+    shutil.copy(machines.kubeconfig, home / ".kube/config")
+    (home / "lambdafs-bundle").symlink_to(files.hadoop_archives)
+    shutil.copy(checkout / "examples/own_machines.yml", checkout / "hosts.yml")
+    overrides = yaml.safe_load((ROOT / "inventory/lab/group_vars/all/lab.yml").read_text(encoding="utf-8"))
+    archive = ndb_archive.ensure(lambda _line: None)
+    settings = {name: value for name, value in overrides.items() if name.startswith(_FORCED_BY_ONE_MACHINE)} | {
+        "ndb_common_archive": str(archive),
+        "ndb_common_archive_checksum": Path(f"{archive}.sha256").read_text(encoding="ascii").strip(),
+        "eks_openwhisk_chart_git": str(files.chart_repository),
+        "eks_openwhisk_chart_git_version": files.chart_commit.read_text(encoding="ascii").strip(),
+        "eks_openwhisk_image_check": False,
+    }
+    (checkout / "group_vars/all/settings.yml").write_text(yaml.safe_dump(settings), encoding="utf-8")

@@ -1,0 +1,89 @@
+"""What is rejected, and what is derived, for the user's own machines."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import inspect_host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inventory import group_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import SETTINGS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import (
+    defaults,
+    fixed_settings,
+    given_problems,
+    scope_problems,
+)
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import setting_defaults
+
+GROUPS = {"zookeeper": ["a"], "ndb_mgmd": ["a"], "ndb_datanode": ["b", "c"], "web": ["d"]}
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["lambdafs_vpc_id", "lambdafs_zookeeper_count", "lambdafs_eks_version", "aws_region", "eks_openwhisk_internal"],
+)
+def test_a_setting_of_aws_is_rejected_by_name(name):
+    (problem,) = given_problems({name: "5", "lambdafs_ndb_replicas": 1, "zookeeper_jvm_heap_size": 9}, GROUPS)
+    assert name in problem
+
+
+def test_the_settings_that_a_backup_has_saved_are_accepted():
+    assert list(given_problems(fixed_settings(GROUPS) | defaults({}, [8000], None), GROUPS)) == []
+
+
+def test_every_derived_or_inspected_setting_exists():
+    assert {*fixed_settings(GROUPS), *defaults({}, [], None)} <= setting_defaults().keys()
+    assert [name for name in SETTINGS if "{{" in str(setting_defaults()[name]) or not setting_defaults()[name]] == []
+
+
+def test_the_defaults_leave_what_is_given():
+    alone = defaults({}, [8000, 16000], None)
+    assert (alone["lambdafs_eks"], alone["ndb_datanode_data_device"], alone["ndb_mgmd_datanode_memory_mb"]) == (
+        (False, "", 4000)
+    )
+    given = {"lambdafs_kubeconfig": "x", "eks_openwhisk_storage_class": "local", "ndb_datanode_data_device": "/dev/sdb"}
+    found = defaults(given, [], None)
+    assert (found["lambdafs_eks"], found["eks_openwhisk_persistence"], found.keys() & given) == (True, True, set())
+
+
+def test_playbooks_and_tags_of_aws_are_rejected():
+    assert [len(list(scope_problems(*run))) for run in (("stop", []), ("site", ["eks"]), ("site", ["ndb"]))] == [
+        1,
+        1,
+        0,
+    ]
+
+
+@pytest.mark.parametrize(
+    ("groups", "name"),
+    [
+        ({"ndb_mgmd": []}, "ndb_mgmd"),
+        ({"namenodes_hopsfs": ["b"]}, "namenode_hopsfs"),
+        ({"driver_lambdafs": ["a"], "namenode_hopsfs": ["a"]}, "driver_lambdafs"),
+        ({"driver_hopsfs": ["a"], "client_hopsfs": ["a"]}, "client_hopsfs"),
+        ({"zookeeper": ["localhost"]}, "localhost"),
+    ],
+)
+def test_groups_that_cannot_work_are_named(groups, name):
+    (problem,) = group_problems(GROUPS | groups)
+    assert name in problem
+
+
+def test_a_host_is_inspected(tmp_path, monkeypatch):
+    files = {
+        "etc/os-release": 'PRETTY_NAME="Ubuntu 24.04"\nID=ubuntu\nID_LIKE=debian\n',
+        "etc/ssh/ssh_host_ed25519_key.pub": "ssh-ed25519 AAAA root@node\n",
+        "proc/net/fib_trie": (
+            "  |-- 10.0.0.0\n     /24 link UNICAST\n  |-- 10.0.0.5\n     /32 host LOCAL\n"
+            "  |-- 10.0.0.255\n     /32 link BROADCAST\n  |-- 127.0.0.1\n     /32 host LOCAL\n"
+        ),
+        "used/thesis": "",
+        "mounted/lost+found/.keep": "",
+    }
+    for name, content in files.items():
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text(content, encoding="utf-8")
+    monkeypatch.setenv("SSH_CONNECTION", "10.0.0.9 50000 10.0.0.5 22")
+    found = inspect_host([str(tmp_path / name) for name in ("used", "mounted", "missing")], tmp_path)
+    assert (found["system"], found["is_debian"], found["has_systemd"]) == ("Ubuntu 24.04", True, False)
+    assert (found["addresses"], found["likely_addresses"][0]) == (["10.0.0.5"], "10.0.0.5")
+    assert (found["host_keys"], found["occupied"]) == (["ssh-ed25519 AAAA"], [str(tmp_path / "used")])
