@@ -14,6 +14,11 @@
     _aws_network_defers_nat: true
     _aws_compute_defers_wait: true
   pre_tasks:
+    # Not a condition on the import, which meta: refresh_inventory would ignore
+    - name: End the play on the user's own machines
+      ansible.builtin.meta: end_play
+      when: not __lambdafs_on_aws
+      tags: [always]
     - name: Check that an inventory is configured
       ansible.builtin.import_role:
         name: lambdafs.cluster.preflight

@@ -26,14 +26,13 @@
 
 - name: Provision the AWS resources
   ansible.builtin.import_playbook: provision.yml
-  when: &on_aws lambdafs_cloud | default('aws') == 'aws'
 
 - name: Update the operators' SSH keys
   ansible.builtin.import_playbook: _operator_keys.yml
 
 - name: Resize VMs and file systems
   ansible.builtin.import_playbook: _resize.yml
-  when: *on_aws
+  when: &on_aws lambdafs_cloud | default('aws') == 'aws'
 
 - name: Stop the NameNodes of surplus deployments
   ansible.builtin.import_playbook: _prune.yml
