@@ -32,3 +32,10 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.benchmark
         tasks_from: preflight.yml
+    - name: End the play unless OpenWhisk runs on a cluster of the user
+      ansible.builtin.meta: end_play
+      when: __lambdafs_on_aws or not lambdafs_eks | bool
+    - name: Check the Kubernetes cluster
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.eks_openwhisk
+        tasks_from: check_cluster.yml

@@ -4,21 +4,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import is_ready
 
-Objects = Sequence[Mapping[str, Any]]
 
-
-def api_host(services: Objects, nodes: Objects, certified: Collection[str]) -> str:
+def api_host(services: Sequence[Mapping[str, Any]], cluster: Mapping[str, Any]) -> str:
     """The load balancer's name or address, or a node's address and port. Empty while there is none.
 
     Args:
         services: the API's Service, or none.
-        nodes: those of the cluster.
-        certified: the addresses in the API's certificate. Such a node is kept for as long as it is ready.
+        cluster: read only for a NodePort: its `nodes`, and the addresses in the API's certificate (`certified`). Such
+            a node is kept for as long as it is ready.
     """
     if not services:
         return ""
@@ -28,10 +26,10 @@ def api_host(services: Objects, nodes: Objects, certified: Collection[str]) -> s
         return next(filter(None, (one.get("hostname") or one.get("ip") for one in balancers)), "")
     addresses = [
         entry["address"]
-        for node in sorted(filter(is_ready, nodes), key=lambda node: str(node["metadata"]["name"]))
+        for node in sorted(filter(is_ready, cluster["nodes"]), key=lambda node: str(node["metadata"]["name"]))
         for entry in node["status"].get("addresses", [])
         if entry["type"] == "InternalIP" and ":" not in entry["address"]
     ]
     port = next(one["nodePort"] for one in spec["ports"] if one.get("name") == "https")
-    preferred = [one for one in addresses if one in certified] or addresses
+    preferred = [one for one in addresses if one in cluster["certified"]] or addresses
     return f"{preferred[0]}:{port}" if preferred else ""

@@ -1,11 +1,4 @@
 ---
-- name: List the nodes, which serve a NodePort
-  kubernetes.core.k8s_info:
-    kubeconfig: "{{ __lambdafs_kubeconfig }}"
-    kind: Node
-  register: __eks_openwhisk_port_nodes
-  when: __eks_openwhisk_has_cluster and eks_openwhisk_ingress_type == 'NodePort'
-
 - name: Wait for the address of the OpenWhisk API
   kubernetes.core.k8s_info:
     kubeconfig: "{{ __lambdafs_kubeconfig }}"

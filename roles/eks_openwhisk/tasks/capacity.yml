@@ -1,17 +1,10 @@
 ---
-- name: List the nodes of a cluster that the user runs
-  kubernetes.core.k8s_info:
-    kubeconfig: "{{ __lambdafs_kubeconfig }}"
-    kind: Node
-  register: __eks_openwhisk_own_nodes
-  when: not __lambdafs_on_aws
-
 - name: Check that the NameNodes fit on the invoker nodes
   lambdafs.cluster.openwhisk_capacity_info:
     region: "{{ lambdafs_region }}"
     instance_type: "{{ lambdafs_eks_invoker_instance_type }}"
     nodes: "{{ [lambdafs_eks_invoker_count | int, lambdafs_eks_invoker_max_count | int] | max }}"
-    cluster_nodes: "{{ __eks_openwhisk_own_nodes.resources | default(omit) }}"
+    cluster_nodes: "{{ omit if __lambdafs_on_aws else __eks_openwhisk_listed.nodes }}"
     node_label: "{{ eks_openwhisk_invoker_label if eks_openwhisk_affinity | bool else '' }}"
     deployments: "{{ eks_openwhisk_namenodes }}"
     kind: "{{ eks_openwhisk_namenode_kind }}"

@@ -1,5 +1,5 @@
 ---
-# For a cluster that the user runs, after capacity.yml. On AWS, the role aws_eks creates what this checks
+# For a cluster that the user runs, after preflight.yml. On AWS, the role aws_eks creates what this checks
 - name: Load the OpenWhisk credentials
   ansible.builtin.import_tasks: inspect.yml
 
@@ -19,7 +19,7 @@
   vars:
     __eks_openwhisk_problems: "{{ __eks_openwhisk_given | lambdafs.cluster._openwhisk_cluster_problems }}"
     __eks_openwhisk_given:
-      nodes: "{{ __eks_openwhisk_own_nodes.resources }}"
+      nodes: "{{ __eks_openwhisk_listed.nodes }}"
       classes: "{{ __eks_openwhisk_classes.resources | default([]) }}"
       values: "{{ __eks_openwhisk_values }}"
       release: "{{ lambdafs_openwhisk_release }}"

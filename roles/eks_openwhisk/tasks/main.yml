@@ -57,12 +57,16 @@
       ansible.builtin.import_tasks: api_host.yml
       tags: [openwhisk, install, configure, service, health, namenodes]
 
-    - name: Add the API's IP address to the self-signed certificate
+    - name: End the role unless the self-signed certificate lacks the IP address of the API
+      ansible.builtin.meta: end_role
+      when: >-
+        __eks_openwhisk_api_address | length == 0 or _eks_openwhisk_own_certificate
+        or __eks_openwhisk_certificate_path is not file or __eks_openwhisk_api_address is subset(__eks_openwhisk_certified)
+      tags: [openwhisk, install]
+
+    - name: Add the IP address of the API to the certificate
       ansible.builtin.include_tasks:
         file: certify_address.yml
         apply:
           tags: [openwhisk, install]
-      when:
-        - __eks_openwhisk_api_address | length > 0 and not _eks_openwhisk_own_certificate
-        - __eks_openwhisk_certificate_path is file and __eks_openwhisk_api_address is not subset(__eks_openwhisk_certified)
       tags: [openwhisk, install]

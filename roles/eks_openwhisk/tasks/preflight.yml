@@ -35,10 +35,6 @@
 - name: Check the capacity of the invoker nodes
   ansible.builtin.import_tasks: capacity.yml
 
-- name: Check a cluster that the user runs
-  ansible.builtin.include_tasks: check_cluster.yml
-  when: __eks_openwhisk_own_nodes is not skipped
-
 - name: Check that every container image can be pulled
   lambdafs.cluster.openwhisk_images_info:
     release: "{{ lambdafs_openwhisk_release }}"

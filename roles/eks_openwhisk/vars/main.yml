@@ -229,10 +229,11 @@ __eks_openwhisk_must_recreate: >-
   {{ __eks_openwhisk_cluster.services is defined and __eks_openwhisk_cluster.services
      | lambdafs.cluster._scheme_problem(__eks_openwhisk_values.whisk.ingress) | length > 0 }}
 _eks_openwhisk_found_host: >-
-  {{ __eks_openwhisk_services | lambdafs.cluster._openwhisk_api_host(
-       __eks_openwhisk_api_nodes, __eks_openwhisk_certified if __eks_openwhisk_api_nodes else []) }}
-__eks_openwhisk_api_nodes: >-
-  {{ __eks_openwhisk_port_nodes.resources | default(_eks_openwhisk_status_nodes.resources) | default([]) }}
+  {{ __eks_openwhisk_services | lambdafs.cluster._openwhisk_api_host(__eks_openwhisk_listed) }}
+# Ansible evaluates a key only when it is read, and a rerun on AWS reads neither
+__eks_openwhisk_listed:
+  nodes: "{{ query('kubernetes.core.k8s', kind='Node', kubeconfig=__lambdafs_kubeconfig) }}"
+  certified: "{{ __eks_openwhisk_certified }}"
 # The EKS node group whose nodes the role labels
 __eks_openwhisk_invoker_group: "{{ 'invoker-nodes' if __lambdafs_on_aws else '' }}"
 __eks_openwhisk_chain: >-

@@ -35,15 +35,15 @@ def node(number, cpu="8", memory="64Gi", ready=True, role=None, taint=None):
     [([], ""), ([{"ip": "10.0.0.200"}], "10.0.0.200"), ([{"hostname": "lb.example"}], "lb.example")],
 )
 def test_a_load_balancer_has_a_name_or_an_address(ingress, host):
-    assert (
-        api_host([{"spec": {"type": "LoadBalancer"}, "status": {"loadBalancer": {"ingress": ingress}}}], [], []) == host
-    )
+    assert api_host([{"spec": {"type": "LoadBalancer"}, "status": {"loadBalancer": {"ingress": ingress}}}], {}) == host
 
 
 def test_a_node_port_stays_on_its_node_while_that_is_ready():
-    assert api_host([NODE_PORT], [node(2), node(1)], []) == "10.0.0.1:31001"
-    assert api_host([NODE_PORT], [node(2), node(1)], ["10.0.0.2"]) == "10.0.0.2:31001"
-    assert api_host([NODE_PORT], [node(2, ready=False), node(3)], ["10.0.0.2"]) == "10.0.0.3:31001"
+    assert api_host([NODE_PORT], {"nodes": [node(2), node(1)], "certified": []}) == "10.0.0.1:31001"
+    assert api_host([NODE_PORT], {"nodes": [node(2), node(1)], "certified": ["10.0.0.2"]}) == "10.0.0.2:31001"
+    assert (
+        api_host([NODE_PORT], {"nodes": [node(2, ready=False), node(3)], "certified": ["10.0.0.2"]}) == "10.0.0.3:31001"
+    )
 
 
 def test_an_address_is_certified_as_one():
