@@ -1120,3 +1120,169 @@ releases:
       - summary.yml
       - valid-results.yml
     release_date: '2027-01-01'
+  0.6.0:
+    changes:
+      breaking_changes:
+        - '``awx.yml`` copies the settings that ``site.yml`` would use into AWX, and
+          an inventory sync no longer reads ``group_vars/all``. Run it again after
+          changing a setting. It requires ``awx_execution_environment``, unless the
+          organization has a default.'
+      bugfixes:
+        - A benchmark that loses a client still stops the other VMs and fetches their
+          output. A failed one reports what is billed.
+        - A changed value in ``lambdafs_tags`` now reaches all resources, including
+          VMs, volumes, EKS nodes, the Elastic IP and the key pair. A tag that is
+          removed from the setting is removed from them, which needs the regenerated
+          operator's policy.
+        - A directory ``group_vars/all`` next to an inventory hid ``all.yml``, so
+          playbooks addressed another deployment. Playbooks and the inventory now
+          reject a hidden settings file, and no advice leads to one.
+        - A failed AWS request gets the advice for its cause, such as an expired login,
+          a wrong clock, a service control policy, throttling or the network. Several
+          errors used to blame the credentials or their permissions for all of these.
+        - A failed ``export_software.yml`` removes its archives from every driver.
+        - A file that you may not read, or a full disk, is no longer reported with
+          the advice to delete or replace the file. Such a backup is listed as ``UNREADABLE``,
+          and credentials that expire during a run no longer make a backup in S3 count
+          as damaged.
+        - A first run no longer skips the VMs and fails with "no reason" when EC2
+          briefly does not list the new security group, and a new client that EC2
+          lists late is no longer left unconfigured.
+        - A settings file that is passed with ``-e @``, as advised, is no longer rejected
+          as misplaced.
+        - An experiment that loses its driver or a client removes the VMs that it
+          added.
+        - An unanswered survey question in AWX no longer overrides a setting with
+          its default, which could create or terminate VMs. Run ``awx.yml`` again
+          to correct existing job templates.
+        - Benchmarks, experiments and the waits for NDB, ZooKeeper, OpenWhisk and
+          the file systems reconnect after a lost SSH connection, for up to ``lambdafs_ssh_timeout``
+          seconds.
+        - If the deployment did not exist, ``stop.yml`` succeeded with a cost of $0.00,
+          and ``start.yml`` created a new one. Playbooks that need a deployment now
+          fail and list the others in the region. ``status.yml`` and ``teardown.yml``
+          list them in a warning.
+        - In AWX, the results of benchmarks and experiments are kept on the driver
+          instead of being deleted with the job.
+        - Jobs in AWX get settings that are not pushed, and ``lambdafs_project`` reaches
+          the inventory sync.
+        - Package installations always update APT's lists, which cloud-init made look
+          current on a new VM.
+        - Profiles from ``aws login`` work. They need botocore's ``crt`` extra, so
+          install ``requirements.in`` again; a run without it prints that command.
+        - The data volumes of ZooKeeper, management servers, SQL nodes and drivers
+          were billed but not used. They are now formatted and mounted. A running
+          server keeps its data on the root volume, with a warning that says how to
+          move it.
+        - The default kubeconfig is still accepted after ``aws eks update-kubeconfig``
+          for the same cluster, or with a renamed context.
+        - When one SQL node fails a check, the healthy ones no longer report an error.
+        - '``awx.yml`` rejects empty and temporary AWS keys, updates changed secrets,
+          deletes schedules whose setting was removed, reports no change after a sync,
+          supports ``--check`` on an empty AWX, and works in a second organization.'
+        - aws_eks - CoreDNS and the EBS CSI driver are created after the nodes. If
+          EKS reports that an add-on lacks pods, as it does for up to 15 minutes after
+          ``start.yml``, the run waits for the pods instead of the status.
+        - aws_eks - a new cluster, node group, add-on or security group that AWS lists
+          late is awaited, and a missing network is reported.
+        - eks_openwhisk - a load balancer with an IP address, and ``NodePort`` without
+          ``eks_openwhisk_api_host``, no longer fail after ten minutes. The self-signed
+          certificate covers that address.
+        - eks_openwhisk - one failed image pull no longer ends Helm's wait and uninstalls
+          the release. Only repeated refusals by the registry do.
+        - eks_openwhisk - successful blocking invocations are no longer stored in
+          CouchDB, which they could fill.
+        - "eks_openwhisk - under load, \u03BBFS's NameNodes no longer evict each other\
+          \ without end. ``eks_openwhisk_namenode_concurrency`` now defaults to ``0``,\
+          \ which selects it by the room in the pool, and ``eks_openwhisk_invoker_replicas``\
+          \ to ``1``."
+        - experiment - ``mixed-*`` and ``faults-*`` run the paper's mix, with 4.77%
+          instead of 2% writes, and at the size ``paper`` its 1,024 client threads.
+          A new run moves their stored results to ``NAME-earlier``. The default mix
+          of other files is unchanged.
+        - experiment - a repeated key in an experiment's file, or in an edited ``experiment.json``,
+          is rejected with its lines. The last value used to replace the others silently.
+        - ndb_common - a version that the repository lacks is reported before VMs
+          are added, and a mirror with several versions works.
+        - ndb_common - data nodes from MySQL's packages get ``ndb_restore`` when they
+          are installed, and existing ones at the next run. A restore no longer fails,
+          or replaces a running server, after the repository has dropped the cluster's
+          version.
+        - ndb_datanode - a data volume that is no longer attached is reported before
+          the first change.
+        - ndb_mgmd - when its VM shuts down, a management server waits for the data
+          nodes that stop with it. Since 0.3.0 the script that waits had crashed,
+          so stopping all VMs at once could lose the last commits. Run ``site.yml``
+          before the next stop; it replaces the script and restarts nothing. Shutting
+          down that VM alone now takes 30 seconds longer.
+        - ndb_sql - an SQL node from MySQL's packages could not be initialized on
+          Ubuntu, whose AppArmor profile denies ``chown``. The profile now also allows
+          TLS files and directories that are symbolic links.
+        - teardown - GuardDuty's VPC endpoint and security group are deleted from
+          the deployment's VPC, or the commands for an administrator are printed.
+          A blocked network no longer keeps the deadline's state machine.
+      major_changes:
+        - 'With ``lambdafs_cloud: none``, ``site.yml`` and the playbooks that operate
+          a deployment run on your own Debian or Ubuntu hosts and any Kubernetes cluster,
+          without AWS. See ``docs/own_machines.md``.'
+      minor_changes:
+        - A deployment records the release that configured it. From this release on,
+          an older one changes nothing without ``-e confirm_downgrade=<cluster name>``.
+          ``status.yml``, ``support_bundle.yml``, ``stop.yml`` and ``teardown.yml``
+          always work.
+        - Settings and Vault files are read from the checkout's ``group_vars/all/``,
+          which Git ignores. The quick start writes ``group_vars/all/settings.yml``,
+          so ``git pull`` no longer refuses. ``group_vars/all.yml`` still works.
+        - The new setting ``lambdafs_operator_keys`` lists the public SSH keys of
+          all operators. Every VM accepts them, including new clients, and removing
+          one revokes it. With it, a colleague's run no longer rewrites the launch
+          templates.
+        - aws_deployment_info - add the kinds ``guardduty_endpoints`` and ``guardduty_security_groups``.
+        - aws_deployment_info - the option ``expected_ids`` waits until AWS lists
+          resources that are known to exist.
+        - "benchmark, experiment - a run records \u03BBFS's cold starts and evictions,\
+          \ and the CPU use of clients, NameNodes, NDB and ZooKeeper. One whose NameNodes\
+          \ thrashed is invalid, and the table of ratios names a saturated tier."
+        - eks_openwhisk - preflight warns if the invoker nodes hold more NameNodes
+          than NDB has API slots.
+        - "examples - ``paper_scale.yml`` has the settings for the scale of the \u03BB\
+          FS paper's evaluation."
+        - "experiment - prints each system's or build's ratio to its baseline, with\
+          \ a 95% confidence interval and the ratio in the \u03BBFS paper, and writes\
+          \ ``ratios.txt`` and ``ratios.csv``. The intervals need scipy, from ``requirements-figures.txt``."
+        - experiment - with the key ``paper_figure``, which included experiments set,
+          captions list the differences from that figure.
+        - lab - ``python -m lab ndb-packages`` offers NDB in Oracle's packaging from
+          the lab's APT repository.
+        - openwhisk_capacity_info - the options ``cluster_nodes`` and ``node_label``
+          take the capacity from Kubernetes nodes.
+        - preflight - prints the vCPUs that a growing deployment needs, and with ``--check``
+          the cost even if the quota is too low.
+        - software_archives - the option ``directory`` names an existing temporary
+          directory for the archives.
+        - upgrade.yml - upgrades MySQL's packages to ``ndb_common_package_version``,
+          after a backup and with a rolling restart.
+      release_summary: "This release deploys to your own machines as well as to AWS,\
+        \ keeps \u03BBFS's NameNodes from evicting each other under load, reports\
+        \ experiments as ratios beside those of the \u03BBFS paper, and fixes faults\
+        \ of a first run on Ubuntu, EKS and AWX. It is tested against an emulated\
+        \ AWS and has not run on real AWS. The next ``site.yml`` restarts OpenWhisk\
+        \ and the NameNodes of an existing deployment, so read the porting guide first."
+    fragments:
+      - advice-by-cause.yml
+      - awx.yml
+      - deployment-release.yml
+      - eks-first-run.yml
+      - load.yml
+      - lost-connections.yml
+      - mysql-packages.yml
+      - ndb-shutdown.yml
+      - operator-keys.yml
+      - own-machines.yml
+      - paper-scale.yml
+      - paper.yml
+      - repeated-keys.yml
+      - settings-files.yml
+      - summary.yml
+      - user-tags.yml
+    release_date: '2027-01-02'
