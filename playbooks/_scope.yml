@@ -53,4 +53,5 @@
         name: lambdafs.cluster.own_hosts
         apply:
           tags: [always]
+      when: lambdafs_cloud | default('aws') != 'aws' # a condition on the import of this playbook can skip end_play
       tags: [always]

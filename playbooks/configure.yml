@@ -214,6 +214,7 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.own_hosts
         tasks_from: claim.yml
+      when: _own_hosts_plan is defined # a condition on the import of this playbook can skip end_play
 
 # Its data nodes start while ZooKeeper is configured
 - name: Start NDB

@@ -277,16 +277,13 @@ def test_a_restore_has_all_earlier_writes(site, writers, before_backup):
 
 
 def processes(site):
-    return {
-        (vm, site.ssh(site.instance(vm), f"systemctl show -p MainPID {UNITS[vm]}")) for vm in (*DATA_NODES, MANAGER)
-    }
+    return {(vm, site.ssh(site.instance(vm), f"systemctl show -p MainPID {unit}")) for vm, unit in UNITS.items()}
 
 
 def test_a_rolling_restart(site, writers):
-    """ZooKeeper is left to the upgrade, which restarts it the same way."""
     before = processes(site)
     with writers.writing():
-        site.shell("ansible-playbook playbooks/rolling_restart.yml", "--tags", "ndb").succeeded()
+        site.shell("ansible-playbook playbooks/rolling_restart.yml").succeeded()
     assert processes(site) & before == set()
 
 

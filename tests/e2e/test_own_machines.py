@@ -62,7 +62,9 @@ def test_everything_in_the_way_is_reported_before_a_host_changes(fresh):
 def test_a_dry_run_changes_no_host(fresh):
     result = fresh.shell("ansible-playbook site.yml --check --diff").succeeded()
     assert result.changed_hosts.keys() >= set(HOSTS)
-    assert [fresh.on(host, "ls -A /opt; ls -d /etc/lambdafs* || true") for host in HOSTS] == [""] * len(HOSTS)
+    assert [fresh.on(host, "ls -A /opt; find /etc -maxdepth 1 -name 'lambdafs*'") for host in HOSTS] == [""] * len(
+        HOSTS
+    )
 
 
 @pytest.fixture(scope="module")
@@ -185,7 +187,7 @@ def test_a_playbook_works(user, arguments):
 
 
 def test_a_support_bundle_names_a_host_that_is_down(user):
-    user.on("node4", "systemctl stop ssh && pkill -f '^sshd' || true")
+    user.on("node4", "systemctl stop ssh; pkill sshd; ! systemctl is-active ssh")
     user.play("playbooks/support_bundle.yml").unchanged()
     (path,) = (user.state_dir / "support").glob("*.tar.gz")
     with tarfile.open(path) as archive:

@@ -12,7 +12,13 @@ from tests.repository import PLAYBOOK_FILES, ROOT
 from tests.unit.playbook_tasks import ENTRY_POINTS, Task, tasks_of
 from tests.unit.static_hosts import play, write_inventory
 
-CONSTANT = ("lambdafs_eks | bool", "__file_system_is_first", "intersect(__upgraded_groups) | length > 0")
+CONSTANT = (
+    "lambdafs_eks | bool",
+    "lambdafs_cloud | default('aws') == 'aws'",
+    "__lambdafs_on_aws",
+    "__file_system_is_first",
+    "intersect(__upgraded_groups) | length > 0",
+)
 """Conditions that do not change for a host during a run. Where one is false, there is no earlier result either."""
 
 MAY_BE_OVERWRITTEN = {

@@ -27,7 +27,7 @@ def listing(plan: Plan) -> dict[str, list[dict[str, Any]]]:
                 {
                     "id": name,
                     "name": name,
-                    "state": "stopped" if name in unreachable else "running",
+                    "state": "unreachable" if name in unreachable else "running",
                     "private_ip_address": plan.hosts[name].address,
                     "instance_type": "",
                     "image_id": "",

@@ -53,7 +53,7 @@ def _check(task: Any) -> dict[str, Any]:
     earlier = params["earlier"].get("identity", {})
     wanted = _identity(params, earlier.get("account", ""))
     is_first = (earlier, params["earlier"].get("directory")) != (asdict(wanted), str(directory))
-    if not params["on_aws"]:
+    if not params.get("on_aws", True):
         if recorded is None:
             check_unrecorded(directory, wanted, None)
     elif is_first:

@@ -43,7 +43,7 @@ def records_of(task: Any) -> Records | None:
     Raises:
         AnsibleAWSError: they cannot be read.
     """
-    if task.params["records_file"]:
+    if task.params.get("records_file"):
         return in_file(task.params["records_file"])
     ec2 = task.client("ec2")
     group = own_group(ec2, task.params)

@@ -22,7 +22,8 @@
         __preflight_programs: "{{ ['ssh', 'ssh-keygen'] + (__preflight_eks_programs if lambdafs_eks | bool else []) }}"
         # The chart is cloned with Git unless eks_openwhisk_chart_git is empty
         __preflight_eks_programs: >-
-          {{ ['helm', __lambdafs_on_aws and __lambdafs_aws, eks_openwhisk_chart_git | default(true) and 'git'] | select }}
+          {{ ['helm'] + ([__lambdafs_aws] if __lambdafs_on_aws else [])
+             + (['git'] if eks_openwhisk_chart_git | default(true) else []) }}
 
     - name: Check the identity of the deployment
       ansible.builtin.import_role:

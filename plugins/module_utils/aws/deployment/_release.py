@@ -27,7 +27,7 @@ def check_release(task: Any) -> dict[str, Any]:
         AnsibleAWSError: EC2 refuses a request.
     """
     params = task.params
-    if params["records_file"]:
+    if params.get("records_file"):
         return _check(task, in_file(params["records_file"]))
     name = params["cluster_name"]
     ec2 = task.client("ec2")

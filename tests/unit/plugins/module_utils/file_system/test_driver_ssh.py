@@ -8,7 +8,6 @@ SETTINGS = {
     "user": "ubuntu",
     "group": "ubuntu",
     "home": "/home/ubuntu",
-    "home": "/home/ubuntu",
     "identity": "/home/ubuntu/.ssh/id",
     "private_key": "key\n",
     "known_hosts": "i-b ssh-ed25519 B\ni-a ssh-ed25519 A\ni-other ssh-ed25519 C",
