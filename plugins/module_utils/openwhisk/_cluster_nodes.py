@@ -88,4 +88,5 @@ def _is_tainted(node: Mapping[str, Any]) -> bool:
 def _allocatable(node: Mapping[str, Any], resource: str) -> Decimal:
     from kubernetes.utils import parse_quantity
 
-    return Decimal(parse_quantity(node.get("status", {}).get("allocatable", {}).get(resource, "0")))
+    quantity = node.get("status", {}).get("allocatable", {}).get(resource, "0")
+    return Decimal(parse_quantity(quantity))  # type: ignore[no-untyped-call] # the client has no types

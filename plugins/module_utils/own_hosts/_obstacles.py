@@ -32,7 +32,7 @@ _NEEDS = {
     "namenode_hopsfs": _Needs((8020,), (f"{_UNITS}/hopsfs-namenode.service",)),
 }
 SETTINGS = frozenset(
-    name for needs in _NEEDS.values() for name in (*needs.ports, *needs.paths) if str(name).isidentifier()
+    str(name) for needs in _NEEDS.values() for name in (*needs.ports, *needs.paths) if str(name).isidentifier()
 )
 """The settings that the functions here read."""
 
