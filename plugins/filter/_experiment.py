@@ -3,8 +3,6 @@
 
 from __future__ import annotations
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import missing_hosts
-
 DOCUMENTATION = r"""
 name: _experiment
 short_description: Internal filters for experiments
@@ -20,6 +18,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._failur
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._build_parts import build_parts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import (
     memory_verdict,
+    missing_hosts,
     peak_instances,
 )
 

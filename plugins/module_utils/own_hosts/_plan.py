@@ -52,7 +52,7 @@ class Plan:
             if (host := self._host(name))
         }
 
-    @property
+    @cached_property
     def unmarked(self) -> list[str]:
         """The reached hosts that no deployment has marked."""
         return [name for name, found in self._reached.items() if not found["owner"]]
