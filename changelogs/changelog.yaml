@@ -1210,10 +1210,13 @@ releases:
           version.
         - ndb_datanode - a data volume that is no longer attached is reported before
           the first change.
+        - ndb_mgmd - a management server that waited for an idle session was sometimes
+          killed when it was stopped. ``ndb_mgmd_stop_timeout`` now defaults to 70
+          seconds, so the next ``site.yml`` restarts the management servers.
         - ndb_mgmd - when its VM shuts down, a management server waits for the data
           nodes that stop with it. Since 0.3.0 the script that waits had crashed,
           so stopping all VMs at once could lose the last commits. Run ``site.yml``
-          before the next stop; it replaces the script and restarts nothing. Shutting
+          before the next stop. Shutting
           down that VM alone now takes 30 seconds longer.
         - ndb_sql - an SQL node from MySQL's packages could not be initialized on
           Ubuntu, whose AppArmor profile denies ``chown``. The profile now also allows

@@ -5,7 +5,7 @@ ndb_mgmd_data_dir: "{{ ndb_mgm_data_directory | default('/var/lib/lambdafs-ndb-m
 
 # Timeouts
 ndb_mgmd_start_timeout: 120
-ndb_mgmd_stop_timeout: 30
+ndb_mgmd_stop_timeout: 70
 ndb_mgmd_shutdown_timeout: 150
 ndb_mgmd_verify_timeout: 60
 

@@ -23,8 +23,8 @@ argument_specs:
         description: Seconds to wait for a management server to respond.
       ndb_mgmd_stop_timeout:
         type: int
-        default: 30
-        description: Seconds to wait for a management server to stop.
+        default: 70
+        description: Seconds to wait for a management server to stop. It waits up to 60 seconds for its idle sessions.
       ndb_mgmd_shutdown_timeout:
         type: int
         default: 150

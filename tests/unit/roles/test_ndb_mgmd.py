@@ -70,6 +70,11 @@ def test_the_saved_configuration_is_read_if_it_exists(tmp_path: Path) -> None:
     assert kept.value("__ndb_mgmd_saved_config") == "[ndbd default]\nNoOfReplicas=2\n"
 
 
+def test_a_stopping_server_has_time_to_wait_for_its_idle_sessions() -> None:
+    """A session sees the stop when its read times out after 30 seconds, and the server waits twice that long."""
+    assert role().value("ndb_mgmd_stop_timeout") > 60
+
+
 def test_the_shutdown_unit_stops_before_the_server() -> None:
     text = role(__ndb_mgmd_own_address="10.0.6.227:1186").render("ndb_mgmd", "ndb-mgmd-shutdown.service.j2")
     assert "\nAfter=network-online.target ndb-mgmd.service\n" in text
