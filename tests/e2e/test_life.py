@@ -18,7 +18,6 @@ from ansible_collections.lambdafs.cluster.plugins.action.validate_settings impor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import session
 
 from lab import podman
-from tests.e2e import releases
 from tests.e2e.backups import CONFIRMED, DATA_NODES, rows, stored
 from tests.e2e.database import MANAGER, password_file
 from tests.e2e.deadline import ADMINISTRATOR, Deadline, create_policies
@@ -30,6 +29,7 @@ from tests.e2e.openwhisk import Platform, action_names, command_lines
 from tests.e2e.resource_counts import account_summary
 from tests.e2e.result import Task
 from tests.e2e.scaling import CLIENTS, running
+from tests.e2e.shell import extra_vars
 from tests.e2e.site import COMPLETE_DEPLOYMENTS, SECOND, program, running_site
 from tests.e2e.writers import ENSEMBLE, Writers
 
@@ -39,6 +39,8 @@ UNITS = dict.fromkeys(ENSEMBLE, "zookeeper") | dict.fromkeys(DATA_NODES, "ndb-da
 VMS = {*UNITS, DRIVER, HOPSFS_DRIVER}
 MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 65, 386, 72
 """Of a run that has nothing to do, without the requests that move the deadline every minute."""
+SHORT_DRAIN = "lambdafs_instance_timeout=200"
+"""stop.yml waits a fifth of this for the last EKS node, which cannot be drained."""
 SETTINGS = "group_vars/all/settings.yml"
 COMPOSED = ("instance_id", "lambdafs_cluster", "lambdafs_component", "lambdafs_index", "private_ip_address")
 
@@ -296,21 +298,16 @@ def test_a_password_rotation(site, writers):
     assert "/kept" in root_entries(site)
 
 
-def test_an_upgrade_of_zookeeper_after_a_backup(site, writers, tmp_path):
-    settings = releases.zookeeper(tmp_path)
-    site.settings += tuple(settings)
-    with writers.writing():
-        site.shell("ansible-playbook playbooks/upgrade.yml").succeeded()
-    home = Path(settings[0].partition("=")[2]).name.removesuffix(".tar.gz")
-    assert all(home in site.ssh(site.instance(vm), "systemctl show -p ExecStart zookeeper") for vm in ENSEMBLE)
-    assert len(stored(site)) == 2
+def test_an_upgrade_without_a_new_release_changes_nothing(site):
+    site.shell("ansible-playbook playbooks/upgrade.yml").unchanged()
 
 
 def test_a_stop_and_a_start(site, writers):
     with writers.writing():
         # An instance type without an instance store needs no inspection
         podman.podman("exec", container(site, DATA_NODES[1]), "systemctl", "stop", "ssh.service")
-        site.shell("ansible-playbook playbooks/stop.yml", "-e", "ansible_ssh_args='-o ControlPath=none'").succeeded()
+        given = extra_vars("ansible_ssh_args='-o ControlPath=none'", SHORT_DRAIN)
+        site.shell("ansible-playbook playbooks/stop.yml", *given).succeeded()
         assert running(site) == []
         subprocess.run(["sed", "-i", "/^lambdafs_size:/d", site.checkout / SETTINGS], check=True)
         started = site.shell("ansible-playbook playbooks/start.yml").succeeded()

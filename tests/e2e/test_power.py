@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from lab import podman
-from tests.e2e import faults
+from tests.e2e import faults, releases
 from tests.e2e.drivers import DRIVER
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.openwhisk import Platform
@@ -241,6 +241,15 @@ def test_openwhisk_is_upgraded_to_a_chart_from_git_once(site: Site, tmp_path: Pa
     assert platform.versions() == actions
     again = site.play(UPGRADE, "--tags", "openwhisk", *settings).unchanged()
     assert ("openwhisk-1.0.1" in again.text, commit[:12] in again.text) == (False, True)
+
+
+def test_the_zookeeper_of_upstreams_ami_is_upgraded_after_a_backup(site: Site, tmp_path: Path) -> None:
+    settings = releases.zookeeper(tmp_path)
+    with Writers(site, tmp_path, [ZOOKEEPER]).writing():
+        site.play(UPGRADE, "--tags", "zookeeper", *extra_vars(*settings, f"backup_location={tmp_path}")).succeeded()
+    home = Path(settings[0].partition("=")[2]).name.removesuffix(".tar.gz")
+    assert home in site.ssh(site.instance(ZOOKEEPER), "systemctl show -p ExecStart zookeeper")
+    assert len(list((tmp_path / site.cluster).glob("2*"))) == 1
 
 
 def test_a_broken_deployment_is_stopped_and_then_torn_down(site: Site) -> None:
