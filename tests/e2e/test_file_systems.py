@@ -7,8 +7,9 @@ import re
 
 import pytest
 
+from lab.hadoop.basic_test import DEFAULT_CONFIGURATION
 from tests.e2e.database import DATABASE, MANAGER
-from tests.e2e.drivers import BENCHMARK, DRIVER, HOPSFS_DRIVER, formats, on_driver
+from tests.e2e.drivers import BENCHMARK, DRIVER, HOPSFS_DRIVER, driver_properties, formats, hadoop_properties, on_driver
 from tests.e2e.kubectl_releases import kubectl_releases
 from tests.e2e.links import (
     PORT,
@@ -94,6 +95,15 @@ def test_drift_on_a_driver_is_repaired(site):
     site.ssh(driver, " && ".join(damages))
     result = site.shell("ansible-playbook site.yml --tags driver", "--skip-tags", "verify").succeeded()
     assert (result.changed_hosts, site.ssh(driver, state)) == ({DRIVER: len(damages)}, before)
+
+
+def test_an_existing_configuration_of_the_basic_test_gets_the_drivers_properties(site):
+    own = "<configuration><property><name>own</name><value>kept</value></property></configuration>"
+    on_driver(site, f"sudo rm {DEFAULT_CONFIGURATION} && echo '{own}' | sudo tee {DEFAULT_CONFIGURATION}")
+    assert "[SUCCESS]" in site.play("site.yml", "--tags", "driver").succeeded().output
+    written = hadoop_properties(on_driver(site, f"cat {DEFAULT_CONFIGURATION}"))
+    endpoint = "serverless.endpoint"
+    assert (written["own"], written[endpoint]) == ("kept", driver_properties(site)[endpoint])
 
 
 @pytest.mark.parametrize(

@@ -14,6 +14,7 @@ from threading import Thread
 
 import pytest
 
+from tests.container_registry import FORM, Registry, serving
 from tests.e2e.backups import follow_advice
 from tests.e2e.database import password_file
 from tests.e2e.resource_counts import resource_counts
@@ -59,6 +60,23 @@ def test_a_check_of_the_papers_scale_prints_quota_and_cost(site: Site) -> None:
     assert re.search(r"\$50\.\d\d[\s\S]*\b780\b", servers.succeeded().text)
     assert re.search(r"\$89\.\d\d[\s\S]*--desired-value 1404 ", peak.rejected().text)
     assert not resource_counts(site.client("ec2"))
+
+
+def test_a_mirror_must_have_every_image(site: Site, tmp_path: Path) -> None:
+    chart = shutil.copytree(site.checkout / "lab/charts/openwhisk", tmp_path / "chart")
+    with serving(Registry()) as mirror:
+        # Unlike the real chart, the lab's has images that are not in its values
+        for template in (chart / "templates").iterdir():
+            template.write_text(
+                re.sub(r"image: (?=\w)", f"image: {mirror.address}/", template.read_text("utf-8")), "utf-8"
+            )
+        settings = ("chart_git=", f"chart={chart}", "image_check=true", f"image_registry={mirror.address}")
+        check = ("--check", "--tags", "preflight", *extra_vars(*(f"eks_openwhisk_{one}" for one in settings)))
+        text = refused(site, *check)
+        assert any("controller" in image for image in mirror.asked)
+        assert [image for image in mirror.asked if image.removesuffix(":latest") not in text] == []
+        mirror.images = dict.fromkeys(mirror.asked, FORM)
+        assert site.play("site.yml", *check).succeeded().warnings_without_setting == []
 
 
 def test_an_unknown_region(site: Site) -> None:

@@ -9,7 +9,7 @@ import pytest
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.modules import openwhisk_images_info
 
-from tests.unit.plugins.module_utils.helm.container_registry import FORM, Registry, serving
+from tests.container_registry import FORM, Registry, serving
 
 KIND = "generic-namenode:10"
 

@@ -15,7 +15,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest imp
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.registry import MISSING, THERE, query_image
 from docker.auth import INDEX_NAME, INDEX_URL
 
-from tests.unit.plugins.module_utils.helm.container_registry import FORM, Registry, serving
+from tests.container_registry import FORM, Registry, serving
 
 LOGIN = f"Basic {base64.b64encode(b'me:right').decode()}"
 

@@ -16,7 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.registry imp
 )
 from docker.auth import INDEX_URL
 
-from tests.unit.plugins.module_utils.helm.container_registry import DIGEST, FORM, Registry, serving
+from tests.container_registry import DIGEST, FORM, Registry, serving
 
 SECONDS = 60
 """Far above what an answer takes on a busy machine."""
