@@ -153,6 +153,11 @@ def test_a_running_time_service_is_unchanged(service: str, own_clock: bool, runs
     assert made.value("__driver_vm_runs_chrony") is runs
 
 
+@pytest.mark.parametrize(("syncs", "units"), [(True, ["chrony.service"]), (False, [])])
+def test_the_users_own_chrony_is_not_inspected_for_drift(syncs: bool, units: list[str]) -> None:
+    assert list(roles(driver_vm_time_sync=syncs).value("__driver_vm_units")) == units
+
+
 def unit(**given: Any) -> dict[str, list[str]]:
     """The settings of a NameNode's unit; a name may have several values."""
     made = roles(system="hopsfs")
