@@ -42,6 +42,7 @@ def platform(site):
         "ansible-playbook site.yml --tags eks",
         "ansible-playbook site.yml --tags namenodes",
         "ansible-playbook site.yml --tags driver,verify",
+        "ansible-playbook playbooks/upgrade.yml",
     ],
     ids=lambda command: command.split()[-1],
 )

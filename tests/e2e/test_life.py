@@ -298,8 +298,10 @@ def test_a_password_rotation(site, writers):
     assert "/kept" in root_entries(site)
 
 
-def test_an_upgrade_without_a_new_release_changes_nothing(site):
-    site.shell("ansible-playbook playbooks/upgrade.yml").unchanged()
+def test_an_upgrade_without_a_new_release_takes_no_backup_and_restarts_nothing(site):
+    before = stored(site), processes(site)
+    site.shell("ansible-playbook playbooks/upgrade.yml").succeeded()
+    assert (stored(site), processes(site)) == before
 
 
 def test_a_stop_and_a_start(site, writers):
