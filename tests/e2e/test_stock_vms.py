@@ -134,7 +134,7 @@ def test_the_second_ansible_deploys_the_bundle_on_stock_vms_through_a_bastion(si
 def test_the_first_ansible_with_the_bundle_at_a_url_changes_nothing(other_region, bundle):
     with serving(bundle, other_region.address(GATEWAY)) as url:
         result = other_region.play("site.yml", "-e", f"lambdafs_software={url}").unchanged(but=NEW_LOCATIONS)
-    assert len(result.changed) == 7
+    assert len(result.changed) == 8, "the control node, six VMs and the client"
     assert "[SUCCESS]" in result.output
 
 
