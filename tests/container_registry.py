@@ -40,7 +40,7 @@ class _Handler(BaseHTTPRequestHandler):
     registry: Registry
 
     def do_HEAD(self) -> None:
-        repository, _, version = self.path.removeprefix("/v2/").partition("/manifests/")
+        repository, version = self.path.removeprefix("/v2/").split("/manifests/")
         form = self.registry.images.get(f"{repository}:{version}")
         self.registry.asked.append(f"{repository}:{version}")
         basic = self.registry.challenge == "Basic"
