@@ -14,5 +14,5 @@
     links: "{{ __driver_vm_query.links }}"
     files: "{{ __driver_vm_query.files }}"
     packages: "{{ __driver_vm_query.packages }}"
-    units: "{{ __driver_vm_units }}"
+    units: "{{ __driver_vm_query.units }}"
   register: _driver_vm_found

@@ -96,6 +96,7 @@ __driver_vm_query:
   links: "{{ _driver_vm_plan.links }}"
   files: "{{ _driver_vm_plan.checksums }}"
   packages: "{{ __driver_vm_packages }}"
+  units: "{{ {'chrony.service': []} if driver_vm_time_sync | bool else {} }}"
 # Whether there is nothing to install
 _driver_vm_complete: >-
   {{ _driver_vm_found.installed and _driver_vm_found.java_installed and _driver_vm_found.unlinked | length == 0
@@ -216,7 +217,6 @@ __driver_vm_ssh_files:
 
 # Time synchronization: a time service that is already running is left unchanged
 __driver_vm_syncs_time: "{{ driver_vm_time_sync | bool and _driver_vm_found.own_clock }}"
-__driver_vm_units: "{{ {'chrony.service': []} if driver_vm_time_sync | bool else {} }}"
 __driver_vm_runs_chrony: "{{ __driver_vm_syncs_time and _driver_vm_found.time_service in ['', 'chrony.service'] }}"
 __driver_vm_time_file:
   path: /etc/chrony/sources.d/lambdafs.sources

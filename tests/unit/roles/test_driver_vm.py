@@ -155,7 +155,7 @@ def test_a_running_time_service_is_unchanged(service: str, own_clock: bool, runs
 
 @pytest.mark.parametrize(("syncs", "units"), [(True, ["chrony.service"]), (False, [])])
 def test_the_users_own_chrony_is_not_inspected_for_drift(syncs: bool, units: list[str]) -> None:
-    assert list(roles(driver_vm_time_sync=syncs).value("__driver_vm_units")) == units
+    assert list(roles(driver_vm_time_sync=syncs).value("__driver_vm_query.units")) == units
 
 
 def unit(**given: Any) -> dict[str, list[str]]:
@@ -241,12 +241,13 @@ def test_hadoop_scripts_get_the_class_path_and_library_path() -> None:
         ({"driver_vm_lambdafs_archive_checksum": "sha256:" + "d" * 64}, True),
         ({"driver_vm_install_method": "preinstalled"}, True),
         ({"driver_vm_system": "hopsfs"}, True),
+        ({"driver_vm_time_sync": False}, True),
     ],
 )
 def test_a_fully_installed_vm_is_inspected_again_if_settings_change(given: dict[str, str], looks: bool) -> None:
     made = roles(driver_vm_lambdafs_archive="/a.tar.gz", driver_vm_lambdafs_archive_checksum=CHECKSUM)
     has_all = {"installed": True, "java_installed": True, "missing_packages": []}
-    asked = {**made.value("__driver_vm_query"), "units": {}}
+    asked = made.value("__driver_vm_query")
     made.variables["_driver_vm_found"] = {**FOUND, **has_all, "time_service": "ntp.service", "asked": asked}
     made.variables |= given
     (task,) = yaml.safe_load((ROOT / "roles/driver_vm/tasks/inspect.yml").read_text(encoding="utf-8"))
