@@ -4,33 +4,41 @@ from __future__ import annotations
 
 import hashlib
 import subprocess
+from dataclasses import dataclass
 from pathlib import Path
 
 from lab import zookeeper_distribution
 from tests.e2e.site import CHECKOUT, Site
 
 
-def zookeeper(directory: Path) -> list[str]:
+@dataclass(frozen=True)
+class Archive:
+    """The top directory of an archive, and the role's settings that select the archive."""
+
+    home: str
+    settings: list[str]
+
+
+def zookeeper(directory: Path) -> Archive:
     """Debian 13's ZooKeeper in the layout of Apache's archive; VMs of Debian 12 have an older one."""
     home = zookeeper_distribution.assemble("trixie", directory, lambda *_, **__: None)
     return _packed(home, "zookeeper", "sha512")
 
 
-def ndb(directory: Path, present: Path) -> list[str]:
+def ndb(directory: Path, present: Path) -> Archive:
     """The lab's NDB under another name, which makes it another build for the roles."""
     subprocess.run(["tar", f"--directory={directory}", "-xzf", str(present)], check=True)
     home = directory / present.name.removesuffix(".tar.gz")
     return _packed(home.rename(f"{home}-rebuilt"), "ndb_common", "sha256")
 
 
-def _packed(home: Path, role: str, digest: str) -> list[str]:
-    """Pack a directory; returns the role's settings that name the archive."""
+def _packed(home: Path, role: str, digest: str) -> Archive:
     archive = home.with_name(f"{home.name}.tar.gz")
     command = ["tar", f"--directory={home.parent}", "--use-compress-program=gzip -1", "-cf", str(archive), home.name]
     subprocess.run(command, check=True)
     with archive.open("rb") as stream:
         checksum = hashlib.file_digest(stream, digest).hexdigest()
-    return [f"{role}_archive={archive}", f"{role}_archive_checksum={checksum}"]
+    return Archive(home.name, [f"{role}_archive={archive}", f"{role}_archive_checksum={checksum}"])
 
 
 def extract_release(commit: str, directory: Path) -> Path:

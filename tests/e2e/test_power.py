@@ -244,11 +244,11 @@ def test_openwhisk_is_upgraded_to_a_chart_from_git_once(site: Site, tmp_path: Pa
 
 
 def test_the_zookeeper_of_upstreams_ami_is_upgraded_after_a_backup(site: Site, tmp_path: Path) -> None:
-    settings = releases.zookeeper(tmp_path)
+    archive = releases.zookeeper(tmp_path)
+    settings = extra_vars(*archive.settings, f"backup_location={tmp_path}")
     with Writers(site, tmp_path, [ZOOKEEPER]).writing():
-        site.play(UPGRADE, "--tags", "zookeeper", *extra_vars(*settings, f"backup_location={tmp_path}")).succeeded()
-    home = Path(settings[0].partition("=")[2]).name.removesuffix(".tar.gz")
-    assert home in site.ssh(site.instance(ZOOKEEPER), "systemctl show -p ExecStart zookeeper")
+        site.play(UPGRADE, "--tags", "zookeeper", *settings).succeeded()
+    assert archive.home in site.ssh(site.instance(ZOOKEEPER), "systemctl show -p ExecStart zookeeper")
     assert len(list((tmp_path / site.cluster).glob("2*"))) == 1
 
 

@@ -128,12 +128,9 @@ def test_an_upgrade_that_is_interrupted_twice_is_finished_by_the_next_run(site: 
     assert not backups.exists()
 
     present = Path(site.environment["LAMBDAFS_LAB_NDB_ARCHIVE"])
-    settings = [*releases.zookeeper(tmp_path), *releases.ndb(tmp_path, present)]
-    wanted = {
-        vm: Path(settings[2 if "ndb" in units else 0].partition("=")[2]).name.removesuffix(".tar.gz")
-        for vm, units in UNITS.items()
-    }
-    given = extra_vars(*settings)
+    zookeeper, ndb = releases.zookeeper(tmp_path), releases.ndb(tmp_path, present)
+    wanted = {vm: ndb.home if "ndb" in units else zookeeper.home for vm, units in UNITS.items()}
+    given = extra_vars(*zookeeper.settings, *ndb.settings)
     # Each time the second server of a tier is about to change
     assert site.play_until_task(UPGRADE, 2, 0, *given, task=Task("Restart the selected ZooKeeper server"))
     assert len(set(homes(site).values())) > 2
