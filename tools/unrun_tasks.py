@@ -17,6 +17,7 @@ _STATIC = {"hosts", "block", *(f"ansible.builtin.import_{kind}" for kind in ("pl
 
 def _task_lines(entries: yaml.Node | None) -> Iterator[int]:
     for entry in entries.value if entries else ():
+        yaml.constructor.SafeConstructor().flatten_mapping(entry)
         keywords = {key.value: value for key, value in entry.value}
         if _STATIC.isdisjoint(keywords):
             yield entry.start_mark.line + 1

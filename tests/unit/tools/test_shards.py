@@ -139,8 +139,7 @@ def test_the_names_are_listed_for_a_matrix(checkout):
 
 PLAYBOOK = """\
 - name: Play
-  hosts: localhost
-  gather_facts: false
+  <<: {hosts: localhost, gather_facts: false}
   tasks:
     - name: Import
       ansible.builtin.import_role: {name: one}
