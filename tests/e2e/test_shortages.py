@@ -71,6 +71,7 @@ def test_new_resources_that_listings_lack_are_not_taken_for_absent(run, client, 
 
 @pytest.mark.parametrize("tag", ["compute", "scaling"])
 def test_nothing_is_created_without_the_network(run, account, tag):
+    await_settled(account)
     before = account.everything()
     run(*ONE_VM, playbook=PROVISION["playbook"], options=("--tags", tag)).failed("--tags network")
     assert account.everything() == before

@@ -52,6 +52,7 @@ def test_an_older_release_changes_nothing_unless_confirmed(run, policies, accoun
     assert recorded() == [tag], "a deployment without a record is taken over"
 
     account.ec2.create_tags(Resources=[tag["ResourceId"]], Tags=[{"Key": TAG, "Value": "99.0.0"}])
+    await_settled(account)
     before = account.everything()
     for playbook in ("site.yml", "playbooks/start.yml"):
         run(*SMALL, playbook=playbook).rejected("99.0.0", f"confirm_downgrade={CLUSTER}")
