@@ -32,3 +32,9 @@ def sql(site: Site, statement: str) -> list[list[Any]]:
 def password_file(site: Site) -> Path:
     """Where the control node keeps the account's password."""
     return site.state / "ndb_password"
+
+
+def has_format_default(site: Site) -> bool:
+    """Whether the schema has the default that a format needs."""
+    (row,) = sql(site, f"SHOW COLUMNS FROM {DATABASE}.hdfs_variables LIKE 'value'")
+    return row[4] is not None

@@ -14,9 +14,12 @@ from botocore.exceptions import ClientError
 
 from lab.api import LIMITED_KEY
 from tests.e2e.api_only import CLUSTER, EKS_CLUSTER, await_settled, changed, play
+from tests.e2e.api_operator import client
 from tests.e2e.policies import attached, generated_policy, released_policy
 from tests.e2e.result import Result
 from tests.e2e.teardown_account import Account, cluster_tags, spec
+
+__all__ = ["client"]
 
 
 def test_the_operator_policy_denies_with_aws_error_codes(endpoint: str, account: Account) -> None:
@@ -37,9 +40,8 @@ def test_the_operator_policy_denies_with_aws_error_codes(endpoint: str, account:
 
 
 @pytest.fixture
-def iam(endpoint: str, account: Account) -> Any:
-    session: Any = boto3.Session("testing-key-id", "testing-secret-key", region_name="us-east-1")
-    return session.client("iam", endpoint_url=endpoint)
+def iam(client: Any) -> Any:
+    return client("iam")
 
 
 def roles(iam: Any) -> list[dict[str, Any]]:
@@ -66,7 +68,7 @@ def policy(request: pytest.FixtureRequest, iam: Any) -> Iterator[str]:
 
 
 def test_the_operator_policy_covers_the_lifecycle_of_a_deployment(
-    environment: dict[str, str], account: Account, iam: Any, policy: str, tmp_path: Path
+    environment: dict[str, str], account: Account, client: Any, iam: Any, policy: str, tmp_path: Path
 ) -> None:
     key = tmp_path / "key"
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(key)], check=True)
@@ -104,14 +106,15 @@ def test_the_operator_policy_covers_the_lifecycle_of_a_deployment(
         assert changed(live(*later, "-e", "lambdafs_operator_cidrs=203.0.113.7/32,203.0.113.8/32")) == 1
     live(*later, "-e", "lambdafs_client_count=1", "-e", "lambdafs_client_root_volume_gib=80")
 
-    def finish_eks() -> int:
-        admin = "lambdafs_eks_admins=arn:aws:iam::123456789012:user/colleague"
+    colleague = iam.create_user(UserName="colleague")["User"]["Arn"]
+
+    def finish_eks(admins: str = colleague) -> int:
+        admin = f"lambdafs_eks_admins={admins}"
         arguments = (*given, "-e", '{"lambdafs_size": "trial", "lambdafs_tags": {"Team": "storage"}}', "-e", admin)
         result = play(limited, *arguments, playbook="tests/e2e/account_eks.yml")
         assert result.returncode == 0, result.stdout + result.stderr
         return changed(result)
 
-    iam.create_user(UserName="colleague")
     assert finish_eks() > 0
     assert finish_eks() == 0
     assert_nodes_are_tagged_and_encrypted(account)
@@ -120,6 +123,10 @@ def test_the_operator_policy_covers_the_lifecycle_of_a_deployment(
         with generated_policy(iam, eks_cluster=EKS_CLUSTER):
             assert finish_eks() == 1
         assert [("PermissionsBoundary" in role) for role in roles(iam)] == [True] * 3
+    else:
+        entries = set(client("eks").list_access_entries(clusterName=EKS_CLUSTER)["accessEntries"])
+        assert finish_eks(admins="") == 1
+        assert entries - set(client("eks").list_access_entries(clusterName=EKS_CLUSTER)["accessEntries"]) == {colleague}
     result = play(limited, "-e", f"confirm_teardown={CLUSTER}")
     assert result.returncode == 0, result.stdout + result.stderr
     assert account.everything() == before

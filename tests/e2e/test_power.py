@@ -39,6 +39,7 @@ SETTINGS = (
     "lambdafs_driver_hopsfs_count=0",
     "lambdafs_eks_core_count=1",
     "lambdafs_ndb_datanode_instance_type=m5d.large",  # has an instance store
+    *(f"lambdafs_{tier}_data_volume_gib=8" for tier in ("zookeeper", "ndb_mgmd", "driver_lambdafs")),
 )
 
 

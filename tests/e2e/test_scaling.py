@@ -10,8 +10,9 @@ import re
 
 import pytest
 
+from tests.e2e import experiments
 from tests.e2e.advice import advice
-from tests.e2e.database import sql
+from tests.e2e.database import DATABASE, has_format_default, sql
 from tests.e2e.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
 from tests.e2e.openwhisk import Platform
 from tests.e2e.result import Task
@@ -152,6 +153,20 @@ def test_a_benchmark_runs_with_its_followers(site, command):
     assert len(list(results.glob("follower-*.log"))) == len(client_addresses(site)) > 0
 
 
+def test_an_experiment_in_awx_keeps_earlier_results_and_leaves_no_stale_cache(site):
+    definition = "systems: hopsfs_cache\nclients: 0\noperations: write\n"
+    wanted = experiments.save_experiment(site, "cached", definition + experiments.ONE_SHORT_RUN + experiments.FEW_FILES)
+    without_format = json.dumps({"name": "cached", "systems": ["hopsfs"]})
+    experiments.results(site, "cached").mkdir(parents=True)
+    (experiments.results(site, "cached") / "experiment.json").write_text(without_format, encoding="utf-8")
+    result = site.play(experiments.EXPERIMENT, *wanted, "-e", "awx_job_id=1").succeeded()
+    assert (experiments.results(site, "cached-earlier") / "experiment.json").read_text("utf-8") == without_format
+    (row,) = experiments.table(site, "cached")
+    ((driver, kept),) = set(re.findall(r"([\w-]+):(\S*lambdafs-results/experiments/cached)", result.text))
+    assert row["run"] in site.ssh(site.instance(driver), f"cat {kept}/results.csv")
+    assert "experiment" not in on_driver(site, "hdfs dfs -ls /benchmark", HOPSFS_DRIVER)
+
+
 def test_hopsfs_gets_a_database_of_its_own_and_a_new_driver_never_formats_it_again(site):
     site.settings += (f"lambdafs_hopsfs_database={OWN_DATABASE}",)
     site.play("site.yml", "--tags", "ndb,driver").succeeded()
@@ -171,7 +186,11 @@ def test_hopsfs_gets_a_database_of_its_own_and_a_new_driver_never_formats_it_aga
 def test_the_next_run_restarts_the_namenodes_that_a_reformat_has_skipped(site):
     driver = ("site.yml", "--tags", "driver", "--skip-tags")
     versions = Platform(site).versions()
+    # The first release's column, whose default is deferred until a format
+    sql(site, f"ALTER TABLE {DATABASE}.hdfs_variables MODIFY value VARBINARY(500) NOT NULL")
+    assert not has_format_default(site)
     site.play(*driver, "openwhisk,verify", "-e", f"confirm_format={CLUSTER}").succeeded()
+    assert has_format_default(site)
     site.play("playbooks/benchmark.yml", "-e", "benchmark_name=write").failed("unfinished reformat")
     site.play(*driver, "verify").succeeded()
     assert Platform(site).versions() != versions

@@ -145,6 +145,16 @@ def test_the_second_ansible_with_the_bundle_in_another_directory_changes_nothing
     ).unchanged(but=NEW_LOCATIONS)
 
 
+def test_an_expired_repository_key_is_replaced(other_region):
+    vm, keyring = other_region.instance(DATA_NODES[0], REGION), "/etc/apt/keyrings/mysql.asc"
+    valid = other_region.ssh(vm, f"cat {keyring}")
+    gpg = "gpg --batch --faked-system-time 20200101T000000"
+    other_region.ssh(vm, f"{gpg} --passphrase '' --quick-generate-key expired ed25519 sign 2y")
+    other_region.ssh(vm, f"{gpg} --armor --export | sudo tee {keyring}")
+    assert other_region.play("site.yml", "--tags", "ndb").succeeded().changed_hosts == {DATA_NODES[0]: 1}
+    assert other_region.ssh(vm, f"cat {keyring}") == valid
+
+
 def ndb_servers(site, *vms):
     """The package version of each NDB server that runs on the VMs, or `deleted` if its binary was replaced."""
     script = """for pid in $(pgrep -x 'ndbmtd|ndb_mgmd|mysqld'); do

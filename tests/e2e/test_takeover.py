@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.format_default import ADD_DEFAULT
 
 from tests.e2e import releases
-from tests.e2e.database import DATABASE, sql
+from tests.e2e.database import DATABASE, has_format_default, sql
 from tests.e2e.drivers import on_driver
 from tests.e2e.policies import attached, released_policy
 from tests.e2e.site import Site, running_site
@@ -44,11 +44,6 @@ def site(tmp_path: Path) -> Iterator[Site]:
     # The first release does not retry every error that EKS returns while a new role propagates
     with running_site("takeover", tmp_path, *SETTINGS, ROLE_SECONDS="0", ADDON_SECONDS="0") as running:
         yield running
-
-
-def has_default(site: Site) -> bool:
-    (row,) = sql(site, f"SHOW COLUMNS FROM {DATABASE}.hdfs_variables LIKE 'value'")
-    return row[4] is not None
 
 
 def deploy(released: Site, commit: str) -> None:
@@ -85,9 +80,9 @@ def test_a_deployment_of_an_earlier_release_is_taken_over(site: Site, commit: st
     site.play("site.yml").unchanged()
 
     # The table under a live file system is not altered, and a format gets the default without the database's plays
-    assert has_default(site) is (commit != FIRST)
+    assert has_format_default(site) is (commit != FIRST)
     site.shell(
         "ansible-playbook site.yml --tags driver -e confirm_format=lambdafs", "--skip-tags", "verify"
     ).succeeded()
-    assert has_default(site)
+    assert has_format_default(site)
     assert len(contents(site)["inodes"]) == 1
