@@ -148,6 +148,7 @@ def test_the_second_ansible_with_the_bundle_in_another_directory_changes_nothing
 def test_an_expired_repository_key_is_replaced(other_region):
     vm, keyring = other_region.instance(DATA_NODES[0], REGION), "/etc/apt/keyrings/mysql.asc"
     valid = other_region.ssh(vm, f"cat {keyring}")
+    other_region.ssh(vm, "sudo apt-get install --yes --no-install-recommends gpg-agent")
     gpg = "gpg --batch --faked-system-time 20200101T000000"
     other_region.ssh(vm, f"{gpg} --passphrase '' --quick-generate-key expired ed25519 sign 2y")
     other_region.ssh(vm, f"{gpg} --armor --export | sudo tee {keyring}")
