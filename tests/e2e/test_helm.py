@@ -46,7 +46,7 @@ def working_job(tmp_path_factory: pytest.TempPathFactory) -> tuple[str, str]:
     """Settings for a release that has a completed install-packages Job, as earlier versions installed it."""
     chart = shutil.copytree(CHART, tmp_path_factory.mktemp("chart") / "openwhisk")
     job = chart / "templates/install-packages-job.yaml"
-    job.write_text(job.read_text(encoding="utf-8").replace("lab.local/fail", "openwhisk/ow-utils"), encoding="utf-8")
+    job.write_text(job.read_text(encoding="utf-8").replace("/fail", "/work"), encoding="utf-8")
     return f"eks_openwhisk_chart={chart}", WITH_THE_JOB
 
 

@@ -62,15 +62,9 @@ def test_a_check_of_the_papers_scale_prints_quota_and_cost(site: Site) -> None:
     assert not resource_counts(site.client("ec2"))
 
 
-def test_a_mirror_must_have_every_image(site: Site, tmp_path: Path) -> None:
-    chart = shutil.copytree(site.checkout / "lab/charts/openwhisk", tmp_path / "chart")
+def test_a_mirror_must_have_every_image(site: Site) -> None:
     with serving(Registry()) as mirror:
-        # Unlike the real chart, the lab's has images that are not in its values
-        for template in (chart / "templates").iterdir():
-            template.write_text(
-                re.sub(r"image: (?=\w)", f"image: {mirror.address}/", template.read_text("utf-8")), "utf-8"
-            )
-        settings = ("chart_git=", f"chart={chart}", "image_check=true", f"image_registry={mirror.address}")
+        settings = ("image_check=true", f"image_registry={mirror.address}")
         check = ("--check", "--tags", "preflight", *extra_vars(*(f"eks_openwhisk_{one}" for one in settings)))
         text = refused(site, *check)
         assert any("controller" in image for image in mirror.asked)

@@ -37,14 +37,26 @@ k8s:
     hasDefaultStorageClass: true
     explicitStorageClass: null
 
+utility:
+  imageName: openwhisk/ow-utils
+  imageTag: ef725a6
+
+busybox:
+  imageName: busybox
+  imageTag: latest
+
 zookeeper:
   persistence: {size: 256Mi}
 
 kafka:
+  imageName: wurstmeister/kafka
+  imageTag: 2.12-2.3.1
   replicaCount: 1
   persistence: {size: 512Mi}
 
 db:
+  imageName: lab.local/couchdb
+  imageTag: "2.3"
   wipeAndInit: true
   auth:
     username: whisk_admin
@@ -52,6 +64,8 @@ db:
   persistence: {size: 2Gi}
 
 nginx:
+  imageName: nginx
+  imageTag: 1.21.1
   replicaCount: 1
   httpPort: 80
   httpsPort: 443
@@ -63,6 +77,8 @@ controller:
   replicaCount: 1
 
 scheduler:
+  imageName: openwhisk/scheduler
+  imageTag: ef725a6
   enabled: true
 
 etcd:

@@ -27,14 +27,15 @@ storageClassName: {{ .Values.k8s.persistence.explicitStorageClass }}
 {{/* Init containers. The lab's kubelet starts the pod when the components in their names are ready */}}
 {{- define "openwhisk.waitFor" -}}
 initContainers:
-{{- range . }}
+{{- range .components }}
   - name: wait-for-{{ . }}
-    image: busybox:latest
+    image: "{{ $.Values.busybox.imageName }}:{{ $.Values.busybox.imageTag }}"
 {{- end }}
 {{- end -}}
 
 {{/* As in the real chart, only a release that wipes the database waits for it */}}
 {{- define "openwhisk.waitForStores" -}}
 {{- $etcd := and .Values.scheduler.enabled (not .Values.etcd.external) | ternary "etcd" "" }}
-{{- include "openwhisk.waitFor" (list $etcd (.Values.db.wipeAndInit | ternary "couchdb" "") | compact) }}
+{{- $stores := list $etcd (.Values.db.wipeAndInit | ternary "couchdb" "") | compact }}
+{{- include "openwhisk.waitFor" (dict "Values" .Values "components" $stores) }}
 {{- end -}}

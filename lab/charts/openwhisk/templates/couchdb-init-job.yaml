@@ -17,7 +17,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: init-couchdb
-          image: openwhisk/ow-utils:ef725a6
+          image: "{{ .Values.utility.imageName }}:{{ .Values.utility.imageTag }}"
           env:
             - name: DB_HOST
               value: {{ .Release.Name }}-couchdb

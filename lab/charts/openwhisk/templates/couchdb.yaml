@@ -21,7 +21,7 @@ spec:
     spec:
       containers:
         - name: couchdb
-          image: lab.local/couchdb:2.3
+          image: "{{ .Values.db.imageName }}:{{ .Values.db.imageTag }}"
           args: [--data=/opt/couchdb/data]
           ports:
             - name: couchdb

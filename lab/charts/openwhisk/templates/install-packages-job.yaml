@@ -17,7 +17,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: install-packages
-          image: lab.local/fail
+          image: "{{ dir .Values.db.imageName }}/fail" # from the registry of the lab's images
           env:
             - name: API_HOST
               value: {{ .Values.whisk.ingress.apiHostName | quote }}

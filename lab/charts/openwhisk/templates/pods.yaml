@@ -29,7 +29,7 @@ spec:
                     operator: In
                     values: [{{ .Values.affinity.invokerNodeLabel }}]
       {{- end }}
-{{ include "openwhisk.waitFor" (list "controller") | indent 6 }}
+{{ include "openwhisk.waitFor" (dict "Values" .Values "components" (list "controller")) | indent 6 }}
       containers:
         - name: invoker
           image: "{{ .Values.invoker.imageName }}:{{ .Values.invoker.imageTag }}"
@@ -63,7 +63,7 @@ spec:
     spec:
       containers:
         - name: kafka
-          image: wurstmeister/kafka:2.12-2.3.1
+          image: "{{ .Values.kafka.imageName }}:{{ .Values.kafka.imageTag }}"
 {{- if .Values.k8s.persistence.enabled }}
           volumeMounts:
             - name: {{ .Release.Name }}-kafka-pvc
@@ -97,10 +97,10 @@ spec:
         name: {{ .Release.Name }}-nginx
 {{ include "openwhisk.labels" . | indent 8 }}
     spec:
-{{ include "openwhisk.waitFor" (list "controller") | indent 6 }}
+{{ include "openwhisk.waitFor" (dict "Values" .Values "components" (list "controller")) | indent 6 }}
       containers:
         - name: nginx
-          image: nginx:1.21.1
+          image: "{{ .Values.nginx.imageName }}:{{ .Values.nginx.imageTag }}"
 {{- if .Values.scheduler.enabled }}
 ---
 apiVersion: apps/v1
@@ -126,7 +126,7 @@ spec:
 {{ include "openwhisk.waitForStores" . | indent 6 }}
       containers:
         - name: scheduler
-          image: openwhisk/scheduler:ef725a6
+          image: "{{ .Values.scheduler.imageName }}:{{ .Values.scheduler.imageTag }}"
           env:
             - name: CONFIG_whisk_etcd_lease_timeout
               value: {{ .Values.etcd.leaseTimeout | quote }}
