@@ -85,6 +85,7 @@ def test_what_the_chart_says_of_another_account_is_taken_away() -> None:
 )
 def test_the_chart_reads_every_value_that_is_written(changes: dict[str, Any]) -> None:
     schema = json.loads((CHART / "values.schema.json").read_text(encoding="utf-8"))
+    jsonschema.validate(yaml.safe_load((CHART / "values.yaml").read_text(encoding="utf-8")), schema)
     jsonschema.validate(openwhisk_values(settings(**changes)), schema)
     with pytest.raises(jsonschema.ValidationError):
         jsonschema.validate({"whisk": {"containerProxy": {}}}, schema)
