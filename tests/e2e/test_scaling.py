@@ -162,7 +162,7 @@ def test_an_experiment_in_awx_keeps_earlier_results_and_leaves_no_stale_cache(si
     result = site.play(experiments.EXPERIMENT, *wanted, "-e", "awx_job_id=1").succeeded()
     assert (experiments.results(site, "cached-earlier") / "experiment.json").read_text("utf-8") == without_format
     (row,) = experiments.table(site, "cached")
-    ((driver, kept),) = set(re.findall(r"([\w-]+):(\S*lambdafs-results/experiments/cached)", result.text))
+    ((driver, kept),) = re.findall(r"([\w-]+):(\S*lambdafs-results/experiments/cached) ", result.text)
     assert row["run"] in site.ssh(site.instance(driver), f"cat {kept}/results.csv")
     assert "experiment" not in on_driver(site, "hdfs dfs -ls /benchmark", HOPSFS_DRIVER)
 
