@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any
 
+from moto.core.base_backend import BackendDict, BaseBackend
 from moto.eks.exceptions import (
     EKSError,
     InvalidParameterException,
@@ -126,14 +127,24 @@ class Cluster:
         return str(self.shown["resourcesVpcConfig"]["clusterSecurityGroupId"])
 
 
-_clusters: dict[tuple[str, str, str], Cluster] = {}
+class _Backend(BaseBackend):
+    """The clusters of one account and region by name. moto resets them with its own resources."""
+
+    def __init__(self, region_name: str, account_id: str) -> None:
+        super().__init__(region_name, account_id)
+        self.clusters: dict[str, Cluster] = {}
+
+
+_backends = BackendDict(_Backend, "eks")
 
 
 def clusters(account: str = "", region: str = "") -> list[Cluster]:
     """All clusters, or those of one account and region."""
     return [
         cluster
-        for cluster in list(_clusters.values())
+        for regions in list(_backends.values())
+        for backend in list(regions.values())
+        for cluster in list(backend.clusters.values())
         if account in ("", cluster.account) and region in ("", cluster.region)
     ]
 
@@ -145,17 +156,17 @@ def by_key(key: str) -> Cluster | None:
 
 def add(cluster: Cluster) -> None:
     """Store a new cluster."""
-    _clusters[cluster.account, cluster.region, cluster.name] = cluster
+    _backends[cluster.account][cluster.region].clusters[cluster.name] = cluster
 
 
 def forget(cluster: Cluster) -> None:
     """Remove a deleted cluster."""
-    _clusters.pop((cluster.account, cluster.region, cluster.name), None)
+    _backends[cluster.account][cluster.region].clusters.pop(cluster.name, None)
 
 
 def find(account: str, region: str, name: str) -> Cluster | None:
     """The cluster of that name, or None."""
-    return _clusters.get((account, region, name))
+    return _backends[account][region].clusters.get(name)
 
 
 def get_cluster(account: str, region: str, name: str) -> Cluster:

@@ -95,9 +95,6 @@ def main() -> None:
 
     def serialized(environ: Any, start_response: Any) -> list[bytes]:
         with lock:
-            if environ["PATH_INFO"] == "/moto-api/reset":  # moto does not know the lab's EKS clusters
-                for cluster in eks_store.clusters():
-                    eks_store.forget(cluster)
             return list(application(environ, start_response))
 
     server = make_server("127.0.0.1", 0, serialized, threaded=True, request_handler=QuietHandler)

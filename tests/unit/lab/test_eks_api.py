@@ -88,8 +88,6 @@ def account(monkeypatch: pytest.MonkeyPatch) -> Iterator[Account]:
     monkeypatch.setenv("AWS_SECRET_ACCESS_KEY", "any")
     with mock_aws():
         yield Account()
-        for cluster in eks_store.clusters():
-            eks_store.forget(cluster)
 
 
 def code_of(call: Callable[[], Any]) -> str:
