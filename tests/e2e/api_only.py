@@ -90,3 +90,9 @@ def await_settled(account: Account) -> None:
     wait_for(
         lambda: account.states() <= {"running", "available", "terminated", "deleted"}, "a steady state of the account"
     )
+
+
+def settled_resources(account: Account) -> dict[str, str]:
+    """Every resource, once none of them changes by itself."""
+    await_settled(account)
+    return account.everything()

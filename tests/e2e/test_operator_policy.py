@@ -13,7 +13,7 @@ import pytest
 from botocore.exceptions import ClientError
 
 from lab.api import LIMITED_KEY
-from tests.e2e.api_only import CLUSTER, EKS_CLUSTER, await_settled, changed, play
+from tests.e2e.api_only import CLUSTER, EKS_CLUSTER, changed, play, settled_resources
 from tests.e2e.api_operator import client
 from tests.e2e.policies import attached, generated_policy, released_policy
 from tests.e2e.result import Result
@@ -81,8 +81,7 @@ def test_the_operator_policy_covers_the_lifecycle_of_a_deployment(
     }
     given = [part for name, value in settings.items() for part in ("-e", f"{name}={value}")]
     limited = environment | {"AWS_ACCESS_KEY_ID": LIMITED_KEY}
-    await_settled(account)
-    before = account.everything()
+    before = settled_resources(account)
 
     def live(*more: str) -> subprocess.CompletedProcess[str]:
         arguments = ("--tags", "provision", *given, *more)

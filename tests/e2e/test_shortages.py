@@ -7,7 +7,7 @@ from contextlib import contextmanager
 import pytest
 
 from lab import faults
-from tests.e2e.api_only import CLUSTER, EKS_CLUSTER, await_settled
+from tests.e2e.api_only import CLUSTER, EKS_CLUSTER, await_settled, settled_resources
 from tests.e2e.api_operator import SET, client, deadline, policies, run, running
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.policies import released_policy
@@ -71,8 +71,7 @@ def test_new_resources_that_listings_lack_are_not_taken_for_absent(run, client, 
 
 @pytest.mark.parametrize("tag", ["compute", "scaling"])
 def test_nothing_is_created_without_the_network(run, account, tag):
-    await_settled(account)
-    before = account.everything()
+    before = settled_resources(account)
     run(*ONE_VM, playbook=PROVISION["playbook"], options=("--tags", tag)).failed("--tags network")
     assert account.everything() == before
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.api_only import CLUSTER, await_settled, changed, play, playbook_command
+from tests.e2e.api_only import CLUSTER, changed, play, playbook_command, settled_resources
 from tests.e2e.api_operator import SET, client, deadline, policies, run
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.result import Result
@@ -36,8 +36,7 @@ def test_nothing_changes_without_the_confirmation(
     environment: dict[str, str], account: Account, arguments: list[str]
 ) -> None:
     account.add_cluster(CLUSTER, "10.0.0.0/16")
-    await_settled(account)
-    before = account.everything()
+    before = settled_resources(account)
 
     result = play(environment, *arguments)
 
@@ -52,8 +51,7 @@ def test_check_mode_lists_what_would_be_deleted_and_changes_nothing(
     environment: dict[str, str], account: Account
 ) -> None:
     account.add_cluster(CLUSTER, "10.0.0.0/16")
-    await_settled(account)
-    before = account.everything()
+    before = settled_resources(account)
 
     result = play(environment, "--check", "--diff")
 
@@ -68,8 +66,7 @@ def test_interrupted_teardown_is_finished_by_the_next_and_keeps_other_resources(
 ) -> None:
     foreign = account.add_foreign()
     account.add_guardduty(foreign.vpc, foreign.subnet)
-    await_settled(account)
-    before = account.everything()
+    before = settled_resources(account)
     network = account.add_cluster(CLUSTER, "10.0.0.0/16")
     account.add_guardduty(network.vpc, network.subnet)
     account.add_leftovers(CLUSTER, foreign.vpc)

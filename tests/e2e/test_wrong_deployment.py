@@ -7,7 +7,7 @@ import re
 import pytest
 import yaml
 
-from tests.e2e.api_only import CLUSTER, await_settled
+from tests.e2e.api_only import CLUSTER, settled_resources
 from tests.e2e.api_operator import client, policies, run, running
 from tests.e2e.site import ONLY_ZOOKEEPER
 from tests.e2e.teardown_account import cluster_tags, spec
@@ -27,8 +27,7 @@ def test_a_run_with_another_name_names_the_deployment_and_creates_nothing(run, p
     tags = [*cluster_tags(CLUSTER), {"Key": "Component", "Value": "ZooKeeperVM"}]
     image = account.ec2.describe_images()["Images"][0]["ImageId"]
     account.ec2.run_instances(ImageId=image, MinCount=1, MaxCount=1, **spec("instance", tags))
-    await_settled(account)
-    before, typo = account.everything(), "lambdafs_cluster_name=typo"
+    before, typo = settled_resources(account), "lambdafs_cluster_name=typo"
     stopped = run(typo, playbook="playbooks/stop.yml").rejected("typo", CLUSTER)
     assert "$0.00" not in stopped.text
     for playbook in ("start", "backup"):
@@ -52,8 +51,7 @@ def test_an_older_release_changes_nothing_unless_confirmed(run, policies, accoun
     assert recorded() == [tag], "a deployment without a record is taken over"
 
     account.ec2.create_tags(Resources=[tag["ResourceId"]], Tags=[{"Key": TAG, "Value": "99.0.0"}])
-    await_settled(account)
-    before = account.everything()
+    before = settled_resources(account)
     for playbook in ("site.yml", "playbooks/start.yml"):
         run(*SMALL, playbook=playbook).rejected("99.0.0", f"confirm_downgrade={CLUSTER}")
     run(*SMALL, f"confirm_downgrade={CLUSTER}", **NETWORK).unchanged()
