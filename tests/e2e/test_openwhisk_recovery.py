@@ -133,12 +133,18 @@ def test_a_new_pool_size_restarts_the_controller_too(site, platform):
     assert restarted_since(platform, before) == {"owdev-controller", "owdev-invoker"}
 
 
-def test_the_scheduler_is_added_and_the_actions_are_kept(site, platform):
-    versions = platform.versions()
-    site.settings += ("eks_openwhisk_scheduler=true",)
-    site.play(*OPENWHISK).succeeded()
+def switch_scheduler(platform, enabled, concurrency):
+    """The default concurrency follows the mode, so each action is updated once. A lost one would restart at 0.0.1."""
+    updated = {name: f"0.0.{int(version.split('.')[2]) + 1}" for name, version in platform.versions().items()}
+    platform.site.settings += (f"eks_openwhisk_scheduler={enabled}",)
+    platform.site.play(*OPENWHISK).succeeded()
+    assert platform.versions() == updated
+    assert {action["limits"]["concurrency"] for action in platform.actions().values()} == {concurrency}
+
+
+def test_the_scheduler_is_added_and_the_actions_are_kept(platform):
+    switch_scheduler(platform, "true", concurrency=4)
     assert pods(platform, "name=owdev-scheduler")
-    assert platform.versions() == versions
 
 
 @pytest.mark.parametrize("tag", ["openwhisk", "eks"])
@@ -169,12 +175,9 @@ def test_an_invoker_that_started_before_couchdb_and_an_nginx_that_lost_its_servi
     assert platform.versions() == versions
 
 
-def test_the_scheduler_is_removed_and_the_actions_are_kept(site, platform):
-    versions = platform.versions()
-    site.settings += ("eks_openwhisk_scheduler=false",)
-    site.play(*OPENWHISK).succeeded()
+def test_the_scheduler_is_removed_and_the_actions_are_kept(platform):
+    switch_scheduler(platform, "false", concurrency=100)
     assert not pods(platform, "name in (owdev-scheduler, owdev-etcd)")
-    assert platform.versions() == versions
 
 
 def test_site_recovers_from_a_deleted_couchdb_claim(site, platform):
