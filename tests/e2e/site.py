@@ -11,7 +11,7 @@ import subprocess
 import sys
 import threading
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
@@ -21,7 +21,7 @@ import psutil
 
 from lab.api import LIMITED_KEY
 from tests.e2e.checkouts import copy_checkout
-from tests.e2e.journals import check_lab
+from tests.e2e.journals import check_lab, failing
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.result import Result, Task
 from tests.e2e.shell import as_typed, extra_vars, run
@@ -158,7 +158,9 @@ class Site:
 
     def _run(self, command: list[str], environment: Mapping[str, str] | None) -> Result:
         operator = {"AWS_ACCESS_KEY_ID": LIMITED_KEY}
-        return run(command, self.checkout, self.environment | operator | dict(environment or {}))
+        # A data node exits if its peer and the arbitrator are terminated first
+        with failing("ndb-datanode") if "confirm_teardown=" in " ".join(command) else nullcontext():
+            return run(command, self.checkout, self.environment | operator | dict(environment or {}))
 
     def play_until_task(
         self, playbook: str, number: int, delay: float, *arguments: str, task: Task | None = None

@@ -24,7 +24,6 @@ from tests.e2e.deadline import ADMINISTRATOR, Deadline, create_policies
 from tests.e2e.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
 from tests.e2e.experiments import FEW_FILES, ONE_SHORT_RUN, SHORT_BENCHMARK, has_figure, save_experiment, table
 from tests.e2e.faults import container, play_with_fault
-from tests.e2e.journals import failing
 from tests.e2e.openwhisk import Platform, action_names, command_lines
 from tests.e2e.resource_counts import account_summary
 from tests.e2e.result import Task
@@ -333,7 +332,6 @@ def test_a_client_is_added(site):
     assert len(running(site, Component=CLIENTS)) == 1
 
 
-@failing("ndb-datanode")  # a data node exits if its peer and the arbitrator are terminated first
 def test_teardown_leaves_only_backups_that_verify_without_a_database(site, empty_site):
     site.shell("ansible-playbook playbooks/teardown.yml -e confirm_teardown=lambdafs").succeeded()
     assert (account_summary(site), Deadline(site.client("stepfunctions")).machines()) == (empty_site[1], [])

@@ -21,6 +21,7 @@ from tests.e2e.awx_api import running_controller
 from tests.e2e.awx_jobs import Awx, Job, login, needs_awx_collection
 from tests.e2e.checkouts import copy_checkout
 from tests.e2e.database import MANAGER
+from tests.e2e.journals import failing
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.resource_counts import resource_counts
 from tests.e2e.scaling import running
@@ -157,6 +158,7 @@ def test_a_job_reports_who_holds_the_lock(site: Site, awx: Awx) -> None:
     assert f"root@{os.uname().nodename} (process {laptop.pid}" in job.output
 
 
+@failing("ndb-datanode")
 def test_teardown_leaves_nothing(site: Site, awx: Awx) -> None:
     awx.launch("teardown", confirm_teardown=CLUSTER).succeeded()
     assert not resource_counts(site.client("ec2"))
