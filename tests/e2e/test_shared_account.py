@@ -48,6 +48,18 @@ def test_status_also_warns_and_does_not_count_eks_nodes_as_vms(site: Site) -> No
     assert "other VMs" not in [tier["name"] for tier in report["costs"]["tiers"]]
 
 
+def test_a_failed_volume_check_quotes_only_its_own_events(site: Site) -> None:
+    platform, nodes = Platform(site), "--selector=openwhisk-role"
+    earlier = "Successfully provisioned"
+    assert earlier in platform.run("kubectl", "--namespace=default", "get", "events")
+    platform.run("kubectl", "cordon", nodes)
+    try:
+        result = site.play("playbooks/verify.yml", "--tags", "eks", "-e", "aws_eks_check_timeout=10")
+    finally:
+        platform.run("kubectl", "uncordon", nodes)
+    assert earlier not in result.failed("gp3", "unschedulable").errors
+
+
 def test_a_public_load_balancer_admits_only_named_ranges_and_the_deployment(site: Site) -> None:
     site.play(*OPENWHISK, *PUBLIC).succeeded()
     found = balancer(site)

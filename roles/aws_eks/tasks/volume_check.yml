@@ -31,6 +31,7 @@
                 - name: volume
                   persistentVolumeClaim:
                     claimName: "{{ __aws_eks_check_name }}"
+      register: __aws_eks_test_objects
       changed_when: false # both are deleted at the end of this block
 
     - name: Wait until the test pod is ready
@@ -59,9 +60,13 @@
         msg: >-
           Found no volume for a claim of StorageClass {{ lambdafs_eks_storage_class }} within {{ aws_eks_check_timeout }} s
           ({{ ansible_failed_result | lambdafs.cluster._failure_text }}); Kubernetes events:
-          {{ __aws_eks_events.resources | selectattr('involvedObject.name', 'eq', __aws_eks_check_name)
+          {{ __aws_eks_events.resources | selectattr('involvedObject.uid', 'defined')
+             | selectattr('involvedObject.uid', 'in', __aws_eks_test_uids)
              | map(attribute='message') | unique | join('; ') or 'none' }}. Expected a pod with its volume:
           fix the aws-ebs-csi-driver add-on or its IAM role {{ __aws_eks_role_name }}-csi, and run again.
+      vars:
+        # The events of earlier checks have the same object names
+        __aws_eks_test_uids: "{{ __aws_eks_test_objects.result.results | default([]) | map(attribute='result.metadata.uid') }}"
   always:
     - name: Delete the test pod and claim
       kubernetes.core.k8s:
