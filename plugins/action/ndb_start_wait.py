@@ -49,7 +49,7 @@ class ActionModule(JobAction):
                 self.report(phrase)
             if unit and (exits := self._exits(unit) - earlier_exits) >= _MAX_EXITS:
                 found = f"The data node on {self._target} has exited {exits} times, expected it to start."
-                return result | {"msg": f"{found} {self._last_error(unit)}"}
+                return result | {"msg": f"{found} {self._last_lines(unit)}"}
             if progress.is_stalled(monotonic()):
                 found = f"No data node has advanced for {progress.limit:.0f} s: {result['msg'].partition(' s: ')[2]}."
                 has_exited = unit and self._exits(unit) > earlier_exits
