@@ -1183,6 +1183,8 @@ releases:
         - aws_eks - CoreDNS and the EBS CSI driver are created after the nodes. If
           EKS reports that an add-on lacks pods, as it does for up to 15 minutes after
           ``start.yml``, the run waits for the pods instead of the status.
+        - aws_eks - a failed volume check no longer quotes the events of earlier,
+          successful checks.
         - aws_eks - a new cluster, node group, add-on or security group that AWS lists
           late is awaited, and a missing network is reported.
         - eks_openwhisk - a load balancer with an IP address, and ``NodePort`` without
@@ -1208,6 +1210,8 @@ releases:
           are installed, and existing ones at the next run. A restore no longer fails,
           or replaces a running server, after the repository has dropped the cluster's
           version.
+        - ndb_datanode - a data node that exits before it starts to log, such as on
+          an unknown option, is reported with its error instead of only its exit status.
         - ndb_datanode - a data volume that is no longer attached is reported before
           the first change.
         - ndb_mgmd - a management server that waited for an idle session was sometimes
