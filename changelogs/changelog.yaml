@@ -1150,6 +1150,8 @@ releases:
           lists late is no longer left unconfigured.
         - A settings file that is passed with ``-e @``, as advised, is no longer rejected
           as misplaced.
+        - A wait for NDB, ZooKeeper or a HopsFS NameNode, or the test of the database,
+          no longer counts as successful if its module crashes.
         - An experiment that loses its driver or a client removes the VMs that it
           added.
         - An unanswered survey question in AWX no longer overrides a setting with

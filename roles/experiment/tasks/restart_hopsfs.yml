@@ -22,7 +22,8 @@
       loop: "{{ __lambdafs_scaled.namenode_hopsfs }}"
       delegate_to: "{{ item }}"
       register: __experiment_hopsfs_waits
-      failed_when: false # the next task reports it
+      # The next task reports a failure, but a crashed module leaves no message
+      failed_when: __experiment_hopsfs_waits is failed and __experiment_hopsfs_waits.msg is not defined
 
     - name: Report why a NameNode does not listen
       lambdafs.cluster._failed_wait:

@@ -11,7 +11,8 @@
     ansible_ssh_retries: "{{ __lambdafs_ssh_retries }}"
   when: not ansible_check_mode
   register: __hopsfs_namenode_wait
-  failed_when: false # the next task reports it
+  # The next task reports a failure, but a crashed module leaves no message
+  failed_when: __hopsfs_namenode_wait is failed and __hopsfs_namenode_wait.msg is not defined
 
 - name: Report why the NameNode does not listen
   lambdafs.cluster._failed_wait:

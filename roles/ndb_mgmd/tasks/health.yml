@@ -5,7 +5,8 @@
     wait_for: answering
     timeout: "{{ ndb_mgmd_start_timeout }}"
   register: __ndb_mgmd_wait
-  failed_when: false # the next task reports it
+  # The next task reports a failure, but a crashed module leaves no message
+  failed_when: __ndb_mgmd_wait is failed and __ndb_mgmd_wait.msg is not defined
 
 - name: Report why the management server does not respond
   lambdafs.cluster._failed_wait:

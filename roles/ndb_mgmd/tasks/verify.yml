@@ -8,7 +8,8 @@
     generations: true
     timeout: "{{ ndb_mgmd_verify_timeout }}"
   register: __ndb_mgmd_data_nodes
-  failed_when: false # the check below names every node
+  # The check below names every node, but a crashed module leaves no message
+  failed_when: __ndb_mgmd_data_nodes is failed and __ndb_mgmd_data_nodes.msg is not defined
   run_once: true
   tags: [ndb, health]
 
@@ -19,7 +20,8 @@
     node_ids: "{{ __ndb_mgmd_other_ids }}"
     timeout: "{{ 1 if not __ndb_mgmd_data_nodes.met else ndb_mgmd_verify_timeout }}"
   register: __ndb_mgmd_others
-  failed_when: false # the check below names every node
+  # The check below names every node, but a crashed module leaves no message
+  failed_when: __ndb_mgmd_others is failed and __ndb_mgmd_others.msg is not defined
   run_once: true
   when: >-
     __ndb_mgmd_other_ids is not subset(__ndb_mgmd_data_nodes.nodes | default([]) | selectattr('connected') | map(attribute='id'))

@@ -8,7 +8,8 @@
     generations: true
     timeout: "{{ ndb_sql_verify_timeout }}"
   register: _ndb_sql_cluster
-  failed_when: false # the next task reports it
+  # The next task reports a failure, but a crashed module leaves no message
+  failed_when: _ndb_sql_cluster is failed and _ndb_sql_cluster.msg is not defined
   run_once: true
 
 - name: Report why data nodes are not connected
