@@ -17,8 +17,9 @@
 ## default.
 # lambdafs_region: us-east-1
 
-## Additional tags for all AWS resources of the deployment.
-# lambdafs_tags: {}
+## Additional tags for all AWS resources of the deployment. Unless it is set, the deployment keeps the tags that
+## it has. {} removes them.
+# lambdafs_tags: null
 
 ## Directory on the control node for the state of the deployment, such as passwords and pinned host keys.
 ## LAMBDAFS_STATE_DIR sets its parent directory.

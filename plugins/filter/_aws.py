@@ -32,7 +32,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._secu
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._pending import pending_sizing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import still_valid
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import record_additions, removed_names
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import (
+    kept_tags,
+    record_additions,
+    removed_names,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._summary import teardown_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._duration import estimate_line, parse_duration
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import deadline_policies
@@ -58,6 +62,7 @@ class FilterModule:
             "_iam_role_plan": iam_role_plan,
             "_instances_of": instances_of,
             "_inventory_is_current": inventory_is_current,
+            "_kept_tags": kept_tags,
             "_network_plan": network_plan,
             "_operator_key_changes": key_changes,
             "_operator_keys": operator_keys,

@@ -73,19 +73,23 @@ def user_tags(found):
 
 @pytest.mark.usefixtures("policies")
 def test_a_changed_and_a_removed_tag_reach_every_resource(run, client, account):
-    def apply(tags):
-        run(*SMALL, json.dumps({"lambdafs_tags": tags}), **TAGGING).succeeded()
+    def apply(**settings):
+        run(*SMALL, json.dumps(settings), **TAGGING).succeeded()
         await_settled(account)
         return ec2_tags(account) | other_tags(client)
 
-    created = apply(OLD)
+    created = apply(lambdafs_tags=OLD)
     assert user_tags(created) == {json.dumps(OLD)}
     assert {name.partition("-")[0] for name in created} >= {"i", "vol", "eipalloc", "key", "lt", "nat", "rtb", "sg"}
     assert {"ZooKeeperVM", "LambdaFSClientVM", "OpenWhiskInvokerNode"} <= {*running(account).values()}
     neighbour = ec2_tags(account, "other")
     account.ec2.create_tags(Resources=[*running(account)], Tags=pairs(THEIRS))
 
-    changed = apply(NEW)
+    grown = apply(lambdafs_zookeeper_count=3)
+    assert len(grown) > len(created)
+    assert user_tags(grown) == {json.dumps(OLD)}, "a run without the setting keeps the tags, and passes them on"
+
+    changed = apply(lambdafs_tags=NEW, lambdafs_zookeeper_count=3)
     assert {name: tags for name, tags in changed.items() if user_tags({name: tags}) != {json.dumps(NEW)}} == {}
     assert all(changed[instance].items() >= THEIRS.items() for instance in running(account))
     assert ec2_tags(account, "other") == neighbour

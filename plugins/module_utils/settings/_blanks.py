@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-# Strings for which an empty value has a meaning, although their default is not the empty string
+# Settings for which an empty value has a meaning, although their default is not the empty string
 _OPTIONAL = frozenset(
     {
         "awx_aws_access_key",
@@ -24,6 +24,7 @@ _OPTIONAL = frozenset(
         "lambdafs_software",
         "lambdafs_ssh_private_key_file",
         "lambdafs_ssh_public_key_file",
+        "lambdafs_tags",
         "ndb_datanode_data_device",
         "preflight_ubuntu_release",
         "teardown_confirm",

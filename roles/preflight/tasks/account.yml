@@ -39,7 +39,6 @@
 
 - name: Store the values that most AWS tasks read as facts
   ansible.builtin.set_fact:
-    __lambdafs_tags: "{{ __lambdafs_derived.tags }}"
     __lambdafs_public_subnet_cidrs: "{{ __lambdafs_derived.public_subnet_cidrs }}"
     __lambdafs_private_subnet_cidrs: "{{ __lambdafs_derived.private_subnet_cidrs }}"
     __lambdafs_vm_tiers: "{{ __lambdafs_derived.vm_tiers }}"

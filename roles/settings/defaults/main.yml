@@ -3,7 +3,7 @@
 lambdafs_cluster_name: "{{ lookup('ansible.builtin.env', 'LAMBDAFS_CLUSTER_NAME', default='lambdafs') }}"
 lambdafs_project: LambdaFS
 lambdafs_region: "{{ aws_region | default(lookup('lambdafs.cluster._default_region')) }}"
-lambdafs_tags: {}
+lambdafs_tags: null
 lambdafs_state_dir: >-
   {{ lookup('ansible.builtin.env', 'LAMBDAFS_STATE_DIR')
      or '~/.local/state/lambdafs' | expanduser }}/{{ lambdafs_cluster_name }}

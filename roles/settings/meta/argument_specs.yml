@@ -29,9 +29,10 @@ argument_specs:
           - Unless it is set, E(AWS_REGION), E(AWS_DEFAULT_REGION) and the AWS profile take precedence over the default.
       lambdafs_tags:
         type: dict
-        default: {}
+        default: null
         description:
           - Additional tags for all AWS resources of the deployment.
+          - Unless it is set, the deployment keeps the tags that it has. V({}) removes them.
       lambdafs_state_dir:
         type: path
         default: >-

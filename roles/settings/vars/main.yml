@@ -70,14 +70,20 @@ __lambdafs_sizes:
 # Preflight rejects an unknown size
 __lambdafs_sized: "{{ __lambdafs_sizes[lambdafs_size] | default(__lambdafs_sizes.paper) }}"
 
+# Without lambdafs_tags, new resources get the tags that the setting has given to the security group
+__lambdafs_tags: "{{ __lambdafs_user_tags | combine({'Project': lambdafs_project, 'Cluster': lambdafs_cluster_name}) }}"
+__lambdafs_user_tags: >-
+  {{ __lambdafs_kept_tags if lambdafs_tags is none else lambdafs_tags | lambdafs.cluster._or_empty | lambdafs.cluster.as_dict }}
+__lambdafs_kept_tags: >-
+  {{ (_state_release.resources.security_groups | default(__lambdafs_listed.security_groups) | default([])
+      | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name)).tags
+     | default({}) | lambdafs.cluster._kept_tags }}
+
 # Most AWS tasks read these, and they are costly to compute. The role preflight therefore stores them as facts of localhost
-__lambdafs_tags: "{{ __lambdafs_derived.tags }}"
 __lambdafs_public_subnet_cidrs: "{{ __lambdafs_derived.public_subnet_cidrs }}"
 __lambdafs_private_subnet_cidrs: "{{ __lambdafs_derived.private_subnet_cidrs }}"
 __lambdafs_vm_tiers: "{{ __lambdafs_derived.vm_tiers }}"
 __lambdafs_derived:
-  tags: >-
-    {{ lambdafs_tags | lambdafs.cluster.as_dict | combine({'Project': lambdafs_project, 'Cluster': lambdafs_cluster_name}) }}
   public_subnet_cidrs: "{{ lambdafs_public_subnet_cidrs | lambdafs.cluster.as_list }}"
   private_subnet_cidrs: "{{ lambdafs_private_subnet_cidrs | lambdafs.cluster.as_list }}"
   vm_tiers: "{{ __lambdafs_tier_settings | lambdafs.cluster._vm_tiers(preflight_images | default({})) }}"

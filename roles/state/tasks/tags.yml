@@ -9,5 +9,5 @@
     parameter_path: "{{ __state_path if lambdafs_state_store == 'parameter_store' else '' }}"
     tags: "{{ __lambdafs_tags }}"
   when: >-
-    lambdafs_tags | lambdafs.cluster.as_dict | length > 0
+    __lambdafs_user_tags | length > 0
     or __lambdafs_security_group.tags | default({}) | lambdafs.cluster._removed_tags(__lambdafs_tags) | length > 0

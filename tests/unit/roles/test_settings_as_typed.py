@@ -62,7 +62,9 @@ def receiver(node: nodes.Node, parent: nodes.Node, *others: nodes.Node) -> str:
             return receiver(parent, *others)
         case nodes.Filter() if parent.node is node:
             return parent.name
-        case nodes.Test(name="truthy" | "falsy") | nodes.Not() | nodes.Compare(ops=[nodes.Operand(op="eq" | "ne")]):
+        case nodes.Test(name="truthy" | "falsy" | "none") | nodes.Not():
+            return "condition"
+        case nodes.Compare(ops=[nodes.Operand(op="eq" | "ne")]):
             return "condition"
         case nodes.CondExpr() | nodes.If() if parent.test is node:
             return "condition"

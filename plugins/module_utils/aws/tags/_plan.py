@@ -29,6 +29,11 @@ def recorded_names(group_tags: Mapping[str, str]) -> list[str]:
     return sorted({unquote(name) for name in text.split(",") if name}.difference(RESERVED_TAGS))
 
 
+def kept_tags(group_tags: Mapping[str, str]) -> dict[str, str]:
+    """The tags that the setting has given to the deployment. They apply while it is not set."""
+    return {name: group_tags[name] for name in recorded_names(group_tags) if name in group_tags}
+
+
 def removed_names(group_tags: Mapping[str, str], tags: Mapping[str, str]) -> list[str]:
     """The recorded names that the deployment's tags no longer have."""
     return [name for name in recorded_names(group_tags) if name not in tags]

@@ -71,8 +71,9 @@ def test_settings_in_order(variables: dict[str, Any]) -> None:
 def test_blank_settings_are_empty_or_named_once(variables: dict[str, Any]) -> None:
     specs = validate_settings.read_role_options(ROOT / "roles").values()
     optional = [name for options in specs for name, spec in options.items() if spec.get("default") == ""]
-    problems = run(variables | dict.fromkeys([*optional, "lambdafs_tags", "zookeeper_user"]))["problems"]
-    assert [line.split()[0] for line in problems] == ["lambdafs_tags", "zookeeper_user"]
+    blank = [*optional, "lambdafs_tags", "lambdafs_operator_cidrs", "zookeeper_user"]
+    problems = run(variables | dict.fromkeys(blank))["problems"]
+    assert [line.split()[0] for line in problems] == ["lambdafs_operator_cidrs", "zookeeper_user"]
 
 
 def test_the_kubeconfig_of_the_user_is_rejected(variables: dict[str, Any], tmp_path: Path) -> None:
