@@ -38,6 +38,10 @@
 ## lambdafs_kubeconfig, and makes no request to AWS; see docs/own_machines.md. One of aws, none.
 # lambdafs_cloud: aws
 
+## On your own machines, the network on which the hosts reach each other, such as 10.10.1.0/24. If empty, each
+## host uses the address that SSH first connected to. Set it before the first run.
+# lambdafs_subnet: ""
+
 ### Selects the defaults for counts, instance types and disks
 
 ## Selects the defaults for numbers and types of VMs. paper is the size of upstream's setup script, with about a

@@ -18,7 +18,7 @@ NO_CLOUD = "none"
 """The value of `lambdafs_cloud` for the user's own machines."""
 # A new deployment setting is rejected until it is listed here
 _PORTABLE = re.compile(
-    r"lambdafs_(cloud|cluster_name|project|state_dir|size|software|ssh_timeout|eks|kubeconfig|openwhisk_.+"
+    r"lambdafs_(cloud|cluster_name|project|state_dir|size|software|ssh_timeout|subnet|eks|kubeconfig|openwhisk_.+"
     r"|namenode_(deployments|prune)|random_http_percent|straggler_mitigation|write_only_deployments"
     r"|access_time_precision_ms|hopsfs_(cache|handlers|database)|ndb_(replicas|database|user|password))"
 )
@@ -39,7 +39,6 @@ _PLAYBOOKS = {
     "scale": "add hosts to the inventory and run site.yml",
     "start": "power the machines on and run site.yml",
     "stop": "shut the machines down yourself",
-    "teardown": "docs/own_machines.md lists what to remove",
 }
 _TAGS = frozenset({"compute", "eks", "network", "provision", "scaling"})
 

@@ -102,19 +102,16 @@ argument_specs:
           - A property set to null is left unchanged in the file.
       driver_vm_zookeeper_port:
         type: int
-        default: 2181
         description:
-          - TCP port of the ZooKeeper servers.
+          - TCP port of the ZooKeeper servers. Defaults to their C(zookeeper_client_port).
       driver_vm_ndb_mgmd_port:
         type: int
-        default: 1186
         description:
-          - TCP port of the management servers.
+          - TCP port of the management servers. Defaults to their C(ndb_common_mgmd_port).
       driver_vm_ndb_sql_port:
         type: int
-        default: 3306
         description:
-          - TCP port of the SQL nodes.
+          - TCP port of the SQL nodes. Defaults to their C(ndb_sql_port).
       driver_vm_install_method:
         type: str
         choices:

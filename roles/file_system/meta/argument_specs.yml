@@ -20,19 +20,16 @@ argument_specs:
           - Name of the NameNode actions, without the deployment number.
       file_system_zookeeper_port:
         type: int
-        default: 2181
         description:
-          - Port of the ZooKeeper servers.
+          - Port of the ZooKeeper servers. Defaults to their C(zookeeper_client_port).
       file_system_ndb_mgmd_port:
         type: int
-        default: 1186
         description:
-          - Port of NDB's management servers.
+          - Port of NDB's management servers. Defaults to their C(ndb_common_mgmd_port).
       file_system_ndb_sql_port:
         type: int
-        default: 3306
         description:
-          - Port of the SQL nodes.
+          - Port of the SQL nodes. Defaults to their C(ndb_sql_port).
       file_system_confirm_format:
         type: str
         default: '{{ confirm_format | default('''') }}'

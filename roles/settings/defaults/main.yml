@@ -11,6 +11,7 @@ lambdafs_state_store: folder
 
 # Where the deployment runs
 lambdafs_cloud: aws
+lambdafs_subnet: ""
 
 # Selects the defaults for counts, instance types and disks
 lambdafs_size: paper

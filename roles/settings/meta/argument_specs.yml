@@ -57,6 +57,13 @@ argument_specs:
         description:
           - V(aws) creates the VMs and the Kubernetes cluster. V(none) uses the hosts of your inventory and your
             O(lambdafs_kubeconfig), and makes no request to AWS; see docs/own_machines.md.
+      lambdafs_subnet:
+        type: str
+        default: ""
+        version_added: 0.7.0
+        description:
+          - On your own machines, the network on which the hosts reach each other, such as V(10.10.1.0/24). If empty, each
+            host uses the address that SSH first connected to. Set it before the first run.
       lambdafs_size:
         type: str
         choices: [paper, trial]
