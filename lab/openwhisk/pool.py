@@ -12,6 +12,9 @@ from pathlib import Path
 from lab.openwhisk.handlers import Invocation
 from lab.openwhisk.release import Invoker
 
+ACCEPTED_REQUESTS = 55
+"""The threads and the queue of the NameNodes' runtime."""
+
 
 @dataclass
 class Container:
@@ -42,13 +45,22 @@ class Pools:
 
     @contextmanager
     def container(self, invoker: Invoker, invocation: Invocation) -> Iterator[Path]:
-        """The directory of the container that runs an invocation. Waits while the pool is full of busy containers."""
+        """The directory of the container that runs an invocation. Waits while the pool is full of busy containers.
+
+        Raises:
+            TimeoutError: the runtime did not accept the request, so it hung, and the container was destroyed.
+        """
         with self._changed:
             while (found := self._select(invoker, invocation)) is None:
                 self._changed.wait()
             found.active += 1
             found.last_used = next(self._numbers)
+            is_accepted = found.active <= ACCEPTED_REQUESTS
         try:
+            if not is_accepted:
+                threading.Event().wait(invocation.timeout_ms / 1000)
+                self._destroy(found)
+                raise TimeoutError(f"The action exceeded its time limits of {invocation.timeout_ms} milliseconds.")
             yield found.directory
         finally:
             with self._changed:
@@ -67,6 +79,12 @@ class Pools:
         """Whether an action has a container."""
         return any(one.action == action for one in self._containers)
 
+    def _destroy(self, container: Container) -> None:
+        with self._changed:
+            if container.invoker:
+                container.invoker = ""  # it stays listed until its pod is gone
+                self._evict(container.directory)
+
     def _select(self, invoker: Invoker, invocation: Invocation) -> Container | None:
         pool = [one for one in self._containers if one.invoker == invoker.uid]
         for one in pool:
@@ -80,8 +98,7 @@ class Pools:
             victim = min((one for one in pool if not one.active), key=lambda one: one.last_used, default=None)
             if victim is None:
                 return None
-            victim.invoker = ""  # it stays listed until its pod is gone
-            self._evict(victim.directory)
+            self._destroy(victim)
             return self._select(invoker, invocation)
         directory = self._start(invoker, invocation, invocation.revision + next(self._numbers))
         self._containers.append(

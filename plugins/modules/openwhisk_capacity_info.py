@@ -77,7 +77,9 @@ options:
     default: false
     version_added: 0.5.0
   concurrency:
-    description: Concurrent HTTP requests of a NameNode. V(0) selects the lowest number that is safe under load.
+    description:
+      - Concurrent HTTP requests of a NameNode. V(0) selects the lowest number that is safe under load, up to V(50).
+      - The module warns about more than V(50), because requests to the default NameNode image can then hang.
     type: int
     default: 0
     version_added: 0.6.0

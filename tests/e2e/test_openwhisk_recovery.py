@@ -176,7 +176,7 @@ def test_an_invoker_that_started_before_couchdb_and_an_nginx_that_lost_its_servi
 
 
 def test_the_scheduler_is_removed_and_the_actions_are_kept(platform):
-    switch_scheduler(platform, "false", concurrency=100)
+    switch_scheduler(platform, "false", concurrency=50)
     assert not pods(platform, "name in (owdev-scheduler, owdev-etcd)")
 
 

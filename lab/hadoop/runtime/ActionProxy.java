@@ -19,7 +19,9 @@ import java.security.Permission;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Stands in for the program of the NameNodes' image: OpenWhisk's protocol for the containers of actions.
@@ -29,6 +31,10 @@ import java.util.concurrent.Executors;
  */
 public final class ActionProxy {
     private static final int PORT = 8080;
+    // The limits of the real runtime. It adds threads only once the queue is full, and never answers a 56th request
+    private static final int CORE_THREADS = 10;
+    private static final int MAX_THREADS = 25;
+    private static final int QUEUED = 30;
     private static final String END = "XXX_THE_END_OF_A_WHISK_ACTIVATION_XXX";
     private static volatile Method action;
 
@@ -57,7 +63,8 @@ public final class ActionProxy {
 
     public static void main(String[] arguments) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(PORT), 128);
-        server.setExecutor(Executors.newCachedThreadPool());
+        server.setExecutor(
+            new ThreadPoolExecutor(CORE_THREADS, MAX_THREADS, 10, TimeUnit.MINUTES, new ArrayBlockingQueue<>(QUEUED)));
         server.createContext("/init", exchange -> answer(exchange, ActionProxy::initialize));
         server.createContext("/run", exchange -> answer(exchange, ActionProxy::run));
         System.setSecurityManager(new KeepsRunning());

@@ -8,6 +8,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import (
+    MAX_CONCURRENCY,
     UPSTREAM_CONCURRENCY,
     Pools,
     placement_warning,
@@ -57,6 +58,12 @@ def capacity_plan(
         warnings.append(
             f"eks_openwhisk_namenode_concurrency is {concurrency}, expected {safe} or more for {len(actions)} "
             f"deployments in pools of {slots} NameNodes; under load, they can evict each other: set it to 0"
+        )
+    if concurrency > MAX_CONCURRENCY:
+        warnings.append(
+            f"eks_openwhisk_namenode_concurrency is {concurrency}, expected at most {MAX_CONCURRENCY} for the default "
+            "NameNode image; under load, further requests hang and OpenWhisk destroys the NameNode: set it to 0, "
+            "unless your image accepts more"
         )
     most = min(nodes.holds(pod), slots * invokers)
     if given["api_slots"] is not None and most > given["api_slots"]:

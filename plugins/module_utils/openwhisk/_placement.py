@@ -7,8 +7,15 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import Final
 
 UPSTREAM_CONCURRENCY = 4
+MAX_CONCURRENCY: Final = 50
+"""The most HTTP requests that OpenWhisk may send to a NameNode of the default image at a time.
+
+Its runtime has 25 threads and a queue of 30, and further requests hang. The margin is for threads that have sent their
+response, so that OpenWhisk sends the next request, but are not yet free.
+"""
 _NAMESPACE = "whisk.system"
 # A client process has at most 50 HTTP connections, and the included experiments run at most nine processes
 _PEAK_REQUESTS = 450
@@ -51,11 +58,12 @@ def safe_concurrency(pools: Pools, limit: int) -> int:
 
     OpenWhisk starts a NameNode whenever the others of a deployment each have that many requests, and a full pool evicts
     one for it. Every client soon waits for a deployment that has lost its NameNode, so one may get all requests.
+    The result never exceeds what a NameNode accepts, even if the pool is then too small.
 
     Args:
         limit: the highest concurrency that the platform allows.
     """
-    return min(max(-(-_PEAK_REQUESTS // (max(pools.spare, 0) + 1)), UPSTREAM_CONCURRENCY), limit)
+    return min(max(-(-_PEAK_REQUESTS // (max(pools.spare, 0) + 1)), UPSTREAM_CONCURRENCY), limit, MAX_CONCURRENCY)
 
 
 def placement_warning(pools: Pools) -> str:

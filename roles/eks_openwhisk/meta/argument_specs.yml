@@ -391,6 +391,7 @@ argument_specs:
         description:
           - Concurrent HTTP requests that one NameNode serves before OpenWhisk starts another.
           - V(0) selects the lowest number at which NameNodes do not evict each other under load, or V(4) with the scheduler.
+          - The default image accepts V(50). A higher number is never selected, and is used with a warning if you set it.
       eks_openwhisk_namenode_timeout_ms:
         type: int
         default: 120000

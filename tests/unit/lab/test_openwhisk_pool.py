@@ -1,6 +1,7 @@
 """The fake invoker's pool starts and evicts containers as the real one does."""
 
 import threading
+from contextlib import ExitStack
 from dataclasses import replace
 from pathlib import Path
 
@@ -21,7 +22,7 @@ def use(tmp_path):
         return directory
 
     pools = Pools(start, Path.rmdir)
-    return lambda name: pools.container(TWO_SLOTS, replace(INVOCATION, name=name))
+    return lambda name, **limits: pools.container(TWO_SLOTS, replace(INVOCATION, name=name, **limits))
 
 
 def running(directory):
@@ -57,3 +58,13 @@ def test_an_invocation_waits_while_all_containers_are_busy(use, tmp_path):
             assert running(tmp_path) == ["a", "b"]
         waiting.join()
     assert running(tmp_path) == ["a", "c"]
+
+
+def test_a_request_that_the_runtime_does_not_accept_times_out_and_costs_the_container(use, tmp_path):
+    with ExitStack() as requests:
+        for _ in range(55):
+            requests.enter_context(use("a", concurrency=100))
+        assert running(tmp_path) == ["a"]
+        with pytest.raises(TimeoutError):
+            requests.enter_context(use("a", concurrency=100, timeout_ms=1))
+        assert running(tmp_path) == []

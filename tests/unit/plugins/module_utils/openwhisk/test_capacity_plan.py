@@ -28,7 +28,7 @@ def plan(nodes=8, settings=None, **arguments):
     return capacity_plan(given | arguments, lambda: Nodes("r5.4xlarge", nodes, R5_4XLARGE))
 
 
-@pytest.mark.parametrize("millicpus", [1000, 2000, 3000, 5000])
+@pytest.mark.parametrize("millicpus", [1000, 2000, 3000])
 def test_with_the_defaults_the_requests_of_nine_clients_ask_for_no_more_namenodes_than_fit(millicpus):
     result, warnings = plan(millicpus=millicpus)
     assert warnings == []
@@ -39,7 +39,9 @@ def test_with_the_defaults_the_requests_of_nine_clients_ask_for_no_more_namenode
 @pytest.mark.parametrize(
     ("arguments", "concurrency"),
     [
-        ({"deployments": 40}, 100),
+        ({"deployments": 40}, 50),
+        ({"millicpus": 5000}, 50),
+        ({"deployments": 40, "max_concurrency": 30}, 30),
         ({"nodes": 200, "api_slots": None}, 4),
         ({"scheduler": True}, 4),
         ({"concurrency": 50}, 50),
@@ -55,6 +57,12 @@ def test_a_concurrency_that_can_thrash_is_used_with_a_warning():
     assert (result["concurrency"], "expected 22" in warning) == (4, True)
     with pytest.raises(ValueError, match="concurrency is -1"):
         plan(concurrency=-1)
+
+
+def test_a_concurrency_above_what_the_default_image_accepts_is_used_with_a_warning():
+    result, (warning,) = plan(concurrency=100)
+    assert (result["concurrency"], "at most 50" in warning) == (100, True)
+    assert "expected 50" in plan(deployments=40, concurrency=4)[1][0]
 
 
 def test_more_namenodes_than_api_slots_are_reported_and_the_advice_works():
