@@ -24,6 +24,7 @@ from lab import (
     preconditions,
     process,
     server,
+    shared_home,
     upstream_amis,
     zookeeper_distribution,
 )
@@ -108,6 +109,7 @@ def down(name: str, purge: bool, report: Report) -> None:
         _stop_clusters(name, files)
         report("removing containers and network")
         network.remove(name)
+        shared_home.unmount(files)
         if purge:
             report("removing the VM image and Kubernetes")
             image.purge()

@@ -24,7 +24,12 @@ def pin_address(lab: str) -> None:
 
     Linux would use the lowest address of its ports, and each change disconnects VMs until their next ARP request.
     """
-    device = podman.network_device(network_name(lab))
+    pin_address_of(network_name(lab))
+
+
+def pin_address_of(network: str) -> None:
+    """The same for any network of podman."""
+    device = podman.network_device(network)
     address = Path("/sys/class/net", device, "address").read_text(encoding="ascii").strip()
     commands.output("ip", "link", "set", "dev", device, "address", address)
 
@@ -43,7 +48,7 @@ def ensure(settings: LabSettings) -> bool:
 
 
 def remove(lab: str) -> None:
-    """Remove the lab's containers and then its network, if they exist."""
+    """Remove the lab's containers and then its networks, if they exist."""
     podman.remove(*(container.name for container in podman.containers(lab)))
     for name in podman.networks(lab):
         for subnet in podman.network_subnets(name):

@@ -1,18 +1,21 @@
-"""A researcher's own machines: plain containers, and a Kubernetes cluster without a cloud. No AWS API runs.
+"""A researcher's own machines: containers like a testbed's hosts, and a Kubernetes cluster without a cloud.
 
+SSH arrives on a control network, which has the default route. The lab's subnet is the LAN, which the cluster is on too.
 The cluster has no load balancer unless its nodes are emulated, no StorageClass, and no label on its nodes.
 """
 
 from __future__ import annotations
 
+import ipaddress
 import threading
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from lab import lifecycle, network, podman
+from lab import lifecycle, network, podman, preconditions, routes, shared_home
 from lab.errors import LabError
+from lab.hadoop.own_builds import JDK
 from lab.kubernetes import addresses, nodes, packages
 from lab.kubernetes.api import Api, path_of
 from lab.kubernetes.control_plane import ControlPlane
@@ -29,69 +32,164 @@ from lab.settings import LabSettings
 
 USER = "alice"
 """The login on every machine. As on a testbed, its home is not in /home, and its group has another name."""
-_ADD_USER = f"""
+HOME = f"/users/{USER}"
+PASSWORD = "testbed"  # noqa: S105
+"""What sudo asks for. SSH accepts no password."""
+SSH_PORT = 2222
+JAVA_8 = "/usr/lib/jvm/temurin-8-jdk-amd64"
+"""Installed on every machine, beside Debian's default Java."""
+_USER_ID = 2000
+_BENCHMARKING = ipaddress.IPv4Network("198.18.0.0/15")
+"""Not private, and nobody's on the internet (RFC 2544)."""
+_SET_UP = f"""
+until test -S /run/systemd/private; do :; done
 systemctl is-system-running --wait >/dev/null
-groupadd researchers
-useradd --gid researchers --create-home --home-dir /users/{USER} --shell /bin/bash {USER}
-mv /home/ubuntu/.ssh /users/{USER}/
-chown -R {USER}:researchers /users/{USER}
+set -e
 userdel --remove ubuntu
-sed -i s/^ubuntu/{USER}/ /etc/sudoers.d/90-lambdafs-lab
+groupadd --gid {_USER_ID} researchers
+useradd --uid {_USER_ID} --gid researchers --no-create-home --home-dir {HOME} --shell /bin/bash {USER}
+echo {USER}:{PASSWORD} | chpasswd
+echo '{USER} ALL=(ALL) ALL' > /etc/sudoers.d/90-lambdafs-lab
+runuser --user {USER} -- cp --recursive /etc/skel/. {HOME}
+mkdir {JAVA_8}
+tar --extract --file /tmp/{JDK} --directory {JAVA_8} --strip-components=1 --no-same-owner
+rm /tmp/{JDK}
+# sshd itself opens the file with only the user's effective ID, which NFS accepts and FUSE does not
+cat > /etc/ssh/sshd_config.d/testbed.conf <<END
+Port {SSH_PORT}
+AuthorizedKeysFile none
+AuthorizedKeysCommand /usr/bin/cat %h/.ssh/authorized_keys
+AuthorizedKeysCommandUser %u
+END
+systemctl restart ssh
+"""
+_INSTALL_MARIADB = """
+set -e
+apt-get update
+DEBIAN_FRONTEND=noninteractive apt-get install --yes mariadb-server
+systemctl start mariadb
 """
 _FIRST_MACHINE, _CONTROL_PLANE, _FIRST_NODE = 11, 100, 101
 
 
 @dataclass(frozen=True)
 class Machines:
-    """The `addresses` of the machines by name, an OpenSSH configuration for them, and the cluster's kubeconfig."""
+    """The machines of these `names`."""
 
     lab: LabSettings
-    addresses: dict[str, str]
-    ssh_config: Path
-    kubeconfig: Path
+    names: Sequence[str]
+
+    @property
+    def addresses(self) -> dict[str, str]:
+        """On the LAN, by name."""
+        return self._numbered(self.lab.network)
+
+    @property
+    def control_addresses(self) -> dict[str, str]:
+        return self._numbered(control_network(self.lab))
+
+    @property
+    def ssh_config(self) -> Path:
+        """Maps NAME.* to the control addresses. It does not set the port."""
+        return self.lab.files.state_dir / "ssh_config"
+
+    @property
+    def kubeconfig(self) -> Path:
+        return self.lab.files.state_dir / "kubeconfig"
+
+    @property
+    def bundle(self) -> Path:
+        """The lab's software bundle without its JDK."""
+        return self.lab.files.state_dir / "bundle"
 
     def container(self, name: str) -> str:
         """The name of a machine in podman."""
         return f"{self.lab.name}-{name}"
 
+    def _numbered(self, subnet: ipaddress.IPv4Network) -> dict[str, str]:
+        return {name: str(subnet[_FIRST_MACHINE + index]) for index, name in enumerate(self.names)}
+
+
+def control_network(lab: LabSettings) -> ipaddress.IPv4Network:
+    """198.18.N.0/24 for the LAN 10.N.0.0/16, so that labs can run side by side."""
+    blocks = list(_BENCHMARKING.subnets(new_prefix=24))
+    return blocks[(int(lab.network.network_address) >> 16) % len(blocks)]
+
 
 @contextmanager
 def running(lab: LabSettings, names: Sequence[str], report: Report) -> Iterator[Machines]:
-    """Run machines of these names and a cluster, and remove them afterwards.
+    """Run machines of these names and a cluster, and remove them afterwards. The first machine runs MariaDB.
 
     Raises:
-        LabError: a part did not start, or the cluster's emulation failed.
+        LabError: a network is in use, a part did not start, or the cluster's emulation failed.
     """
+    _check_networks(lab)
+    machines = Machines(lab, names)
     with ExitStack() as stack:
         stack.callback(lifecycle.down, lab.name, False, report)
         lab.files.state_dir.mkdir(parents=True, mode=0o700)
         vm_image, kubernetes = lifecycle.prepare(lab, report)
-        network.ensure(lab)
-        machines = {name: str(lab.network[_FIRST_MACHINE + index]) for index, name in enumerate(names)}
-        ssh_config = _start_machines(lab, machines, vm_image)
-        plane = stack.enter_context(_cluster(lab, kubernetes))
-        yield Machines(lab, machines, ssh_config, plane.kubeconfig)
+        _write_bundle(lab.files.hadoop_archives, machines.bundle)
+        report("starting the machines")
+        _start_machines(machines, vm_image)
+        _write_ssh_config(machines)
+        report(f"installing MariaDB on {names[0]}")
+        podman.podman("exec", machines.container(names[0]), "sh", "-c", _INSTALL_MARIADB)
+        machines.kubeconfig.symlink_to(stack.enter_context(_cluster(lab, kubernetes)).kubeconfig)
+        yield machines
 
 
-def _start_machines(lab: LabSettings, machines: dict[str, str], vm_image: str) -> Path:
-    files = lab.files
-    known_hosts, config = files.state_dir / "known_hosts", files.state_dir / "ssh_config"
-    key = files.operator_public_key.read_text(encoding="ascii")
-    known, hosts = [], []
-    for name, address in machines.items():
-        new = podman.NewContainer(
-            lab.name, network.network_name(lab.name), vm_image, name, address, name, key, files.journals
+def _check_networks(lab: LabSettings) -> None:
+    preconditions.check_subnet(lab, None)
+    if found := preconditions.overlaps(control_network(lab), preconditions.used_networks(None)):
+        raise LabError(
+            f"the control network {control_network(lab)} of lab subnet {lab.subnet} overlaps with {', '.join(found)}; "
+            "expected a network that this machine does not use: choose another subnet"
         )
+
+
+def _write_bundle(archives: Path, bundle: Path) -> None:
+    bundle.mkdir()
+    listed = (archives / "SHA256SUMS").read_text(encoding="ascii").splitlines(keepends=True)
+    kept = {name: line for line in listed if (name := line.split()[1]) != JDK}
+    for name in kept:
+        (bundle / name).symlink_to(archives / name)
+    (bundle / "SHA256SUMS").write_text("".join(kept.values()), encoding="ascii")
+
+
+def _start_machines(machines: Machines, vm_image: str) -> None:
+    lab, files = machines.lab, machines.lab.files
+    lan, control = network.network_name(lab.name), network.network_name(f"{lab.name}.control")
+    subnet = control_network(lab)
+    network.ensure(lab)
+    podman.create_network(lab.name, control, str(subnet), str(subnet[1]))
+    routes.fence(str(subnet))
+    key = files.operator_public_key.read_text(encoding="ascii")
+    volume = f"{shared_home.mount(files, USER, _USER_ID, key)}:{Path(HOME).parent}"
+    for name, address in machines.control_addresses.items():
+        new = podman.NewContainer(lab.name, control, vm_image, name, address, name, key, files.journals, (volume,))
         podman.create(new)
         podman.start(new.name)
-        network.pin_address(lab.name)
-        podman.podman("exec", new.name, "sh", "-c", f"until test -S /run/systemd/private; do :; done; {_ADD_USER}")
-        known += [f"{address} {line}\n" for line in podman.host_keys(new.name)]
+        podman.connect(new.name, lan, machines.addresses[name])
+        # podman gives each network a default route
+        podman.in_network_of(new.name, "ip", "route", "flush", "exact", "0.0.0.0/0")
+        podman.in_network_of(new.name, "ip", "route", "add", "default", "via", str(subnet[1]))
+        for one in (lan, control):
+            network.pin_address_of(one)
+        podman.podman("cp", str((files.hadoop_archives / JDK).resolve()), f"{new.name}:/tmp/{JDK}")
+        podman.podman("exec", new.name, "sh", "-c", _SET_UP)
+
+
+def _write_ssh_config(machines: Machines) -> None:
+    files = machines.lab.files
+    known_hosts = files.state_dir / "known_hosts"
+    known, hosts = [], []
+    for name, address in machines.control_addresses.items():
+        known += [f"[{address}]:{SSH_PORT} {line}\n" for line in podman.host_keys(machines.container(name))]
         hosts.append(f"Host {name}.*\n    HostName {address}\n")
     known_hosts.write_text("".join(known), encoding="ascii")
     shared = f"Host *\n    IdentityFile {files.operator_key}\n    UserKnownHostsFile {known_hosts}\n"
-    config.write_text("".join([*hosts, shared]), encoding="utf-8")
-    return config
+    machines.ssh_config.write_text("".join([*hosts, shared]), encoding="utf-8")
 
 
 @contextmanager

@@ -12,7 +12,7 @@ from functools import cache
 from pathlib import Path
 from typing import IO, Any
 
-from lab.commands import require_success
+from lab.commands import output, require_success
 from lab.errors import LabError
 
 LAB_LABEL = "lambdafs-lab"
@@ -49,6 +49,7 @@ class NewContainer:
     hostname: str
     authorized_key: str
     journals: Path
+    volumes: tuple[str, ...] = ()
 
     @property
     def name(self) -> str:
@@ -162,6 +163,7 @@ def create_command(new: NewContainer) -> list[str]:
         f"--label={ADDRESS_LABEL}={new.address}",
         "--systemd=always",
         f"--volume={new.journals}:/var/log/journal",  # instead of podman's tmpfs, which a stop would empty
+        *(f"--volume={volume}" for volume in new.volumes),
         "--cap-add=IPC_LOCK",
         "--cap-add=SYS_PTRACE",  # root in a VM must see the open files of every process, as needrestart does
         "--pull=never",
@@ -194,6 +196,17 @@ def start(name: str) -> None:
     podman("start", name)
 
 
+def connect(name: str, network: str, address: str) -> None:
+    """Attach a container to a further network. This needs podman 4."""
+    podman("network", "connect", f"--ip={address}", network, name)
+
+
+def in_network_of(name: str, *command: str) -> str:
+    """Run a program of this machine in the network namespace of a container, which may not change it itself."""
+    process = podman("inspect", "--format={{.State.Pid}}", name).strip()
+    return output("nsenter", f"--target={process}", "--net", *command)
+
+
 def stop(name: str) -> None:
     """Shut down a container's systemd; it is killed after STOP_SECONDS."""
     podman("stop", name)
@@ -219,8 +232,8 @@ def hosts_files(*names: str) -> list[Path]:
 
 def host_keys(name: str) -> list[str]:
     """The public SSH host keys of a running container, one OpenSSH line each."""
-    output = podman("exec", name, "sh", "-c", "cat /etc/ssh/ssh_host_*_key.pub")
-    return [line for line in output.splitlines() if line]
+    keys = podman("exec", name, "sh", "-c", "cat /etc/ssh/ssh_host_*_key.pub")
+    return [line for line in keys.splitlines() if line]
 
 
 def networks(lab: str) -> list[str]:

@@ -87,7 +87,7 @@ def researcher(root: Path, nodes: str = "emulated") -> Iterator[Researcher]:
         lab = LabSettings(
             f"own-{os.getpid()}", subnet, free_port(), os.environ.get("LAMBDAFS_LAB_VM", "debian12"), nodes
         )
-        with own_machines.running(lab, HOSTS, lambda _line: None) as machines:
+        with own_machines.running(lab, HOSTS, lambda *_line, **_detail: None) as machines:
             checkout, home = copy_checkout(root / "checkout"), root / "home"
             _move_in(machines, checkout, home)
             kept = {
@@ -118,10 +118,10 @@ def _move_in(machines: own_machines.Machines, checkout: Path, home: Path) -> Non
     files = machines.lab.files
     (home / ".kube").mkdir(parents=True)
     shutil.copy(machines.kubeconfig, home / ".kube/config")
-    (home / "lambdafs-bundle").symlink_to(files.hadoop_archives)
+    (home / "lambdafs-bundle").symlink_to(machines.bundle)
     shutil.copy(checkout / "examples/own_machines.yml", checkout / "hosts.yml")
     overrides = yaml.safe_load((ROOT / "inventory/lab/group_vars/all/lab.yml").read_text(encoding="utf-8"))
-    archive = ndb_archive.ensure(lambda _line: None)
+    archive = ndb_archive.ensure(lambda *_line, **_detail: None)
     settings = {name: value for name, value in overrides.items() if name.startswith(_FORCED_BY_ONE_MACHINE)} | {
         "ndb_common_archive": str(archive),
         "ndb_common_archive_checksum": Path(f"{archive}.sha256").read_text(encoding="ascii").strip(),
