@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
@@ -54,12 +55,28 @@ def allows(policy: Policy, permission: Permission) -> bool:
     return any(_applies(statement, permission) for statement in policy["Statement"])
 
 
+def matches_resource(pattern: str, arn: str) -> bool:
+    """As in IAM's manual, a wildcard stays between two colons, except for an asterisk that ends its segment."""
+    segments = (_glob(one[:-1]) + ".*" if one.endswith("*") else _glob(one) for one in pattern.split(":"))
+    return bool(re.fullmatch(":".join(segments), arn))
+
+
+def _glob(text: str) -> str:
+    return re.escape(text).replace(r"\*", "[^:]*").replace(r"\?", "[^:]")
+
+
+def _is_arn_like(pattern: str, arn: str) -> bool:
+    """The condition compares each of the six components separately."""
+    wanted, found = pattern.split(":", 5), arn.split(":", 5)
+    return len(wanted) == len(found) and all(map(fnmatchcase, found, wanted))
+
+
 def _applies(statement: Mapping[str, Any], permission: Permission) -> bool:
     if statement["Effect"] != "Allow":
         raise LabError(f"the lab knows no {statement['Effect']} in a policy, expected Allow; extend lab/policy.py")
     return (
         any(fnmatchcase(permission.action.lower(), action.lower()) for action in listed(statement["Action"]))
-        and any(fnmatchcase(permission.resource, resource) for resource in listed(statement["Resource"]))
+        and any(matches_resource(resource, permission.resource) for resource in listed(statement["Resource"]))
         and all(
             _condition_matches(operator, listed(wanted), permission.context.get(key))
             for operator, pairs in statement.get("Condition", {}).items()
@@ -80,6 +97,8 @@ def _condition_matches(operator: str, wanted: list[str], value: str | None) -> b
         return value in wanted
     if operator == "NumericEquals":
         return float(value) in map(float, wanted)
-    if operator in ("StringLike", "ArnLike"):
+    if operator == "ArnLike":
+        return any(_is_arn_like(pattern, value) for pattern in wanted)
+    if operator == "StringLike":
         return any(fnmatchcase(value, pattern) for pattern in wanted)
     raise LabError(f"the lab does not know a policy's condition {operator}; extend lab/policy.py")

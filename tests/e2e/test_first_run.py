@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Callable
 from dataclasses import replace
 from typing import Any
@@ -74,10 +75,12 @@ def test_administrators_and_operators_pass(client: Any, check_account: Any, sett
 
 
 @pytest.mark.parametrize("release", RELEASES)
-def test_the_policy_of_an_earlier_release_only_causes_warnings(client: Any, check_account: Any, release: str) -> None:
+def test_an_earlier_policy_is_rejected_only_for_its_invalid_arns(client: Any, check_account: Any, release: str) -> None:
     with generated_policy(client("iam")), attached(client("iam"), released_policy(release)):
         problems, warnings = check_account(LIMITED_KEY)
-    assert problems == ""
+    denied = [] if release == "0.1.0" else ["autoscaling:CreateOrUpdateTags"]
+    assert re.findall(r"\b[a-z0-9]+:[A-Z]\w+", problems) == denied
+    assert ("iam_policy.yml" in problems, bool(problems)) == (bool(denied), bool(denied))
     assert ("ec2:GetEbsDefaultKmsKeyId" in warnings) is (release != "0.3.0"), "0.3.0 added this permission"
     assert "iam:SimulatePrincipalPolicy" not in warnings
 

@@ -22,7 +22,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissio
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import deadline_policies
 from botocore import xform_name
 
-from lab.policy import Permission, allows, resource_tags
+from lab.policy import Permission, allows, matches_resource, resource_tags
 from lab.simulator import fits
 from tests.e2e.policies import released_policy
 
@@ -180,7 +180,7 @@ def supports(action: str, resource: str, keys: Iterable[str]) -> bool:
     wanted = {re.sub(r"(Tag)/.*", r"\1/${TagKey}", key) for key in keys} - {"kms:ViaService"}
     # Of the slashes in an ARN's last part, one asterisk may stand for several
     padded = [resource, *(f"{resource}{more}" for more in ("/*", "/*/*/*") if resource.endswith("/*"))]
-    padded.append(resource.replace("autoScalingGroup:", "autoScalingGroup:*:autoScalingGroupName/"))
+    padded.append(re.sub(r"(?<=autoScalingGroup:\*)($|:\*)", ":autoScalingGroupName/*", resource))
     return any(
         wanted <= known and any(applies(one, arn_format) for one in padded)
         for arn_format, known in resource_types(action).items()
@@ -198,6 +198,43 @@ def test_aws_knows_every_action_with_its_resource_types_and_condition_keys(name:
         good = [pair for pair in pairs if any(supports(action, pair[1], keys) for action in expanded(pair[0]))]
         unsupported += sorted({part for pair in pairs for part in pair} - {part for pair in good for part in pair})
     assert unsupported == ([] if name not in ("permissions", "managed") else ["arn:aws-us-gov:eks:*:*:/createaddon"])
+
+
+@pytest.mark.parametrize("name", LONGEST)
+def test_every_arn_has_the_segments_of_its_type_or_ends_in_an_asterisk(name: str) -> None:
+    """IAM lets no other wildcard match a colon."""
+    for arn in set(re.findall(r'"(arn:[^"]+)"', json.dumps(LONGEST[name]))) - {"arn:aws-us-gov:eks:*:*:/createaddon"}:
+        segments = arn.split(":")
+        formats = [one["arn"].split(":") for one in authorization_data()[segments[2]]["resources"].values()]
+        assert any(
+            (len(segments) == len(parts) or (len(segments) < len(parts) and arn.endswith("*")))
+            and all(
+                ours.startswith(("*", theirs.partition("${")[0]))
+                for ours, theirs in zip(segments[5:], parts[5:], strict=False)
+            )
+            for parts in formats
+        ), arn
+
+
+@pytest.mark.parametrize("name", ["lambda_fs_clients_ags", "two-hopsfs_clients_ags", "two-hopsfs_namenodes_ags"])
+def test_the_operator_may_tag_new_auto_scaling_groups(name: str) -> None:
+    arn = f"arn:aws:autoscaling:us-east-1:123456789012:autoScalingGroup:0-1:autoScalingGroupName/{name}"
+    assert allows(DEFAULT["managed"], Permission("autoscaling:CreateOrUpdateTags", arn))
+
+
+@pytest.mark.parametrize("project", ["LambdaFS", "Theirs", None])
+def test_stop_may_tag_a_group_of_another_name_only_in_the_project(project: str | None) -> None:
+    arn = "arn:aws:autoscaling:us-east-1:123456789012:autoScalingGroup:0-1:autoScalingGroupName/by-hand"
+    request = Permission("autoscaling:CreateOrUpdateTags", arn, resource_tags({"Project": project} if project else {}))
+    assert allows(DEFAULT["managed"], request) is (project == "LambdaFS")
+
+
+@pytest.mark.parametrize(
+    ("pattern", "expected"),
+    [("a:*", True), ("a:b*", True), ("*:d", True), ("a:*:c/*d", False), ("a:*:*e:d", True), ("a:*d", False)],
+)
+def test_in_the_lab_only_an_asterisk_that_ends_a_segment_matches_a_colon(pattern: str, expected: bool) -> None:
+    assert matches_resource(pattern, "a:b:c/e:d") is expected
 
 
 def test_only_reading_and_one_deletion_are_not_confined() -> None:

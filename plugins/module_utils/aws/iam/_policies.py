@@ -19,7 +19,7 @@ Policy = dict[str, Any]
 
 _TAGGED_WILDCARDS = """autoscaling:*AutoScalingGroup autoscaling:*MetricsCollection autoscaling:*Processes
     ec2:*Address ec2:*Instances ec2:*InternetGateway ec2:*LaunchTemplate* ec2:*NatGateway ec2:*Route ec2:*RouteTable
-    ec2:*SecurityGroup* ec2:*Subnet* eks:UpdateCluster* iam:*OpenIDConnectProvider*"""
+    ec2:*SecurityGroup* ec2:*Subnet* ec2:*Volume eks:UpdateCluster* iam:*OpenIDConnectProvider*"""
 _TAGGING_WILDCARDS = "autoscaling:*Tags ec2:*Tags eks:*agResource elasticloadbalancing:*Tags iam:*agRole ssm:*Tags*"
 _ARN_WILDCARDS = "eks:*Access* eks:*Addon eks:*Nodegroup* iam:*ServerCertificate ssm:*Parameter*"
 _PARTITIONS = {"cn-": "aws-cn", "us-gov-": "aws-us-gov"}
@@ -190,9 +190,10 @@ def _general(scope: Scope) -> list[Statement]:
             when={"StringEquals": {"aws:RequestTag/Project": scope.project}},
         ),
         allow("ec2:CreateTags", when={"Null": {"ec2:CreateAction": "false"}}),
+        # stop.yml tags the deployment's groups of any name. Preflight does not require a wildcard such as *Tags
         allow(
             f"""autoscaling:DeleteAutoScalingGroup DisableMetricsCollection EnableMetricsCollection ResumeProcesses
-            StartInstanceRefresh SuspendProcesses UpdateAutoScalingGroup
+            StartInstanceRefresh SuspendProcesses UpdateAutoScalingGroup *Tags
             ec2:{children} AssociateRouteTable AttachInternetGateway AuthorizeSecurityGroupEgress
             AuthorizeSecurityGroupIngress CreateLaunchTemplateVersion CreateRoute CreateSubnetCidrReservation CreateTags
             DeleteInternetGateway DeleteKeyPair DeleteLaunchTemplate DeleteNatGateway DeleteNetworkInterface DeleteRoute
@@ -213,11 +214,11 @@ def _general(scope: Scope) -> list[Statement]:
             ),
         ),
         # Auto Scaling and EKS cannot distinguish tagging on creation from later tagging, so only the name can restrict
-        # it
+        # it. An asterisk matches a colon only at the end of a segment, so the group's ID has its own
         allow(
             "autoscaling:CreateOrUpdateTags DeleteTags",
-            scope.arn("autoscaling", "autoScalingGroup:*lambda_fs_clients_ags"),
-            scope.arn("autoscaling", "autoScalingGroup:*hopsfs_*_ags"),
+            scope.arn("autoscaling", "autoScalingGroup:*:*lambda_fs_clients_ags"),
+            scope.arn("autoscaling", "autoScalingGroup:*:*hopsfs_*_ags"),
             when=_not_of_another_project(scope),
         ),
         allow(

@@ -155,6 +155,7 @@ def _example(resource: str, account: str, region: str) -> str:
         return resource
     *head, place, owner, name = parts
     kind = _type_of(resource)
+    name = name.replace("autoScalingGroup:*:*", "autoScalingGroup:*")
     name = name.replace("*", _FIRST_WILDCARD.get(kind, "*").format(account=account), 1).replace("*", "example")
     owner = owner.replace("*", "" if kind in _TYPES_WITHOUT_ACCOUNT else account)
     return ":".join([*head, place.replace("*", region), owner, name])
