@@ -165,9 +165,10 @@ def _start_machines(machines: Machines, vm_image: str) -> None:
     podman.create_network(lab.name, control, str(subnet), str(subnet[1]))
     routes.fence(str(subnet))
     key = files.operator_public_key.read_text(encoding="ascii")
-    volume = f"{shared_home.mount(files, USER, _USER_ID, key)}:{Path(HOME).parent}"
+    homes = shared_home.mount(files, USER, _USER_ID, key)
+    options = (f"--volume={homes}:{Path(HOME).parent}", "--cap-add=NET_ADMIN")  # root may change the routing
     for name, address in machines.control_addresses.items():
-        new = podman.NewContainer(lab.name, control, vm_image, name, address, name, key, files.journals, (volume,))
+        new = podman.NewContainer(lab.name, control, vm_image, name, address, name, key, files.journals, options)
         podman.create(new)
         podman.start(new.name)
         podman.connect(new.name, lan, machines.addresses[name])

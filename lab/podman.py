@@ -49,7 +49,7 @@ class NewContainer:
     hostname: str
     authorized_key: str
     journals: Path
-    volumes: tuple[str, ...] = ()
+    options: tuple[str, ...] = ()
 
     @property
     def name(self) -> str:
@@ -163,7 +163,7 @@ def create_command(new: NewContainer) -> list[str]:
         f"--label={ADDRESS_LABEL}={new.address}",
         "--systemd=always",
         f"--volume={new.journals}:/var/log/journal",  # instead of podman's tmpfs, which a stop would empty
-        *(f"--volume={volume}" for volume in new.volumes),
+        *new.options,
         "--cap-add=IPC_LOCK",
         "--cap-add=SYS_PTRACE",  # root in a VM must see the open files of every process, as needrestart does
         "--pull=never",
@@ -202,7 +202,7 @@ def connect(name: str, network: str, address: str) -> None:
 
 
 def in_network_of(name: str, *command: str) -> str:
-    """Run a program of this machine in the network namespace of a container, which may not change it itself."""
+    """Run a program of this machine in the network namespace of a container."""
     process = podman("inspect", "--format={{.State.Pid}}", name).strip()
     return output("nsenter", f"--target={process}", "--net", *command)
 
