@@ -50,6 +50,9 @@ build_ignore:
   # The user's settings and secrets, and the link to them
   - group_vars/all
   - inventory/group_vars/all/01-all
+  - hosts.yml
+  - inventory/own*/group_vars
+  - inventory/own*/host*
   - inventory/lab
   - lab
   - molecule

@@ -4,6 +4,7 @@ all:
   vars:
     ansible_user: alice
     lambdafs_cloud: none
+    # lambdafs_subnet: 10.10.1.0/24 # the network of the cluster, if the hosts have several
     lambdafs_software: ~/lambdafs-bundle
     lambdafs_kubeconfig: ~/.kube/config # without it, you get HopsFS alone
     lambdafs_hopsfs_database: hopsfs # a file system of its own, apart from λFS's

@@ -154,6 +154,25 @@
         _driver_vm_state_is_current: "{{ _driver_vm_complete }}"
       tags: [install]
 
+# Before the installation, so that teardown.yml removes a partial one
+- name: Record your own machines
+  hosts: localhost:all
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
+  gather_facts: false
+  any_errors_fatal: true
+  tags: [configure, zookeeper, ndb, driver, install]
+  tasks:
+    - name: End the play if the deployment is on AWS
+      ansible.builtin.meta: end_play
+      when: _own_hosts_plan is not defined
+    - name: Record your own machines as part of the deployment
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.own_hosts
+        tasks_from: claim.yml
+      when: _own_hosts_plan is defined # a condition on the import of this playbook can skip end_play
+
 # Each VM at its own pace: no tier waits here for another
 - name: Install the software of every tier
   hosts: zookeeper:ndb_mgmd:ndb_datanode:ndb_sql:driver_lambdafs:driver_hopsfs:!left_out
@@ -207,14 +226,6 @@
   tasks:
     - name: End the run if a host has failed
       ansible.builtin.import_tasks: tasks/no_vm_lost.yml
-    - name: End the play if the deployment is on AWS
-      ansible.builtin.meta: end_play
-      when: _own_hosts_plan is not defined
-    - name: Record your own machines as part of the deployment
-      ansible.builtin.include_role:
-        name: lambdafs.cluster.own_hosts
-        tasks_from: claim.yml
-      when: _own_hosts_plan is defined # a condition on the import of this playbook can skip end_play
 
 # Its data nodes start while ZooKeeper is configured
 - name: Start NDB

@@ -10,7 +10,9 @@ from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connections import SETTINGS as PORTS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inventory import group_problems, tiers_by_host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._job import job_state_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import SETTINGS, needed_paths
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import (
     NO_CLOUD,
@@ -20,8 +22,15 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settin
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import given, setting_defaults
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import shared_settings
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import COLLECTION
 
-_OF_EACH_HOST = ("private_ip_address", "lambdafs_index", *SETTINGS)
+_OF_EACH_HOST = ("private_ip_address", "lambdafs_index", "ndb_datanode_data_device", *SETTINGS, *PORTS)
+_SPEC = {
+    "scope": {"type": "dict", "required": True},
+    "directory": {"type": "path", "required": True},
+    "is_repeated": {"type": "bool", "default": False},
+}
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
@@ -33,21 +42,31 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Return the module's documented result."""
         result: dict[str, Any] = super().run(tmp, task_vars) | {"changed": False}
-        _validation, options = self.validate_argument_spec(
-            {"scope": {"type": "dict", "required": True}, "is_repeated": {"type": "bool", "default": False}}
-        )
-        hostvars, groups = (task_vars or {})["hostvars"], (task_vars or {})["groups"]
+        _validation, options = self.validate_argument_spec(_SPEC)
+        variables = task_vars or {}
+        hostvars, groups = variables["hostvars"], variables["groups"]
         tiers = tiers_by_host(groups)
         problems = [*_cloud_problems(hostvars, ["localhost", *tiers])]
         problems = problems or [*scope_problems(options["scope"]["playbook"], options["scope"]["tags"])]
         if not problems and not options["is_repeated"]:
-            problems = [*group_problems(groups), *_settings_problems(hostvars, groups, tiers)]
+            sources = variables["ansible_inventory_sources"]
+            problems, result["warnings"] = shared_settings(self._loader, COLLECTION, sources, is_own=True)
+            problems = problems or [*group_problems(groups), *_settings_problems(hostvars, groups, tiers)]
+            if "awx_job_id" in variables:
+                mounts = Path("/proc/self/mounts").read_text(encoding="utf-8", errors="replace")
+                problems += job_state_problems(Path(options["directory"]).resolve(), mounts)
         if problems:
             return result | {"failed": True, "msg": "\n".join(dict.fromkeys(problems))}
-        documented = {name: setting_defaults()[name] for name in SETTINGS}
+        documented = {name: setting_defaults()[name] for name in SETTINGS | PORTS}
         settings = {host: documented | given(hostvars, host, _OF_EACH_HOST) for host in tiers}
         paths = {host: needed_paths([*tiers[host], "ndb_sql"], settings[host]) for host in tiers}
-        return result | {"settings": settings, "paths": paths}
+        storage = {host: _storage(settings[host]) for host in groups.get("ndb_datanode", ())}
+        return result | {"settings": settings, "paths": paths, "storage": storage}
+
+
+def _storage(settings: Mapping[str, Any]) -> str:
+    device = str(settings.get("ndb_datanode_data_device") or "").strip()
+    return device if device.startswith("/") else str(settings["ndb_common_datanode_data_dir"])
 
 
 def _cloud_problems(hostvars: Any, hosts: list[str]) -> Iterator[str]:

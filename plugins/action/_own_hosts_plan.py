@@ -4,21 +4,30 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import plain
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connections import (
+    connection_tests,
+    port_problems,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._datanode_size import datanode_memory_mb
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import OWNER_FILE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._listing import listing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._network import parse_subnet
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._plan import Plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE, read_record
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE, Record, read_record
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import defaults, fixed_settings
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import given
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import given, setting_defaults
 
 _SPEC = {
     "cluster_name": {"type": "str", "required": True},
+    "playbook": {"type": "str", "required": True},
+    "subnet": {"type": "str", "default": ""},
+    "confirm_new_hosts": {"type": "str", "default": ""},
     "directory": {"type": "path", "required": True},
     "settings": {"type": "dict", "required": True},
     "found": {"type": "dict", "required": True},
@@ -38,30 +47,49 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         hostvars, groups = (task_vars or {})["hostvars"], plain((task_vars or {})["groups"])
         directory = Path(options["directory"])
         try:
-            recorded = read_record(directory)
+            recorded, subnet = read_record(directory), parse_subnet(options["subnet"])
         except ValueError as error:
             return result | {"failed": True, "msg": str(error)}
         found = {name: one["found"] for name, one in options["found"].items() if name in options["settings"]}
-        plan = Plan(options["cluster_name"], groups, recorded, found, options["settings"])
+        cluster, playbook = options["cluster_name"], options["playbook"]
+        is_confirmed = playbook == "site" and options["confirm_new_hosts"].strip() == cluster
+        plan = Plan(cluster, groups, recorded, found, options["settings"], subnet, is_confirmed)
+        problems = sorted(
+            [*plan.problems(), *port_problems(plan), *([] if playbook == "backup" else plan.move_problems())]
+        )
+        replicas = (
+            _number(hostvars, "localhost", "lambdafs_ndb_replicas") or setting_defaults()["lambdafs_ndb_replicas"]
+        )
+        memory_mb = datanode_memory_mb(plan, replicas)
+        given_mb = _number(hostvars, groups["ndb_mgmd"][0], "ndb_mgmd_datanode_memory_mb")
+        record = Record(recorded.id, plan.recorded_hosts, given_mb or memory_mb)
         known_hosts = "".join(f"{name} {key}\n" for name, host in sorted(plan.hosts.items()) for key in host.host_keys)
         return result | {
             "hosts": {name: asdict(host) for name, host in plan.hosts.items()},
-            "settings": {name: _settings(plan, hostvars, name) for name in options["found"]},
+            "settings": {name: _settings(plan, hostvars, name, memory_mb) for name in options["found"]},
             "listing": listing(plan),
-            "problems": sorted(plan.problems()),
+            "problems": problems,
+            "connections": connection_tests(plan) if playbook == "site" and not problems else {},
+            "origin": plan.origin,
+            "absent": plan.absent,
             "unreachable_hosts": [f"{name} is unreachable: {reason}" for name, reason in plan.unreachable.items()],
             "undeployed": plan.undeployed,
             "unmarked": plan.unmarked,
             "exposure": list(plan.exposure_warnings()),
             "mark": {"path": OWNER_FILE, "content": f"{plan.owner}\n"},
-            "record": {"path": str(directory / HOSTS_FILE), "content": replace(recorded, hosts=plan.hosts).text},
+            "record": {"path": str(directory / HOSTS_FILE), "content": record.text},
             "known_hosts": {"path": str(directory / "known_hosts"), "content": known_hosts},
         }
 
 
-def _settings(plan: Plan, hostvars: Any, name: str) -> dict[str, Any]:
+def _number(hostvars: Any, host: str, name: str) -> int:
+    """A setting that the user has given; 0 if it is missing or invalid, which preflight reports."""
+    text = str(given(hostvars, host, [name]).get(name, "")).strip()
+    return int(text) if text.isdecimal() else 0
+
+
+def _settings(plan: Plan, hostvars: Any, name: str, memory: int) -> dict[str, Any]:
     """The settings that one host, or the control node, gets as facts."""
-    memory = [host.memory_mb for host in plan.hosts.values() if "ndb_datanode" in host.indexes]
     host = plan.hosts.get(name)
     read = {*defaults({}, memory, host), "lambdafs_kubeconfig", "eks_openwhisk_storage_class"}
     login = {"lambdafs_ssh_user": host.user} if host else {}

@@ -24,6 +24,7 @@ from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_text import failure_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils._upgrade_plan import upgrade_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_tags import HIDDEN
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connections import firewall_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.control_node import missing_requirements
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import software_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import in_file
@@ -95,6 +96,7 @@ class FilterModule:
             "_decrypted": _decrypted,
             "_excluded_hosts": excluded_hosts,
             "_failure_text": failure_text,
+            "_firewall_problems": firewall_problems,
             "_missing_requirements": missing_requirements,
             "_playbook_command": _playbook_command,
             "_public_settings": partial(public_settings, placeholder=HIDDEN),

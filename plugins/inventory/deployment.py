@@ -24,6 +24,7 @@ description:
   - Skips the nodes of EKS, which carry the same tags as the VMs, so the file needs no C(exclude_filters).
   - Fails if EC2 cannot be queried, or if Ansible skips a file with settings, such as C(all.yml) next to a directory
     C(all). Set C(any_unparsed_is_failed) to have that end the run.
+  - Fails in a checkout that has an inventory of your own machines, unless C(-i) or C(ANSIBLE_INVENTORY) is given.
 options:
   plugin:
     description: Name of this plugin. All other options are those of P(amazon.aws.aws_ec2#inventory).
@@ -40,6 +41,7 @@ filters:
 """
 
 import os
+import sys
 from collections.abc import Mapping
 from functools import partial
 from pathlib import Path
@@ -65,9 +67,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import software_tags
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import profile_problem
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import unchosen_inventory_problem
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._remembered_sizing import read_sizing
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.inventory_errors import query_problem, unreadable_file
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import (
+    COLLECTION,
     CONNECTION_SETTINGS,
     hidden_settings,
     stray_arguments,
@@ -125,6 +129,7 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
         """
         super().parse(inventory, loader, path, cache)
         config = self._read_config_data(path)
+        _reject(unchosen_inventory_problem(COLLECTION, path, sys.argv[1:], os.environ))
         # Plays warn about groups that do not exist
         for group in ("aws_ec2", *(config.get("groups") or {}), *LEFT_OUT, *_RESIZED):
             inventory.add_group(group)
@@ -144,11 +149,8 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
         finder = inventory_loader.get(FINDER)
         if finder is None:
             raise AnsibleParserError(f"{FINDER} is missing; expected it beside this collection; install amazon.aws")
-        if not config.keys() & {"profile", "aws_profile", "access_key"} and (problem := profile_problem(os.environ)):
-            if constants.INVENTORY_ANY_UNPARSED_IS_FAILED:
-                # The run ends either way, but Ansible would bury the cause under the errors of its other plugins
-                raise SystemExit(f"[ERROR]: {problem}")
-            raise AnsibleParserError(problem)
+        if not config.keys() & {"profile", "aws_profile", "access_key"}:
+            _reject(profile_problem(os.environ))
         finder.templar = settings
         self._add_vms(finder, _Loader(loader, path, config), path, cache, sought["region"])
         inventory.set_variable("all", "__lambdafs_inventory", {**sought, "path": path})
@@ -207,6 +209,15 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
         for name in set(self.inventory.hosts) - before:
             if _is_eks_node(self.inventory.hosts[name].vars):
                 self.inventory.remove_host(self.inventory.hosts[name])
+
+
+def _reject(problem: str) -> None:
+    """End the run if there is a problem."""
+    if problem and constants.INVENTORY_ANY_UNPARSED_IS_FAILED:
+        # The run ends either way, but Ansible would bury the cause under the errors of its other plugins
+        raise SystemExit(f"[ERROR]: {problem}")
+    if problem:
+        raise AnsibleParserError(problem)
 
 
 def _is_eks_node(variables: Mapping[str, Any]) -> bool:

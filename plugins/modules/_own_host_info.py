@@ -17,6 +17,10 @@ options:
     type: list
     elements: str
     default: []
+  storage:
+    description: The device or the directory that would hold the data of an NDB data node.
+    type: str
+    default: ""
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
@@ -44,6 +48,23 @@ likely_addresses:
   returned: success
   type: list
   elements: str
+networks:
+  description: The IPv4 networks that the host reaches without a router.
+  returned: success
+  type: list
+  elements: str
+ssh_port:
+  description: The port that SSH connected to.
+  returned: success
+  type: int
+storage_mb:
+  description: The size of the device in O(storage), or the free space for that directory.
+  returned: success
+  type: int
+units:
+  description: The description in each unit file among O(paths).
+  returned: success
+  type: dict
 occupied:
   description: Those of O(paths) that have content, or cannot be read.
   returned: success
@@ -66,9 +87,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspec
 
 def main() -> None:
     """Inspect and report."""
-    spec = {"paths": {"type": "list", "elements": "str", "default": []}}
+    spec = {"paths": {"type": "list", "elements": "str", "default": []}, "storage": {"type": "str", "default": ""}}
     module = AnsibleModule(argument_spec=spec, supports_check_mode=True)
-    module.exit_json(changed=False, **inspect_host(module.params["paths"]))
+    module.exit_json(changed=False, **inspect_host(module.params["paths"], module.params["storage"]))
 
 
 if __name__ == "__main__":

@@ -16,6 +16,10 @@ options:
     description: The result of M(lambdafs.cluster.validate_scope) for the playbook.
     type: dict
     required: true
+  directory:
+    description: The state directory.
+    type: path
+    required: true
   is_repeated:
     description: Whether an earlier playbook of this run has checked the settings, and then added its own.
     type: bool
@@ -30,11 +34,16 @@ EXAMPLES = r"""
 - name: Check the inventory and the settings
   lambdafs.cluster._own_hosts_check:
     scope: {playbook: site, tags: [all]}
+    directory: ~/.local/state/lambdafs/lambdafs
 """
 
 RETURN = r"""
 settings:
   description: For each host of the deployment, the settings that name its address, index, ports and directories.
+  returned: success
+  type: dict
+storage:
+  description: For each data node, the device or the directory that would hold its data.
   returned: success
   type: dict
 paths:

@@ -16,6 +16,18 @@ options:
     description: Name of the deployment.
     type: str
     required: true
+  playbook:
+    description: Name of the playbook that the user runs.
+    type: str
+    required: true
+  subnet:
+    description: The network of the cluster, or an empty string.
+    type: str
+    default: ""
+  confirm_new_hosts:
+    description: The name of the deployment, if its recorded machines are gone.
+    type: str
+    default: ""
   directory:
     description: The state directory.
     type: path
@@ -38,6 +50,7 @@ EXAMPLES = r"""
 - name: Derive addresses, IDs and settings
   lambdafs.cluster._own_hosts_plan:
     cluster_name: lambdafs
+    playbook: site
     directory: ~/.local/state/lambdafs/lambdafs
     settings: "{{ checked.settings }}"
     found: "{{ ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {'found': 'inspected'}) }}"
@@ -61,6 +74,19 @@ problems:
   returned: success
   type: list
   elements: str
+absent:
+  description: The recorded hosts that the inventory does not list.
+  returned: success
+  type: list
+  elements: str
+connections:
+  description: For each host, the ports to listen on and the targets to connect to before a new tier is installed.
+  returned: success
+  type: dict
+origin:
+  description: What tells the backups of this deployment from those of others with its name.
+  returned: success
+  type: str
 undeployed:
   description: The hosts with a tier that C(site.yml) has not set up.
   returned: success

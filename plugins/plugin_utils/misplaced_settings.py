@@ -13,7 +13,9 @@ from ansible import context
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.parsing.vault import is_encrypted_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import kubernetes_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import NO_CLOUD
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import SETTINGS as UPSTREAM_SETTINGS
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import shared_settings
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._variable_files import (
     SUFFIXES,
     VariablesFile,
@@ -24,6 +26,7 @@ from ansible_collections.lambdafs.cluster.plugins.plugin_utils._variable_files i
 
 COLLECTION = Path(__file__).resolve().parents[2]
 INVENTORY = COLLECTION / "inventory" / "lambdafs.aws_ec2.yml"
+_ENDING_THE_BILL = ("status", "stop", "teardown")
 SETTINGS_PREFIX = "lambdafs_"
 CONNECTION_SETTINGS = (
     "lambdafs_bastion",
@@ -42,11 +45,16 @@ CONNECTION_SETTINGS = (
 def check_sources(loader: Any, variables: Mapping[str, Any], templar: Any) -> tuple[list[str], list[str]]:
     """The problems and warnings about where this run's settings are defined, from the variables of a task."""
     inventories, playbooks = variables.get("ansible_inventory_sources", []), context.CLIARGS.get("args", [])
+    is_own = templar.template(variables.get("lambdafs_cloud")) == NO_CLOUD
+    if is_own:  # the settings beside site.yml are those of AWS
+        playbooks = []
     problems = [
         *stray_arguments(variables),
         *hidden_settings(loader, inventories),
         *misplaced_settings(loader, inventories, playbooks),
     ]
+    if not is_own and variables.get("__lambdafs_scope", {}).get("playbook") not in _ENDING_THE_BILL:
+        problems += shared_settings(loader, COLLECTION, inventories, is_own=False)[0]
     overrides = kubernetes_problems(os.environ)
     if overrides and boolean(templar.template(variables.get("lambdafs_eks", True)), strict=False):
         problems += overrides

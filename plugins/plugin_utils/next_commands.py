@@ -18,6 +18,7 @@ from ansible.errors import AnsibleError
 from ansible.parsing.splitter import parse_kv
 from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import read_role_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import NAMES
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import own_inventories
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES
 
 Options = Mapping[str, Any]
@@ -129,8 +130,9 @@ def _common(
     """The words before the playbook, and those after it, that select the same deployment as this run."""
     program = [f"{name}={quote(environment[name])}" for name in _ENVIRONMENT if name in environment]
     inventory = list(options.get("inventory") or [])
+    is_implied = inventory == list(default_inventory) and not own_inventories(ROLES.parent)
     return [*program, "ansible-playbook"], [
-        *(f"-i {quote(source)}" for source in inventory if inventory != list(default_inventory)),
+        *(f"-i {quote(source)}" for source in inventory if not is_implied),
         *_flags(options, _ACCESS_OPTIONS),
         *_extra_vars(options.get("extra_vars") or []),
     ]

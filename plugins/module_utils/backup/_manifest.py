@@ -47,7 +47,7 @@ class Backup:
         znodes: number of znodes.
         ndb: what M(lambdafs.cluster.ndb_backup) returned, with `id` and `part_bytes`; empty without NDB.
         files: `size` and `sha256` by path.
-        origin: account, region and project of its deployment; empty before format 3.
+        origin: account, region and project of its deployment, or its ID on own machines; empty before format 3.
         is_accessible: false if the problem is that its files may not be read, so that it may well be intact.
     """
 

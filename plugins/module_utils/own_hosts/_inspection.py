@@ -8,8 +8,11 @@ import grp
 import os
 import pwd
 import re
+import shutil
 import socket
-from collections.abc import Iterable
+import struct
+from collections.abc import Iterator, Sequence
+from ipaddress import IPv4Network
 from pathlib import Path
 from typing import Any
 
@@ -21,14 +24,15 @@ OWNER_FILE = "/etc/lambdafs/deployment"
 _LOCAL_ADDRESS = re.compile(r"\|-- (\S+)\n(?: +/.*\n)*? +/32 host LOCAL")
 # Reserved for documentation. A UDP socket only looks its route up, and sends nothing
 _ELSEWHERE = ("192.0.2.1", 9)
+_NONE = socket.inet_ntoa(bytes(4))
 
 
-def inspect_host(paths: Iterable[str], root: Path = Path("/")) -> dict[str, Any]:
+def inspect_host(paths: Sequence[str], storage: str = "", root: Path = Path("/")) -> dict[str, Any]:
     """The result of the module _own_host_info."""
     user = pwd.getpwuid(os.getuid())
     release = dict(re.findall(r'^(\w+)="?(.*?)"?$', read_text(root / "etc/os-release") or "", re.MULTILINE))
     addresses = set(_LOCAL_ADDRESS.findall(read_text(root / "proc/net/fib_trie") or ""))
-    connected = os.environ.get("SSH_CONNECTION", "").split()[2:3]
+    connected = os.environ.get("SSH_CONNECTION", "").split()[2:4]
     memory = re.findall(r"MemTotal:\s*(\d+)", read_text(root / "proc/meminfo") or "")
     return {
         "system": release.get("PRETTY_NAME", "an unknown system"),
@@ -38,15 +42,42 @@ def inspect_host(paths: Iterable[str], root: Path = Path("/")) -> dict[str, Any]
         "group": grp.getgrgid(user.pw_gid).gr_name,
         "home": user.pw_dir,
         "memory_mb": int(memory[0]) // 1024 if memory else 0,
+        "cpus": os.cpu_count() or 1,
         "addresses": sorted(one for one in addresses if not one.startswith("127.")),
-        "likely_addresses": [*connected, *_routed_address()],
+        "likely_addresses": [*connected[:1], *_routed_address()],
+        "networks": sorted(set(_attached_networks(read_text(root / "proc/net/route") or ""))),
+        "ssh_port": int(connected[1]) if connected[1:] else 22,
         "host_keys": [
             " ".join((read_text(path) or "").split()[:2]) for path in sorted(root.glob("etc/ssh/ssh_host_*_key.pub"))
         ],
         "owner": (read_text(root / OWNER_FILE[1:]) or "").strip(),
         "ports": sorted(set(_listening_ports(root / "proc").values())),
         "occupied": [path for path in paths if _is_occupied(Path(path).expanduser())],
+        "units": {path: _description(Path(path)) for path in paths if path.endswith(".service")},
+        "storage_mb": _storage_bytes(Path(storage), root) // 2**20 if storage else None,
     }
+
+
+def _attached_networks(routes: str) -> Iterator[str]:
+    """The destinations in /proc/net/route that need no gateway."""
+    for row in (line.split() for line in routes.splitlines()[1:]):
+        destination, gateway, mask = (socket.inet_ntoa(struct.pack("=I", int(row[place], 16))) for place in (1, 2, 7))
+        if gateway == _NONE and mask != _NONE:
+            yield str(IPv4Network(f"{destination}/{mask}"))
+
+
+def _description(unit: Path) -> str:
+    try:
+        return "".join(re.findall(r"^Description=(.*)", read_text(unit) or "", re.MULTILINE)[:1])
+    except PermissionError:
+        return ""
+
+
+def _storage_bytes(path: Path, root: Path) -> int:
+    """The size of a block device, or the free space where a directory is or would be."""
+    if sectors := path.is_relative_to("/dev") and read_text(root / "sys/class/block" / path.resolve().name / "size"):
+        return int(sectors) * 512
+    return shutil.disk_usage(next(one for one in (path, *path.parents) if os.access(one, os.F_OK))).free
 
 
 def _routed_address() -> list[str]:

@@ -11,25 +11,46 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspec
 
 
 class _Needs(NamedTuple):
-    """The settings that name a tier's ports and directories, and the ports and files that have no setting."""
+    """What a tier uses on its hosts.
+
+    Attributes:
+        ports: the settings that name its ports, and the ports that have no setting.
+        paths: the same for its directories and files.
+        unit: the name of its service.
+        description: how the description in our unit file begins.
+    """
 
     ports: tuple[str | int, ...] = ()
     paths: tuple[str, ...] = ()
+    unit: str = ""
+    description: str = ""
+
+    @property
+    def unit_file(self) -> str:
+        """Empty for a tier without a service."""
+        return self.unit and f"/etc/systemd/system/{self.unit}.service"
+
+    @property
+    def all_paths(self) -> tuple[str, ...]:
+        """With the unit file."""
+        return (*self.paths, *filter(None, [self.unit_file]))
 
 
-_UNITS = "/etc/systemd/system"
+HOPSFS_PORT = 8020
 _NEEDS = {
     "zookeeper": _Needs(
         tuple(f"zookeeper_{name}_port" for name in ("client", "quorum", "election", "admin", "metrics")),
-        ("zookeeper_data_dir", "zookeeper_data_log_dir", f"{_UNITS}/zookeeper.service"),
+        ("zookeeper_data_dir", "zookeeper_data_log_dir"),
+        "zookeeper",
+        "ZooKeeper server ",
     ),
-    "ndb_mgmd": _Needs(("ndb_common_mgmd_port",), ("ndb_mgmd_data_dir", f"{_UNITS}/ndb-mgmd.service")),
+    "ndb_mgmd": _Needs(("ndb_common_mgmd_port",), ("ndb_mgmd_data_dir",), "ndb-mgmd", "NDB management server "),
     "ndb_datanode": _Needs(
-        ("ndb_mgmd_datanode_port",), ("ndb_common_datanode_data_dir", f"{_UNITS}/ndb-datanode.service")
+        ("ndb_mgmd_datanode_port",), ("ndb_common_datanode_data_dir",), "ndb-datanode", "NDB data node "
     ),
-    "ndb_sql": _Needs(("ndb_sql_port",), ("ndb_sql_data_dir", f"{_UNITS}/ndb-sql.service")),
+    "ndb_sql": _Needs(("ndb_sql_port",), ("ndb_sql_data_dir",), "ndb-sql", "SQL node "),
     "driver_lambdafs": _Needs((), ("~/.wskprops",)),
-    "namenode_hopsfs": _Needs((8020,), (f"{_UNITS}/hopsfs-namenode.service",)),
+    "namenode_hopsfs": _Needs((HOPSFS_PORT,), (), "hopsfs-namenode", "NameNode of HopsFS"),
 }
 SETTINGS = frozenset(
     str(name) for needs in _NEEDS.values() for name in (*needs.ports, *needs.paths) if str(name).isidentifier()
@@ -39,13 +60,19 @@ SETTINGS = frozenset(
 
 def needed_paths(tiers: Sequence[str], settings: Mapping[str, Any]) -> list[str]:
     """The files and directories that these tiers would write."""
-    return [str(settings.get(path, path)) for tier in tiers for path in _NEEDS.get(tier, _Needs()).paths]
+    return [str(settings.get(path, path)) for tier in tiers for path in _NEEDS.get(tier, _Needs()).all_paths]
+
+
+def has_our_unit(found: Mapping[str, Any], tier: str) -> bool:
+    """Whether a host with the deployment's mark has run a tier, also if the record has lost that."""
+    needs = _NEEDS.get(tier, _Needs())
+    return bool(needs.unit) and found["units"].get(needs.unit_file, "").startswith(needs.description)
 
 
 def obstacles(
     host: str, found: Mapping[str, Any], new_tiers: Sequence[str], settings: Mapping[str, Any]
 ) -> Iterator[str]:
-    """One message for each obstacle to the tiers that a host does not run yet.
+    """One message for each obstacle to the tiers that a host has never run.
 
     Args:
         host: its name.
@@ -62,11 +89,15 @@ def obstacles(
         needs = _NEEDS.get(tier, _Needs())
         for name in needs.ports:
             if str(port := settings.get(str(name), name)).strip() in map(str, found["ports"]):
-                instead = f"set {name}" if name in SETTINGS else "use another host"
+                instead = f"set {name} for all hosts" if name in SETTINGS else "use another host"
                 yield f"{host}: port {port} is in use, expected it to be free for {tier}: stop its server, or {instead}"
-        for name in needs.paths:
-            if (path := str(settings.get(name, name))) in found["occupied"]:
-                instead = f"set {name}" if name in SETTINGS else "use another host"
+        for name in needs.all_paths:
+            if (path := str(settings.get(name, name))) not in found["occupied"]:
+                continue
+            instead = f"set {name} to an unused directory" if name in SETTINGS else "use another host"
+            if found["owner"]:  # it may be ours
+                yield f"{host}: {path} is not empty, expected that for the host's new group {tier}: {instead}"
+            else:
                 yield (
                     f"{host}: {path} has content that this deployment did not write, or cannot be read; expected it "
                     f"to be unused for {tier}: move it away, or {instead}"

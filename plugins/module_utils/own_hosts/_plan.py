@@ -4,19 +4,35 @@
 
 from __future__ import annotations
 
-import ipaddress
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
+from ipaddress import IPv4Network, ip_address
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._addresses import is_public
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inventory import tiers_by_host
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import obstacles, owner_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._network import (
+    public_network_problems,
+    select_address,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import (
+    has_our_unit,
+    obstacles,
+    owner_problems,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._recognition import (
+    has_recorded_address,
+    has_recorded_keys,
+    recorded_names,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Host, Record, assign_indexes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import Groups
 
 _BENCHMARKED = ("lambdafs", "hopsfs")
+_NDB = frozenset(tier.group for tier in ALL if tier.tag == "ndb")
+_SERVERS = _NDB | {"zookeeper"}
 
 
 @dataclass(frozen=True)
@@ -28,7 +44,9 @@ class Plan:
         groups: those of the inventory.
         recorded: the record before this run.
         found: the result of _own_host_info for each host within --limit; it has `problem` if that failed.
-        settings: for each host, `private_ip_address` and `lambdafs_index` if given, and what `obstacles` reads.
+        settings: for each host, `private_ip_address` and `lambdafs_index` if given, and its ports and directories.
+        subnet: lambdafs_subnet.
+        confirms_new_hosts: whether the user has declared that the recorded machines are gone.
     """
 
     cluster_name: str
@@ -36,15 +54,33 @@ class Plan:
     recorded: Record
     found: Mapping[str, Mapping[str, Any]]
     settings: Mapping[str, Mapping[str, Any]]
+    subnet: IPv4Network | None = None
+    confirms_new_hosts: bool = False
 
     @property
     def owner(self) -> str:
         """What marks a host as this deployment's."""
         return f"{self.cluster_name} {self.recorded.id}"
 
+    @property
+    def origin(self) -> str:
+        """What tells this deployment's backups from those of others. Its hosts know it after a loss of the record."""
+        marks = {found["owner"] for found in self.reached.values()} - {""}
+        return (marks.pop() if len(marks) == 1 and not self.recorded.hosts else self.owner).split()[-1]
+
+    @cached_property
+    def reached(self) -> dict[str, Mapping[str, Any]]:
+        """The results of the inspections that succeeded."""
+        return {name: found for name, found in self.found.items() if "problem" not in found}
+
+    @cached_property
+    def known(self) -> Record:
+        """The record, without machines that are confirmed to be gone."""
+        return Record(self.recorded.id) if self.confirms_new_hosts and self._has_other_machines else self.recorded
+
     @cached_property
     def hosts(self) -> dict[str, Host]:
-        """The hosts that were reached or are recorded."""
+        """The hosts of the inventory that were reached or are recorded."""
         indexes = {tier.group: self._indexes(tier.group) for tier in ALL}
         return {
             name: replace(host, indexes={tier: indexes[tier][name] for tier in tiers})
@@ -53,43 +89,91 @@ class Plan:
         }
 
     @cached_property
+    def running_tiers(self) -> dict[str, list[str]]:
+        """The tiers of each host, with the SQL node of a management server."""
+        implied = [] if self.groups.get("ndb_sql") else ["ndb_sql"]
+        return {name: [*tiers, *(implied if "ndb_mgmd" in tiers else [])] for name, tiers in self._tiers.items()}
+
+    @property
+    def recorded_hosts(self) -> dict[str, Host]:
+        """The hosts of the next record. One that leaves a group keeps its index there until another takes it."""
+        taken = {place for host in self.hosts.values() for place in host.indexes.items()}
+
+        def kept(host: Host) -> dict[str, int]:
+            return dict(place for place in host.indexes.items() if place not in taken)
+
+        absent = {name: replace(self.known.hosts[name], indexes=kept(self.known.hosts[name])) for name in self.absent}
+        return absent | {
+            name: replace(host, indexes=kept(self._earlier[name]) | host.indexes) if self._is_ours(name) else host
+            for name, host in self.hosts.items()
+        }
+
+    @cached_property
+    def absent(self) -> list[str]:
+        """The recorded hosts that the inventory does not list."""
+        return sorted(self.known.hosts.keys() - self._recorded_names.values())
+
+    @cached_property
     def unmarked(self) -> list[str]:
         """The reached hosts that no deployment has marked."""
-        return [name for name, found in self._reached.items() if not found["owner"]]
+        return [name for name, found in self.reached.items() if not found["owner"]]
 
     @property
     def undeployed(self) -> list[str]:
         """The hosts with a tier that site.yml has not set up."""
-        return [name for name in self._tiers if self._new_tiers(name)]
+        return [name for name in self._tiers if self.new_tiers(name)]
 
     @property
     def unreachable(self) -> dict[str, str]:
         """The reason for each host whose inspection failed."""
         return {name: found["problem"] for name, found in self.found.items() if "problem" in found}
 
+    def new_tiers(self, name: str) -> list[str]:
+        """The tiers that the record does not have for a host."""
+        known = {*self._earlier[name].indexes} if self._is_ours(name) else set()
+        if "ndb_mgmd" in known and "ndb_sql" not in self._tiers[name]:
+            known.add("ndb_sql")
+        return [tier for tier in self.running_tiers[name] if tier not in known]
+
     def problems(self) -> Iterator[str]:
         """One message for each reason not to change any host."""
+        if self._has_other_machines and not self.confirms_new_hosts:
+            yield self._other_machines_problem()
+            return
         for name in self._tiers.keys() - self.hosts.keys():
             reason = self.unreachable.get(name, "--limit excludes it")
             yield f"{name} is new and could not be inspected ({reason}); expected SSH access with Python: correct that"
-        for name, found in self._reached.items():
+        for name, found in self.reached.items():
             foreign = list(owner_problems(name, found["owner"], self.owner))
-            yield from foreign or obstacles(name, found, self._new_tiers(name), self.settings[name])
+            unused = [tier for tier in self.new_tiers(name) if not (found["owner"] and has_our_unit(found, tier))]
+            yield from foreign or obstacles(name, found, unused, self.settings[name])
             yield from self._address_problems(name, found["addresses"])
+        if not (self.subnet or self.known.hosts) and len(self.unmarked) == len(self._tiers):
+            chosen = {name: host.address for name, host in self.hosts.items() if not self._given_address(name)}
+            yield from public_network_problems(self.reached, chosen)
         yield from self._index_problems()
         yield from self._user_problems()
+
+    def move_problems(self) -> Iterator[str]:
+        """A message if servers would have to move to other addresses. A backup is still possible then."""
+        if moves := [f"{name} from {self._earlier[name].address} to {one}" for name, one in self._moves.items()]:
+            yield (
+                f"This run would move {', '.join(moves)}; expected ZooKeeper and NDB to keep their addresses: restore "
+                "the addresses, or revert lambdafs_subnet and private_ip_address. To move the deployment, keep the new "
+                "settings and run backup.yml, teardown.yml, site.yml and restore.yml"
+            )
 
     def exposure_warnings(self) -> Iterator[str]:
         """A message if servers without authentication would listen on public addresses."""
         public = [
             f"{name} ({host.address})"
             for name, host in self.hosts.items()
-            if _is_public(host.address) and any(tier.startswith(("zookeeper", "ndb_")) for tier in host.indexes)
+            if is_public(host.address) and _SERVERS & host.indexes.keys()
         ]
         if public:
             yield (
                 f"ZooKeeper and NDB accept connections without a password, and listen on public addresses: "
-                f"{', '.join(public)}. Protect them with a firewall, or set private_ip_address before the first run"
+                f"{', '.join(public)}. Protect them with a firewall"
             )
 
     @cached_property
@@ -97,26 +181,73 @@ class Plan:
         return tiers_by_host(self.groups)
 
     @cached_property
-    def _reached(self) -> dict[str, Mapping[str, Any]]:
-        return {name: found for name, found in self.found.items() if "problem" not in found}
+    def _has_other_machines(self) -> bool:
+        """Whether there is a record, and none of its machines is among the servers that this run has reached."""
+        servers = [name for name, tiers in self._tiers.items() if _SERVERS.intersection(tiers)]
+        found = [self.reached[name] for name in servers if name in self.reached]
+        is_limited = any(name not in self.found and name in self.recorded.hosts for name in servers)
+        # A run that was interrupted before it had marked the hosts has recorded them already
+        return bool(self.recorded.hosts and found and not is_limited) and not any(
+            one["owner"] == self.owner or (has_recorded_address(one, host) and has_recorded_keys(one, host))
+            for one in found
+            for host in self.recorded.hosts.values()
+        )
+
+    def _other_machines_problem(self) -> str:
+        recorded = ", ".join(f"{name} ({host.address})" for name, host in sorted(self.recorded.hosts.items())[:4])
+        return (
+            f"The state directory belongs to a deployment {self.cluster_name} on {recorded}, but this inventory "
+            "reaches none of its servers; expected that deployment's inventory. For a second deployment, set another "
+            "lambdafs_cluster_name. If those machines are gone or were reinstalled, run site.yml with "
+            f"-e confirm_new_hosts={self.cluster_name}"
+        )
+
+    @cached_property
+    def _recorded_names(self) -> dict[str, str]:
+        return recorded_names(self._tiers, self.reached, self.known.hosts, self.owner)
 
     @cached_property
     def _earlier(self) -> dict[str, Host]:
-        """The record of each host; a renamed one is recognized by its address."""
-        gone = {host.address: host for name, host in self.recorded.hosts.items() if name not in self._tiers}
-        renamed = {name: gone[one] for name, found in self._reached.items() for one in gone.keys() & found["addresses"]}
-        return renamed | {name: host for name, host in self.recorded.hosts.items() if name in self._tiers}
+        return {name: self.known.hosts[recorded] for name, recorded in self._recorded_names.items()}
+
+    def _is_ours(self, name: str) -> bool:
+        """A reinstalled machine has lost its mark, so nothing on it is ours."""
+        return name in self._earlier and name not in self.unmarked
+
+    @cached_property
+    def _wanted_addresses(self) -> dict[str, str]:
+        peers = [host.address for host in self.known.hosts.values()]
+        earlier = {name: host.address for name, host in self._earlier.items()}
+        return {
+            name: self._given_address(name) or select_address(found, self.subnet, earlier.get(name, ""), peers)
+            for name, found in self.reached.items()
+        }
+
+    @cached_property
+    def _moves(self) -> dict[str, str]:
+        """The new address of each server that cannot move. ZooKeeper moves a member while the others have a quorum."""
+        moved = {
+            name: address
+            for name, address in self._wanted_addresses.items()
+            if self._is_ours(name)
+            and address in self.reached[name]["addresses"]
+            and address != (host := self._earlier[name]).address
+            and (has_recorded_address(self.reached[name], host) or has_recorded_keys(self.reached[name], host))
+        }
+        members = self.groups.get("zookeeper", ())
+        fixed = _SERVERS if len(moved.keys() & set(members)) * 2 >= len(members) else _NDB
+        return {name: address for name, address in moved.items() if fixed & self._earlier[name].indexes.keys()}
 
     def _host(self, name: str) -> Host | None:
-        if (found := self._reached.get(name)) is None:
-            return self._earlier.get(name)
-        earlier = [self._earlier[name].address] if name in self._earlier else []
-        likely = (one for one in (*earlier, *found["likely_addresses"]) if one in found["addresses"])
-        address = self._given_address(name) or next(likely, next(iter(found["addresses"]), ""))
+        earlier = self._earlier.get(name)
+        if (found := self.reached.get(name)) is None:
+            return earlier
+        address = earlier.address if earlier and name in self._moves else self._wanted_addresses[name]
         # The kernel's share differs a little after each update, and NDB's configuration must not
-        is_same = earlier and abs(self._earlier[name].memory_mb - found["memory_mb"]) < found["memory_mb"] / 20
-        memory_mb = self._earlier[name].memory_mb if is_same else found["memory_mb"]
-        return Host(address, found["user"], found["group"], found["home"], memory_mb, list(found["host_keys"]))
+        is_same = earlier and abs(earlier.memory_mb - found["memory_mb"]) < found["memory_mb"] / 20
+        memory_mb = earlier.memory_mb if earlier and is_same else found["memory_mb"]
+        login = found["user"], found["group"], found["home"]
+        return Host(address, *login, memory_mb, list(found["host_keys"]), ssh_port=found["ssh_port"])
 
     def _given_address(self, name: str) -> str:
         return str(self.settings[name].get("private_ip_address") or "").strip()
@@ -131,21 +262,18 @@ class Plan:
         known = {name: host.indexes[tier] for name, host in self._earlier.items() if tier in host.indexes}
         return assign_indexes(hosts, given | known)
 
-    def _new_tiers(self, name: str) -> list[str]:
-        """A reinstalled machine has lost its mark, so nothing on it is ours."""
-        is_ours = name in self._earlier and name not in self.unmarked
-        known = self._earlier[name].indexes if is_ours else {}
-        new = [tier for tier in self._tiers[name] if tier not in known]
-        return [*new, "ndb_sql"] if "ndb_mgmd" in new and not self.groups.get("ndb_sql") else new
-
     def _address_problems(self, name: str, addresses: Sequence[str]) -> Iterator[str]:
-        address = self.hosts[name].address
-        if address not in addresses:
+        address, found = self._wanted_addresses[name], f"{name} has the IPv4 addresses {', '.join(addresses) or 'none'}"
+        if self.subnet and not address:
+            yield f"{found}, expected one in lambdafs_subnet {self.subnet}: correct the setting or the host's network"
+        elif address not in addresses:
+            yield f"{found}, expected {address or 'one that the other hosts reach'}: correct its private_ip_address"
+        elif self.subnet and ip_address(address) not in self.subnet:
             yield (
-                f"{name} has the IPv4 addresses {', '.join(addresses) or 'none'}, expected "
-                f"{address or 'one that the other hosts reach'}: correct its private_ip_address"
+                f"private_ip_address of {name} is {address}, expected an address in lambdafs_subnet {self.subnet}: "
+                "remove one of the two"
             )
-        elif (first := self._by_address[address]) != name:
+        elif (first := self._by_address[self.hosts[name].address]) != name:
             yield f"{first} and {name} have the address {address}, expected one name for a machine: merge them"
 
     @cached_property
@@ -171,10 +299,3 @@ class Plan:
             if len(set(users.values())) > 1:
                 logins = ", ".join(f"{user}@{name}" for name, user in users.items())
                 yield f"The drivers and clients of {system} are {logins}, expected one user: set the same ansible_user"
-
-
-def _is_public(address: str) -> bool:
-    try:
-        return ipaddress.ip_address(address).is_global
-    except ValueError:
-        return False

@@ -15,7 +15,8 @@ from pathlib import Path
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 
 HOSTS_FILE = "hosts.json"
-_FORMAT = 1
+# Format 1 lacks ssh_port and datanode_memory_mb
+_FORMAT = 2
 
 
 @dataclass(frozen=True)
@@ -29,14 +30,22 @@ class Host:
     memory_mb: int
     host_keys: list[str]
     indexes: dict[str, int] = field(default_factory=dict)
+    ssh_port: int = 22
 
 
 @dataclass(frozen=True)
 class Record:
-    """The hosts by name. The ID tells the deployment from others of the same name."""
+    """What the deployment remembers.
+
+    Attributes:
+        id: tells the deployment from others of the same name.
+        hosts: by name. A host or tier that leaves the inventory stays here, because its data stays on the machine.
+        datanode_memory_mb: what NDB was sized for; 0 if that is not recorded.
+    """
 
     id: str = field(default_factory=lambda: uuid.uuid4().hex)
     hosts: dict[str, Host] = field(default_factory=dict)
+    datanode_memory_mb: int = 0
 
     @property
     def text(self) -> str:
@@ -53,14 +62,15 @@ def read_record(directory: Path) -> Record:
     file = directory / HOSTS_FILE
     try:
         stored = json.loads(file.read_bytes())
-        if stored["format"] != _FORMAT:
+        if stored["format"] not in range(1, _FORMAT + 1):
             raise ValueError(f"format {stored['format']}")
-        return Record(stored["id"], {name: Host(**host) for name, host in stored["hosts"].items()})
+        hosts = {name: Host(**host) for name, host in stored["hosts"].items()}
+        return Record(stored["id"], hosts, int(stored.get("datanode_memory_mb", 0)))
     except FileNotFoundError:
         return Record()
     except (OSError, ValueError, KeyError, TypeError, AttributeError) as error:
         advice = file_advice(error, "update the collection, or move the file away and run restore.yml --tags state")
-        raise ValueError(f"{file} cannot be read ({error!r}); expected hosts in format {_FORMAT}: {advice}") from None
+        raise ValueError(f"{file} cannot be read ({error!r}); expected format {_FORMAT} or older: {advice}") from None
 
 
 def assign_indexes(hosts: Sequence[str], known: Mapping[str, int]) -> dict[str, int]:

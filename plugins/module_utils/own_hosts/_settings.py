@@ -77,7 +77,7 @@ def fixed_settings(groups: Groups) -> dict[str, Any]:
     }
 
 
-def defaults(given: Mapping[str, Any], datanode_memory_mb: Sequence[int], host: Host | None) -> dict[str, Any]:
+def defaults(given: Mapping[str, Any], datanode_memory_mb: int, host: Host | None) -> dict[str, Any]:
     """The defaults that differ from those on AWS, for a host or the control node; not those that are given."""
     found: dict[str, Any] = {
         "lambdafs_size": "trial",
@@ -85,8 +85,7 @@ def defaults(given: Mapping[str, Any], datanode_memory_mb: Sequence[int], host: 
         # No disk is formatted, and no clock is set
         "ndb_datanode_data_device": "",
         "driver_vm_time_sync": False,
-        # Other tiers may share the host, now or later
-        "ndb_mgmd_datanode_memory_mb": min(datanode_memory_mb, default=0) // 2,
+        "ndb_mgmd_datanode_memory_mb": datanode_memory_mb,
         # What works on any Kubernetes
         "eks_openwhisk_ingress_type": "NodePort",
         "eks_openwhisk_affinity": False,

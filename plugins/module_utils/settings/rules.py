@@ -42,7 +42,8 @@ PUBLISHED_FACTS = frozenset(
 SETTINGS_PREFIX = "lambdafs_"
 CONFIRM_PREFIX = "confirm_"
 CONFIRM_VARIABLES = frozenset(
-    f"confirm_{action}" for action in ("eks_upgrade", "format", "new_password", "resize", "shrink", "teardown")
+    f"confirm_{action}"
+    for action in ("eks_upgrade", "format", "new_hosts", "new_password", "resize", "shrink", "teardown")
 )
 # Maps each removed setting to its replacement
 REMOVED_VARIABLES: dict[str, str] = {}
@@ -389,6 +390,12 @@ def subnet_problems(settings: Settings) -> list[str]:
     return problems
 
 
+def _own_subnet_problems(settings: Settings) -> list[str]:
+    if settings.get("lambdafs_subnet") and settings.get("lambdafs_cloud") == "aws":
+        return ["lambdafs_subnet is only for your own machines, and lambdafs_cloud is aws: use lambdafs_vpc_cidr"]
+    return []
+
+
 def address_problems(settings: Settings) -> list[str]:
     """Each fixed private address in use must be unique, and assignable in a public subnet."""
     cidrs = settings.get("lambdafs_public_subnet_cidrs") or []
@@ -497,6 +504,7 @@ RULES: tuple[Rule, ...] = (
     image_problems,
     tag_problems,
     subnet_problems,
+    _own_subnet_problems,
     address_problems,
     operator_cidr_problems,
     bastion_problems,

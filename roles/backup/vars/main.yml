@@ -8,7 +8,7 @@ __backup_own_store:
   cluster: "{{ lambdafs_cluster_name }}"
   staging_dir: "{{ backup_staging_dir | lambdafs.cluster._local_path }}"
   region: "{{ lambdafs_region }}"
-  origin: "{{ _state_deployment.origin | default('') }}"
+  origin: "{{ _own_hosts_plan.origin | default(_state_deployment.origin) | default('') }}"
 __backup_source_store: "{{ __backup_own_store | combine({'cluster': backup_cluster}) }}"
 
 # What tasks/find_host.yml has recorded

@@ -1,5 +1,5 @@
 ---
-# Runs on localhost:all, after the last check and before the first server is configured
+# Runs on localhost:all, after the last check and before the first installation
 - name: Record the hosts, their IDs and their SSH host keys
   lambdafs.cluster.vm_files:
     files: "{{ [_own_hosts_plan.record, _own_hosts_plan.known_hosts] | map('combine', {'mode': '0600'}) }}"

@@ -3,6 +3,7 @@
 - name: Check the playbook, the inventory and the settings
   lambdafs.cluster._own_hosts_check:
     scope: "{{ __lambdafs_scope }}"
+    directory: "{{ __lambdafs_state_dir }}"
     is_repeated: "{{ _own_hosts_plan is defined }}"
   register: __own_hosts_checked
   run_once: true
@@ -10,12 +11,16 @@
 - name: Inspect the host
   lambdafs.cluster._own_host_info:
     paths: "{{ __own_hosts_checked.paths[inventory_hostname] }}"
+    storage: "{{ __own_hosts_checked.storage[inventory_hostname] | default('') }}"
   register: __own_hosts_found
   when: inventory_hostname in __own_hosts_checked.paths
 
 - name: Derive the addresses, IDs and settings of the hosts
   lambdafs.cluster._own_hosts_plan:
     cluster_name: "{{ lambdafs_cluster_name }}"
+    playbook: "{{ __lambdafs_scope.playbook }}"
+    subnet: "{{ lambdafs_subnet | lambdafs.cluster._or_empty }}"
+    confirm_new_hosts: "{{ confirm_new_hosts | default('') | lambdafs.cluster._or_empty }}"
     directory: "{{ __lambdafs_state_dir }}"
     settings: "{{ __own_hosts_checked.settings }}"
     found: "{{ ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {'found': '__own_hosts_found'}) }}"
@@ -47,3 +52,10 @@
     __lambdafs_listed: "{{ _own_hosts_plan.listing }}"
     __lambdafs_may_be_booting: false
     __lambdafs_software_tags: "{{ __lambdafs_records_file | lambdafs.cluster._recorded_software }}"
+
+- name: Test the connections that new tiers need
+  ansible.builtin.include_tasks:
+    file: connections.yml
+    apply:
+      tags: [always]
+  when: _own_hosts_plan.connections | length > 0

@@ -14,6 +14,7 @@
   when:
     - __lambdafs_scope is defined
     - __lambdafs_scope.playbook not in ['status', 'stop', 'support_bundle', 'teardown']
+    - __lambdafs_on_aws or not _own_hosts_plan.problems # the run is about to be rejected
 
 - name: Check that the deployment exists
   lambdafs.cluster._deployment_search:

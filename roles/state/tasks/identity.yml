@@ -8,7 +8,8 @@
     earlier: "{{ _state_deployment | default({}) }}"
     on_aws: "{{ __lambdafs_on_aws }}"
     # On AWS, the deployment's first resource does that
-    claim: "{{ not __lambdafs_on_aws and __lambdafs_scope.playbook | default('') == 'site' }}"
+    claim: >-
+      {{ not __lambdafs_on_aws and __lambdafs_scope.playbook | default('') == 'site' and not _own_hosts_plan.problems }}
   register: __state_identity
   # A run that changes nothing can still report what it reaches without AWS
   failed_when: __state_identity.is_rejected is defined or (__state_identity.msg is defined and state_lock | bool)

@@ -9,7 +9,6 @@ from dataclasses import replace
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tier_index import tier_index
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._listing import listing
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._plan import Plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import (
     HOSTS_FILE,
     Record,
@@ -17,35 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record
     read_record,
 )
 
-GROUPS = {"zookeeper": ["a", "b", "c"], "ndb_mgmd": ["a"], "ndb_datanode": ["c", "b"], "driver_hopsfs": ["b"]}
-SETTINGS = {"ndb_sql_port": 3306, "ndb_common_datanode_data_dir": "/data/ndb"}
-ADDRESSES = {"a": "10.0.0.1", "b": "10.0.0.2", "c": "10.0.0.3", "d": "10.0.0.4"}
-
-
-def inspected(name, **others):
-    return {
-        "system": "Debian",
-        "is_debian": True,
-        "has_systemd": True,
-        "user": "alice",
-        "group": "lab",
-        "home": "/users/alice",
-        "memory_mb": 16000,
-        "addresses": [ADDRESSES[name]],
-        "likely_addresses": [ADDRESSES[name]],
-        "host_keys": ["ssh-ed25519 AAAA"],
-        "owner": "",
-        "ports": [22],
-        "occupied": [],
-    } | others
-
-
-def plan_of(groups=GROUPS, recorded=None, given=None, **found):
-    names = {name for hosts in groups.values() for name in hosts}
-    owner = f"lambdafs {recorded.id}" if recorded else ""
-    usual = {name: inspected(name, owner=owner) for name in sorted(names & ADDRESSES.keys())}
-    settings = {name: SETTINGS | (given or {}).get(name, {}) for name in names}
-    return Plan("lambdafs", groups, recorded or Record(), usual | found, settings)
+from tests.unit.plugins.module_utils.own_hosts.own_plans import GROUPS, inspected, plan_of
 
 
 @pytest.fixture
@@ -144,8 +115,23 @@ def test_the_record_is_read_as_it_was_written(deployed, tmp_path):
 @pytest.mark.parametrize("seed", range(10))
 def test_a_damaged_or_newer_record_is_named(deployed, tmp_path, seed):
     text = replace(deployed, id="1").text
-    newer = json.dumps(json.loads(text) | {"format": 2})
+    newer = json.dumps(json.loads(text) | {"format": 3})
     length = random.Random(seed).randrange(len(text) - 2)  # noqa: S311 - cuts a text, guards nothing
     (tmp_path / HOSTS_FILE).write_text(text[:length] if seed else newer, encoding="utf-8")
     with pytest.raises(ValueError, match=HOSTS_FILE):
         read_record(tmp_path)
+
+
+def test_a_record_of_format_1_opens_whole(tmp_path):
+    host = {
+        "address": "10.0.0.2",
+        "group": "lab",
+        "home": "/users/alice",
+        "host_keys": ["ssh-ed25519 b"],
+        "indexes": {"ndb_datanode": 1, "zookeeper": 2},
+        "memory_mb": 16000,
+        "user": "alice",
+    }
+    (tmp_path / HOSTS_FILE).write_text(json.dumps({"format": 1, "hosts": {"b": host}, "id": "1234"}), encoding="utf-8")
+    stored = json.loads(read_record(tmp_path).text)
+    assert (stored["id"], stored["hosts"]) == ("1234", {"b": host | {"ssh_port": 22}})

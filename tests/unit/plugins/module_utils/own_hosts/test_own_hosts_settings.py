@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import shutil
+from pathlib import Path
+
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import inspect_host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inventory import group_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._job import job_state_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import SETTINGS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import (
     defaults,
@@ -27,21 +31,21 @@ def test_a_setting_of_aws_is_rejected_by_name(name):
 
 
 def test_the_settings_that_a_backup_has_saved_are_accepted():
-    assert list(given_problems(fixed_settings(GROUPS) | defaults({}, [8000], None), GROUPS)) == []
+    assert list(given_problems(fixed_settings(GROUPS) | defaults({}, 4000, None), GROUPS)) == []
 
 
 def test_every_derived_or_inspected_setting_exists():
-    assert {*fixed_settings(GROUPS), *defaults({}, [], None)} <= setting_defaults().keys()
+    assert {*fixed_settings(GROUPS), *defaults({}, 0, None)} <= setting_defaults().keys()
     assert [name for name in SETTINGS if "{{" in str(setting_defaults()[name]) or not setting_defaults()[name]] == []
 
 
 def test_the_defaults_leave_what_is_given():
-    alone = defaults({}, [8000, 16000], None)
+    alone = defaults({}, 4000, None)
     assert (alone["lambdafs_eks"], alone["ndb_datanode_data_device"], alone["ndb_mgmd_datanode_memory_mb"]) == (
         (False, "", 4000)
     )
     given = {"lambdafs_kubeconfig": "x", "eks_openwhisk_storage_class": "local", "ndb_datanode_data_device": "/dev/sdb"}
-    found = defaults(given, [], None)
+    found = defaults(given, 0, None)
     assert (found["lambdafs_eks"], found["eks_openwhisk_persistence"], found.keys() & given) == (True, True, set())
 
 
@@ -76,14 +80,37 @@ def test_a_host_is_inspected(tmp_path, monkeypatch):
             "  |-- 10.0.0.0\n     /24 link UNICAST\n  |-- 10.0.0.5\n     /32 host LOCAL\n"
             "  |-- 10.0.0.255\n     /32 link BROADCAST\n  |-- 127.0.0.1\n     /32 host LOCAL\n"
         ),
+        "proc/net/route": (
+            "Iface Destination Gateway Flags RefCnt Use Metric Mask\n"
+            "eth0 00000000 0100000A 0003 0 0 0 00000000\neth0 0000000A 00000000 0001 0 0 0 00FFFFFF\n"
+        ),
+        "sys/class/block/vdz/size": "4096\n",
+        "our.service": "[Unit]\nDescription=SQL node 145 of NDB\n",
         "used/thesis": "",
         "mounted/lost+found/.keep": "",
     }
     for name, content in files.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(content, encoding="utf-8")
-    monkeypatch.setenv("SSH_CONNECTION", "10.0.0.9 50000 10.0.0.5 22")
-    found = inspect_host([str(tmp_path / name) for name in ("used", "mounted", "missing")], tmp_path)
+    monkeypatch.setenv("SSH_CONNECTION", "10.0.0.9 50000 10.0.0.5 2222")
+    found = inspect_host([str(tmp_path / name) for name in ("used", "mounted", "missing")], "/dev/vdz", tmp_path)
     assert (found["system"], found["is_debian"], found["has_systemd"]) == ("Ubuntu 24.04", True, False)
     assert (found["addresses"], found["likely_addresses"][0]) == (["10.0.0.5"], "10.0.0.5")
     assert (found["host_keys"], found["occupied"]) == (["ssh-ed25519 AAAA"], [str(tmp_path / "used")])
+    assert (found["networks"], found["ssh_port"], found["storage_mb"]) == (["10.0.0.0/24"], 2222, 2)
+    found = inspect_host([str(tmp_path / "our.service")], str(tmp_path / "missing/ndb"), tmp_path)
+    assert [*found["units"].values()] == ["SQL node 145 of NDB"]
+    assert found["storage_mb"] == pytest.approx(shutil.disk_usage(tmp_path).free / 2**20, rel=0.2)
+
+
+@pytest.mark.parametrize(
+    ("directory", "is_rejected"),
+    [("/home/runner/state", True), ("/runner/project/state", True), ("/dev/shm/a", True), ("/mnt/my state/a", False)],
+)
+def test_a_job_of_awx_needs_its_state_on_a_volume(directory, is_rejected):
+    mounts = (
+        "overlay / overlay rw 0 0\n/dev/sda /runner xfs rw 0 0\nshm /dev/shm tmpfs rw 0 0\n"
+        "nas:/x /mnt/my\\040state nfs4 rw 0 0\n"
+    )
+    problems = list(job_state_problems(Path(directory), mounts))
+    assert ["lambdafs_state_dir" in one for one in problems] == [True] * is_rejected
