@@ -38,6 +38,11 @@
         __driver_group: "driver_{{ benchmark_system | default('lambdafs') }}"
       run_once: true
 
+- name: Check the Kubernetes cluster
+  ansible.builtin.import_playbook: _kubernetes.yml
+  when: lambdafs_cloud | default('aws') != 'aws' and benchmark_system | default('lambdafs') == 'lambdafs'
+  tags: [benchmark]
+
 - name: Check for mixed builds
   ansible.builtin.import_playbook: _builds.yml
   vars:

@@ -24,6 +24,11 @@
 - name: Check for unfinished operations
   ansible.builtin.import_playbook: _unfinished.yml
 
+- name: Check the Kubernetes cluster
+  ansible.builtin.import_playbook: _kubernetes.yml
+  when: lambdafs_cloud | default('aws') != 'aws' and 'drill' not in ansible_run_tags
+  tags: [restore, namenodes]
+
 - name: Find the servers that are running
   hosts: zookeeper:ndb_mgmd:ndb_datanode:ndb_sql:!left_out
   tags: [restore, drill, namenodes]

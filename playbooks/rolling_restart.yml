@@ -21,6 +21,11 @@
 - name: Check for unfinished operations
   ansible.builtin.import_playbook: _unfinished.yml
 
+- name: Check the Kubernetes cluster
+  ansible.builtin.import_playbook: _kubernetes.yml
+  when: lambdafs_cloud | default('aws') != 'aws' and 'openwhisk' in ansible_run_tags
+  tags: [never, openwhisk]
+
 - name: Record the restart request
   hosts: localhost:all
   become: false

@@ -86,6 +86,11 @@ class PodProcesses:
             self._refresh_at = monotonic() + REFRESH_SECONDS
         return {run.container["name"]: self._state(run, lookup) for run in self.runs}
 
+    def exit_code(self) -> int | None:
+        """For a pod that is not restarted: 0 if all processes have succeeded, and None while one runs."""
+        codes = [run.process.poll() for run in self.runs if run.process is not None]
+        return None if None in codes else next(filter(None, codes), 0)
+
     def stop(self) -> None:
         """End the processes, give the address back, and remove the files; volumes stay."""
         for run in self.runs:

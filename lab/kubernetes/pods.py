@@ -61,7 +61,9 @@ class Pods:
         pod.setdefault("apiVersion", "v1")
         metadata, phase = pod["metadata"], (pod.get("status") or {}).get("phase", "Pending")
         path = path_of(_PODS, metadata["namespace"], metadata["name"])
-        if metadata.get("deletionTimestamp"):
+        if pod["spec"].get("nodeName") in by_name and _is_down(by_name[pod["spec"]["nodeName"]]):
+            self._release(metadata["uid"])  # no kubelet starts the pod, or confirms its deletion
+        elif metadata.get("deletionTimestamp"):
             self._release(metadata["uid"])
             self._api.delete(path, grace_seconds=0)
         elif phase in scheduling.ENDED:
@@ -167,7 +169,9 @@ class Pods:
         metadata = pod["metadata"]
         failing = [container for container in pod["spec"]["containers"] if programs.fails(container)]
         if pod_status.completes(pod):
-            status = pod_status.ended(pod, _now(), 1 if failing else 0)
+            if (code := self._held[metadata["uid"]].processes.exit_code()) is None:
+                return
+            status = pod_status.ended(pod, _now(), 1 if failing else code)
             self._api.patch(f"{path_of(_PODS, metadata['namespace'], metadata['name'])}/status", {"status": status})
         elif self._held[metadata["uid"]].processes.runs:
             self._write_status(pod, node, self._held[metadata["uid"]])
@@ -175,7 +179,7 @@ class Pods:
     def _write_status(self, pod: Object, node: Object, held: Held) -> None:
         """Write the status of a pod whose containers were started, where it changed."""
         metadata = pod["metadata"]
-        states = held.processes.states(self._lookup(metadata["namespace"]))
+        states = {} if pod_status.completes(pod) else held.processes.states(self._lookup(metadata["namespace"]))
         for container in pod["spec"]["containers"]:
             if programs.fails(container) and not pod_status.completes(pod):
                 states[container["name"]] = pod_status.ContainerState(False, False, 1, 1, is_waiting=True)
@@ -208,6 +212,11 @@ def _binding(metadata: Object, node: str) -> Object:
         "metadata": {"name": metadata["name"], "namespace": metadata["namespace"]},
         "target": {"apiVersion": "v1", "kind": "Node", "name": node},
     }
+
+
+def _is_down(node: Object) -> bool:
+    conditions = node.get("status", {}).get("conditions") or []
+    return any(entry["type"] == "Ready" and entry["status"] != "True" for entry in conditions)
 
 
 def _internal_address(node: Object) -> str:

@@ -36,6 +36,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._certif
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._client_files import client_files
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._foreign_cluster import cluster_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import creator
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._image_digests import image_digests, is_pinned
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import invoker_nodes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_checks import (
@@ -65,6 +66,7 @@ class FilterModule:
             "_openwhisk_api_host": api_host,
             "_openwhisk_client_files": client_files,
             "_openwhisk_cluster_problems": cluster_problems,
+            "_openwhisk_creator": creator,
             "_openwhisk_image_digests": image_digests,
             "_openwhisk_is_pinned": is_pinned,
             "_openwhisk_health_problems": health_problems,

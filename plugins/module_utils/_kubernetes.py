@@ -22,11 +22,15 @@ _APIS = {
 
 
 class KubernetesError(Exception):
-    """A request failed, or an object did not reach its state in time. The message is one line."""
+    """A request failed, or an object did not reach its state in time. The message is one line.
 
-    def __init__(self, message: str, status: int = 0) -> None:
+    `explanation` is the API server's own message, if it sent one.
+    """
+
+    def __init__(self, message: str, status: int = 0, explanation: str = "") -> None:
         super().__init__(message)
         self.status = status
+        self.explanation = explanation
 
 
 class Release:
@@ -43,6 +47,11 @@ class Release:
         self.namespace = namespace
         self.name = name
 
+    @property
+    def server(self) -> str:
+        """The URL of the API server."""
+        return str(self._client.configuration.host)
+
     def get(self, path: str) -> Object | None:
         """The object at a path of the API, or None. A relative path is a core object or workload of the namespace."""
         try:
@@ -58,10 +67,24 @@ class Release:
         found: list[Object] = self._request("GET", path, label_selector=selector)[0]["items"]
         return found
 
+    def create(self, path: str, item: Object, dry_run: bool = False) -> Object:
+        """Add an object to a collection, and return it as it is stored."""
+        found: Object = self._request("POST", path, body=item, query_params=[("dryRun", "All")] if dry_run else [])[0]
+        return found
+
     def delete_pod(self, pod: Object) -> None:
-        """Delete a pod if it still exists, without waiting. A successor with the same name is kept."""
+        """`delete` for a pod."""
+        self.delete("pods", pod)
+
+    def delete(self, path: str, item: Object, **options: Any) -> None:
+        """Delete an object of a collection if it still exists, without waiting. A successor with its name is kept.
+
+        Args:
+            options: further fields of Kubernetes' DeleteOptions.
+        """
+        body = {"preconditions": {"uid": item["metadata"]["uid"]}, **options}
         try:
-            self._request("DELETE", f"pods/{name_of(pod)}", body={"preconditions": {"uid": pod["metadata"]["uid"]}})
+            self._request("DELETE", f"{path}/{name_of(item)}", body=body)
         except KubernetesError as error:
             if error.status not in (_NOT_FOUND, _CONFLICT):
                 raise
@@ -102,7 +125,8 @@ class Release:
             response = self._client.request(method, path, serialize=False, **options)
             return parse(response.data), response.headers
         except ApiException as error:
-            raise KubernetesError(f"{method} {path}: HTTP {error.status} {error.reason}", error.status or 0) from error
+            message = f"{method} {path}: HTTP {error.status} {error.reason}"
+            raise KubernetesError(message, error.status or 0, _explanation(error.body)) from error
         except (HTTPError, ValueError) as error:
             raise KubernetesError(f"{method} {path}: {error}") from error
 
@@ -128,6 +152,13 @@ def is_ready(pod: Object) -> bool:
     """Whether a pod is ready and not terminating."""
     conditions = {entry["type"]: entry["status"] for entry in pod.get("status", {}).get("conditions") or []}
     return conditions.get("Ready") == "True" and started(pod) is not None
+
+
+def _explanation(body: Any) -> str:
+    try:
+        return str(json.loads(body)["message"])
+    except (KeyError, TypeError, ValueError):
+        return ""
 
 
 def _seconds(timestamp: str) -> float:

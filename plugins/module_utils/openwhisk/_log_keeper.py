@@ -13,7 +13,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.puller 
 
 KEEPER = "namenode-logs"
 """Name of the container, and the end of the DaemonSet's name."""
-_NODE_LOGS = "/var/log"
+NODE_LOGS = "/var/log"
 
 
 def log_keeper(settings: Mapping[str, Any], script: str, max_mb: int, busybox: Mapping[str, Any]) -> dict[str, Any]:
@@ -31,7 +31,7 @@ def log_keeper(settings: Mapping[str, Any], script: str, max_mb: int, busybox: M
         "name": KEEPER,
         "image": Credentials.of(settings.get("docker_registry")).prefix(source.registry) + image,
         "imagePullPolicy": "IfNotPresent",
-        "command": ["sh", "-c", script, KEEPER, _NODE_LOGS, settings["namespace"], str(max_mb * 2**20)],
+        "command": ["sh", "-c", script, KEEPER, NODE_LOGS, settings["namespace"], str(max_mb * 2**20)],
         "resources": {"requests": LITTLE, "limits": {"memory": "64Mi"}},
         "securityContext": {
             "runAsUser": 0,  # the owner of the logs
@@ -40,11 +40,11 @@ def log_keeper(settings: Mapping[str, Any], script: str, max_mb: int, busybox: M
             "capabilities": {"drop": ["ALL"]},
         },
         # One mount for source and target, because a hard link cannot cross mounts
-        "volumeMounts": [{"name": "logs", "mountPath": _NODE_LOGS}],
+        "volumeMounts": [{"name": "logs", "mountPath": NODE_LOGS}],
     }
     pod = {
         "containers": [container],
         "automountServiceAccountToken": False,
-        "volumes": [{"name": "logs", "hostPath": {"path": _NODE_LOGS, "type": "Directory"}}],
+        "volumes": [{"name": "logs", "hostPath": {"path": NODE_LOGS, "type": "Directory"}}],
     }
     return _on_invoker_nodes(f"{settings['release']}-{KEEPER}", pod, settings)

@@ -17,12 +17,17 @@ RELEASE_OPTIONS: dict[str, dict[str, Any]] = {
     "release": {"type": "str", "required": True},
     "timeout": {"type": "float", "required": True},
 }
+DEPLOYMENT_OPTIONS: dict[str, dict[str, Any]] = {
+    "directory": {"type": "path", "required": True},
+    "certificate": {"type": "path", "required": True},
+    "confirmed": {"type": "str", "default": ""},
+}
 
 
 def run_on_release(module: AnsibleModule, work: Callable[[Release], Mapping[str, Any]]) -> None:
     """Connect to the cluster, and end the module with the result of the work or with its error."""
     try:
-        import kubernetes  # noqa: F401
+        from kubernetes.config import ConfigException
     except ImportError:
         module.fail_json(msg=missing_required_lib("kubernetes"))
     if not Path(module.params["kubeconfig"]).is_file():
@@ -31,6 +36,11 @@ def run_on_release(module: AnsibleModule, work: Callable[[Release], Mapping[str,
         )
     try:
         result = work(Release(module.params["kubeconfig"], module.params["namespace"], module.params["release"]))
+    except ConfigException as error:
+        module.fail_json(
+            msg=f"{module.params['kubeconfig']} selects no cluster ({error}), expected a kubeconfig with a current "
+            "context: correct it"
+        )
     except KubernetesError as error:
         module.fail_json(msg=str(error))
     module.exit_json(**result)

@@ -9,6 +9,9 @@ eks_openwhisk_chart_checksum: ""
 eks_openwhisk_values: {}
 eks_openwhisk_timeout: 1800
 
+# A Kubernetes cluster of your own
+eks_openwhisk_confirm_new_cluster: ""
+
 # Container images
 eks_openwhisk_image_check: "{{ eks_openwhisk_chart_git is truthy }}"
 eks_openwhisk_image_check_timeout: 30

@@ -53,6 +53,13 @@ argument_specs:
         default: 1800
         description:
           - Seconds to wait for the release's pods and Jobs, including image pulls.
+      eks_openwhisk_confirm_new_cluster:
+        type: str
+        default: ""
+        version_added: 0.7.0
+        description:
+          - On your own machines, the ID of a Kubernetes cluster that replaces the deployment's. Any other cluster is rejected,
+            with a message that has its ID. Nothing is removed from the old cluster.
       eks_openwhisk_image_check:
         type: bool
         description:
@@ -479,6 +486,14 @@ argument_specs:
     short_description: Remove OpenWhisk and its volumes from the EKS cluster
     description:
       - Removes the release, the namespace and its persistent volumes, before the cluster is deleted. Runs on the control node.
+    author: *author
+    options: {}
+  uninstall:
+    version_added: 0.7.0
+    short_description: Remove OpenWhisk from a Kubernetes cluster of your own
+    description:
+      - Removes the release, its action pods, Secrets and claims, the NameNodes' logs on the nodes, and the namespace if the
+        deployment has created it. Reports what stays. Runs on the control node, and needs the state directory.
     author: *author
     options: {}
   verify:

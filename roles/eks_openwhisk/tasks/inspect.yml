@@ -6,6 +6,9 @@
     quiet: true
   when: not ansible_check_mode
 
+- name: Identify the Kubernetes cluster
+  ansible.builtin.import_tasks: _identify.yml
+
 - name: Read the credentials of the installed OpenWhisk release
   kubernetes.core.k8s_info:
     kubeconfig: "{{ __lambdafs_kubeconfig }}"

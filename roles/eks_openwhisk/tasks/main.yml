@@ -16,6 +16,15 @@
     - name: Install OpenWhisk
       tags: [openwhisk, install]
       block:
+        - name: Record the Kubernetes cluster
+          lambdafs.cluster.vm_files:
+            files:
+              - path: "{{ __eks_openwhisk_dir }}"
+                state: directory
+                mode: "0700"
+              - "{{ __eks_openwhisk_identified.record | combine({'mode': '0600'}) }}"
+          when: not __lambdafs_on_aws
+
         - name: Save the OpenWhisk credentials on the control node
           lambdafs.cluster.vm_files:
             files:

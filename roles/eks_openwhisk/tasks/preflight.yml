@@ -32,6 +32,9 @@
       scheduler: "{{ __eks_openwhisk_values.scheduler.enabled }}"
       secret: "{{ __eks_openwhisk_configuration }}"
 
+- name: Identify the Kubernetes cluster
+  ansible.builtin.import_tasks: _identify.yml
+
 - name: Check the capacity of the invoker nodes
   ansible.builtin.import_tasks: capacity.yml
 

@@ -18,6 +18,9 @@
     api_version: v1
     kind: Namespace
     name: "{{ lambdafs_openwhisk_namespace }}"
+    definition:
+      metadata:
+        annotations: "{{ __eks_openwhisk_keys.system | lambdafs.cluster._openwhisk_creator }}"
   when: not __eks_openwhisk_cluster.has_namespace
 
 - name: Create the TLS Secret so that the chart does not generate one

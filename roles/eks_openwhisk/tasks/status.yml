@@ -6,6 +6,9 @@
 - name: Query OpenWhisk
   when: __eks_openwhisk_has_cluster
   block:
+    - name: Identify the Kubernetes cluster
+      ansible.builtin.import_tasks: _identify.yml
+
     - name: List the Helm release
       ansible.builtin.import_tasks: list_release.yml
 

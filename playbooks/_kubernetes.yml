@@ -1,0 +1,15 @@
+---
+# For playbooks that reach the user's own Kubernetes cluster only after their first change
+- name: Check the Kubernetes cluster
+  hosts: localhost
+  connection: local
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
+  gather_facts: false
+  tasks:
+    - name: Identify the Kubernetes cluster
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.eks_openwhisk
+        tasks_from: _identify.yml
+      when: lambdafs_eks | bool

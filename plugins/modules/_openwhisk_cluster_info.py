@@ -1,0 +1,68 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _openwhisk_cluster_info
+short_description: Check that a kubeconfig selects the cluster of a deployment (internal)
+version_added: 0.7.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - The UID of the namespace C(kube-system) identifies a cluster. Without a record of it, a deployment that has
+    installed OpenWhisk accepts only a cluster that has its release.
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._openwhisk_release
+  - lambdafs.cluster._openwhisk_deployment
+"""
+
+EXAMPLES = r"""
+- name: Check the cluster
+  lambdafs.cluster._openwhisk_cluster_info:
+    kubeconfig: /home/alice/.kube/config
+    namespace: openwhisk
+    release: owdev
+    directory: /home/alice/.local/state/lambdafs/lambdafs/openwhisk
+    certificate: /home/alice/.local/state/lambdafs/lambdafs/openwhisk/tls.crt
+    timeout: 600
+"""
+
+RETURN = r"""
+record:
+  description: The C(path) and C(content) of the file that records this cluster. The module does not write it.
+  returned: success
+  type: dict
+"""
+
+from pathlib import Path
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import RECORD, Deployment, identify
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
+    DEPLOYMENT_OPTIONS,
+    RELEASE_OPTIONS,
+    run_on_release,
+)
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(argument_spec={**RELEASE_OPTIONS, **DEPLOYMENT_OPTIONS}, supports_check_mode=True)
+    directory = Path(module.params["directory"])
+
+    def work(release: Release) -> dict[str, Any]:
+        deployment = Deployment.load(directory, Path(module.params["certificate"]))
+        record = identify(release, deployment, module.params["confirmed"])
+        return {"record": {"path": str(directory / RECORD), "content": record}}
+
+    run_on_release(module, work)
+
+
+if __name__ == "__main__":
+    main()

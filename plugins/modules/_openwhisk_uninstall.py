@@ -1,0 +1,97 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _openwhisk_uninstall
+short_description: Remove a deployment from a Kubernetes cluster that the user runs (internal)
+version_added: 0.7.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - If the release has the keys of the state directory, deletes its objects, the pods of its actions, and the NameNodes'
+    logs on the nodes. Deletes the namespace if the deployment has created it and it holds nothing else.
+  - Fails for another cluster than the deployment's. The recorded namespace and release override the options.
+options:
+  log_keeper:
+    description: The DaemonSet that keeps the logs. Pods like its own delete them.
+    type: dict
+    required: true
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes
+  - lambdafs.cluster._openwhisk_release
+  - lambdafs.cluster._openwhisk_deployment
+"""
+
+EXAMPLES = r"""
+- name: Remove OpenWhisk
+  lambdafs.cluster._openwhisk_uninstall:
+    kubeconfig: /home/alice/.kube/config
+    namespace: openwhisk
+    release: owdev
+    directory: /home/alice/.local/state/lambdafs/lambdafs/openwhisk
+    certificate: /home/alice/.local/state/lambdafs/lambdafs/openwhisk/tls.crt
+    log_keeper: "{{ daemon_set }}"
+    timeout: 600
+"""
+
+RETURN = r"""
+removed:
+  description: What was removed, or would be in check mode.
+  returned: success
+  type: list
+  elements: str
+remaining:
+  description: What stays, each with the reason.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from dataclasses import asdict
+from pathlib import Path
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import RECORD, Deployment, identify
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
+    DEPLOYMENT_OPTIONS,
+    RELEASE_OPTIONS,
+    run_on_release,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._uninstall import Removal, uninstall
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
+
+
+def main() -> None:
+    """Run the module."""
+    options = {**RELEASE_OPTIONS, **DEPLOYMENT_OPTIONS, "log_keeper": {"type": "dict", "required": True}}
+    module = AnsibleModule(argument_spec=options, supports_check_mode=True)
+    given = module.params
+    directory = Path(given["directory"])
+    deployment = Deployment.load(directory, Path(given["certificate"]))
+    if deployment.is_new:
+        module.exit_json(changed=False, **asdict(Removal()))
+
+    def work(selected: Release) -> dict[str, Any]:
+        recorded = deployment.record or {}
+        release = Release(
+            selected.kubeconfig, recorded.get("namespace", selected.namespace), recorded.get("release", selected.name)
+        )
+        record = identify(release, deployment, given["confirmed"])
+        # Once the release is gone, nothing else would identify the cluster for a second run
+        if deployment.record is None and not module.check_mode and deployment.owns(release):
+            write(directory, RECORD, record.encode())
+        result = uninstall(release, deployment, given["log_keeper"], given["timeout"], module.check_mode)
+        diff = {"prepared": "".join(f"delete {name}\n" for name in result.removed)}
+        return {"changed": bool(result.removed), "diff": diff, **asdict(result)}
+
+    run_on_release(module, work)
+
+
+if __name__ == "__main__":
+    main()
