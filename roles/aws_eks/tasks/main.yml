@@ -21,6 +21,7 @@
         # First, because the operator's policy allows other changes only to roles that have it
         - name: Set the permissions boundary of existing roles that have none
           amazon.aws.iam_role:
+            region: "{{ lambdafs_region }}"
             name: "{{ item.name }}"
             assume_role_policy_document: "{{ item.trust }}"
             boundary: "{{ __aws_eks_found_roles.boundary_arn }}"
