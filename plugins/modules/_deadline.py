@@ -42,6 +42,10 @@ options:
     description: Seconds that each step of the stop waits for its instances.
     type: int
     default: 600
+  extend:
+    description: If V(false), O(operation=move) only starts a timer if none is running, and does not restart it later.
+    type: bool
+    default: true
   wait:
     description: Whether O(operation=move) waits for a stop that is in progress. Otherwise it fails.
     type: bool
@@ -79,6 +83,7 @@ ARGUMENT_SPEC = {
     "datanode_type": {"type": "str", "default": ""},
     "tags": {"type": "dict", "default": {}},
     "timeout": {"type": "int", "default": 600},
+    "extend": {"type": "bool", "default": True},
     "wait": {"type": "bool", "default": False},
 }
 

@@ -114,6 +114,14 @@ def test_it_is_remembered_moved_changed_and_removed(run, policies, deadline, cli
     run('{"lambdafs_stop_after": false}').unchanged()
 
 
+def test_a_scheduled_job_starts_a_timer_but_does_not_move_it(run, policies, deadline):
+    scheduled = ("awx_job_launch_type=scheduled", '{"__lambdafs_scope": {"playbook": "verify"}}')
+    run(SET, *scheduled).succeeded()
+    timer = deadline.timer()
+    run(*scheduled).unchanged()
+    assert deadline.timer() == timer
+
+
 def test_a_first_run_that_fails_before_any_instance_is_armed_until_teardown(run, policies, deadline, account, client):
     run(SET, *ONLY_ZOOKEEPER, playbook="site.yml", options=("--tags", "preflight")).unchanged()
     assert deadline.machines() == []

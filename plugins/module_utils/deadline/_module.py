@@ -55,7 +55,11 @@ def _move(task: Any, found: Resources) -> dict[str, Any]:
     if task.check_mode or not seconds:
         return {}
     machine = found.target.machine_arn
-    stopping = move_deadline(found.states, machine, seconds)
+    kept = [] if task.params["extend"] else running_timers(found.states, machine)
+    if kept:
+        stopping = [timer for timer in kept if timer.deadline <= datetime.now(UTC)]
+    else:
+        stopping = move_deadline(found.states, machine, seconds)
     if stopping and task.params["wait"]:
         # The new timer must not expire meanwhile
         timeout = _WAITS * task.params["timeout"]
@@ -68,7 +72,8 @@ def _move(task: Any, found: Resources) -> dict[str, Any]:
             "The deadline of lambdafs_stop_after has passed, and the deployment is being stopped; expected a running "
             "deployment: run playbooks/start.yml, which waits for the stop to finish"
         )
-    return {"heartbeat": {"machine": machine, "seconds": seconds}, **_boundary_warnings(found)}
+    heartbeat = {"heartbeat": {"machine": machine, "seconds": seconds}} if task.params["extend"] else {}
+    return heartbeat | _boundary_warnings(found)
 
 
 def _boundary_warnings(found: Resources) -> dict[str, list[str]]:

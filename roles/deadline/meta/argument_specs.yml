@@ -7,4 +7,9 @@ argument_specs:
     author:
       - lambdafs.cluster developers (@lambdafs)
     version_added: 0.3.0
-    options: {}
+    options:
+      deadline_extend:
+        type: bool
+        description:
+          - Whether this run moves the deadline. If not, it starts a timer only if none is running.
+          - The default is V(false) for a backup or verification that a schedule of AWX has launched, and otherwise V(true).

@@ -54,6 +54,7 @@
     operation: move
     stop_after: "{{ _deadline_plan.stop_after }}"
     timeout: "{{ lambdafs_instance_timeout }}"
+    extend: "{{ deadline_extend }}"
     wait: "{{ _deadline_waits | default(false) }}"
   register: __deadline_moved
   # Step Functions may not know a new state machine yet
@@ -64,4 +65,4 @@
 - name: Print the deadline
   ansible.builtin.debug:
     msg: The deployment stops {{ _deadline_plan.stop_after }} after this run ends, unless another playbook uses it.
-  when: not ansible_check_mode
+  when: not ansible_check_mode and deadline_extend | bool
