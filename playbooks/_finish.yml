@@ -57,5 +57,5 @@
     - name: Print the commands for SSH and kubectl
       ansible.builtin.debug:
         msg: "{{ (['To log in:'] + __lambdafs_login_commands) | join('\n  ') }}"
-      when: __lambdafs_login_commands | length > 0
+      when: __lambdafs_login_commands | length > 0 and awx_job_id is not defined # a job's files are deleted
       tags: [verify]

@@ -27,6 +27,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._job_settings
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._plan import awx_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._repository import RECORD, record_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import (
+    SECRET_VALUES,
+    Secret,
+    has_secret,
+    marked,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys import (
     KeyFile,
     key_pair_problems,
@@ -39,6 +45,7 @@ from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_setting
     COLLECTION,
     encrypted_names,
     files_of_some_hosts,
+    variables_in,
 )
 
 _TEXTS = ("organization", "name", "project_url", "image", "access_key", "secret_key", "private_file", "public_file")
@@ -50,7 +57,15 @@ _SPEC = {
 _IDENTITY = ("lambdafs_cluster_name", "lambdafs_project", "lambdafs_region")
 _FROM_ENVIRONMENT = {"lambdafs_software": "LAMBDAFS_SOFTWARE", "backup_passphrase": "LAMBDAFS_BACKUP_PASSPHRASE"}
 _PUBLIC_KEY = "lambdafs_ssh_public_key"
+_PUBLIC = (*_IDENTITY, _PUBLIC_KEY)
+"""The role reads these from the plan, and AWS shows them."""
 _QUERY = "query('awx.awx.controller_api', endpoint, query_params=filters, return_all=true)"
+
+
+def _marked(name: str, value: Any, is_hidden: bool) -> Any:
+    if name in _PUBLIC:
+        return value
+    return Secret(value) if is_hidden and has_secret(value, in_secret_place=True) else marked(value)
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
@@ -68,8 +83,8 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             return result | {"problems": [" ".join(str(error).split())]}
 
     def _plan(self, wanted: dict[str, Any], variables: dict[str, Any]) -> dict[str, Any]:
-        settings = self._settings(wanted["overrides"], variables)
         existing = Existing(self._query, wanted["organization"], wanted["name"])
+        settings = self._settings(wanted["overrides"], variables, existing.variables)
         credentials = Credentials(existing)
         named = {purpose: str(name) for purpose, name in wanted["named_credentials"].items() if name}
         for purpose, name in named.items():
@@ -84,42 +99,59 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         if "machine" not in named:
             credentials.store_machine(str(self._templar.template(variables["lambdafs_ssh_user"])), private)
         for name, value in sorted(settings.secrets.items()):
-            credentials.store_secret(name, value)
-        for warning in credentials.warnings:
+            credentials.store_secret(name, value, " and ".join(settings.parts) if name == SECRET_VALUES else "")
+        plan = awx_plan(wanted, settings, credentials, existing)
+        for warning in plan["notices"]:
             Display().warning(warning)
-        return awx_plan(wanted, settings, credentials, existing)
+        return plan
 
-    def _settings(self, overrides: Mapping[str, Any], variables: dict[str, Any]) -> JobSettings:
+    def _settings(
+        self, overrides: Mapping[str, Any], variables: dict[str, Any], stored: Mapping[str, Any]
+    ) -> JobSettings:
         specs = read_role_options(ROLES)
         readable, secret = names_for_jobs(specs)
-        operator = OperatorSettings(variables, self._templar, readable | secret)
+        sources = variables.get("ansible_inventory_sources", [])
+        operator = OperatorSettings(
+            variables, self._templar, readable | secret, encrypted_names(self._loader, sources) | secret
+        )
         names = (operator.names & (readable | secret) | {*_IDENTITY}) - {*overrides}
         given: dict[str, Any] = {
-            name: os.environ[key]
+            name: marked(os.environ[key])
             for name, key in _FROM_ENVIRONMENT.items()
             if os.environ.get(key) and name not in overrides
         }
         problems = unknown_settings(operator.names | {*overrides}, specs)
         for name in sorted(names):
-            is_used_here = name in {*secret, *_IDENTITY, BACKUP_LOCATION, _PUBLIC_KEY}
             try:
-                given[name] = operator.evaluated(name) if is_used_here else operator.portable(name)
+                if name in {*secret, *_PUBLIC, BACKUP_LOCATION}:
+                    given[name] = _marked(name, operator.evaluated(name), operator.is_hidden(name))
+                else:
+                    given[name] = operator.portable(name)
             except AnsibleError as error:
                 problems.append(f"{name} has no value on this machine ({error}), expected one: set it in awx_settings")
-        sources = variables.get("ansible_inventory_sources", [])
-        hidden = encrypted_names(self._loader, sources) | secret
-        vaulted = [name for name in names - {*_IDENTITY} if operator.reveals(name, hidden)]
-        found = job_settings(given, overrides, secret, vaulted)
-        found.problems += [*problems, *self._unreachable_files(sources, overrides)]
-        found.variables[RECORD] = record_of(COLLECTION, readable, overrides)
+        for_jobs = {
+            name: _marked(name, value, operator.is_hidden("awx_settings", name)) for name, value in overrides.items()
+        }
+        found = job_settings(given, for_jobs, secret, stored)
+        found.problems += [*problems, *self._unreachable_files(sources, overrides, secret)]
+        # The record has digests of the values, from which a weak password could be guessed
+        found.variables[RECORD] = record_of(COLLECTION, readable - {*found.parts}, {*overrides, *found.parts})
         return found
 
-    def _unreachable_files(self, sources: list[str], overrides: Collection[str]) -> Iterator[str]:
+    def _unreachable_files(
+        self, sources: list[str], overrides: Collection[str], secret: Collection[str]
+    ) -> Iterator[str]:
         """A message for each file with settings for some hosts, unless the sync finds a copy of it."""
         for file, names in files_of_some_hosts(self._loader, sources):
             copy = COLLECTION / "inventory" / "awx" / file.path.relative_to(file.entry.parents[1])
             left = sorted({*names} - {*overrides})
-            if left and not (copy.is_file() and copy.read_bytes() == file.path.read_bytes()):
+            values = variables_in(self._loader, file.path) or {}
+            if secrets := [name for name in left if has_secret(values[name], name in secret)]:
+                yield (
+                    f"{file.path} sets {secrets[0]} for {file.entity} only, and AWX would store its secret in clear; "
+                    "expected it to be set for all hosts: move it to group_vars/all, or set it in awx_settings"
+                )
+            elif left and not (copy.is_file() and copy.read_bytes() == file.path.read_bytes()):
                 yield (
                     f"{file.path} sets {left[0]} for {file.entity} only, expected that file where AWX reads it: copy "
                     f"it to {copy}, and push that"

@@ -20,7 +20,7 @@ description:
   - Prints nothing after a successful run, in check mode, for other playbooks, or if nothing is billed.
   - Queries AWS only after a failure, with the credentials of the control node's environment.
   - The commands repeat the run's inventory and extra variables. Values that may be secret are replaced by shell
-    variables, and confirmations are omitted.
+    variables, and confirmations are omitted. In a job of AWX, the report names job templates instead.
 requirements:
   - enable in configuration, with C(callbacks_enabled = lambdafs.cluster.running_costs)
   - boto3

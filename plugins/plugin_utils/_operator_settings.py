@@ -5,12 +5,19 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Mapping
 from typing import Any
 
 from ansible.parsing.vault import EncryptedString
 from ansible.template import is_trusted_as_template
 from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import plain
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import (
+    Secret,
+    has_secret,
+    has_secret_key,
+    is_secret,
+    leaves,
+)
 from jinja2 import Environment, TemplateSyntaxError, nodes
 
 _IMPLIED = "__lambdafs_implied"
@@ -23,9 +30,11 @@ _DELIMITER = re.compile(r"\{(?=[{%#])")
 class OperatorSettings:
     """The variables of the control node, without the defaults of roles."""
 
-    def __init__(self, variables: Mapping[str, Any], templar: Any, shared: Collection[str]) -> None:
-        """`shared` are the settings that the other control node has too."""
-        self._variables, self._templar, self._shared = variables, templar, shared
+    def __init__(
+        self, variables: Mapping[str, Any], templar: Any, shared: Collection[str], hidden: Collection[str]
+    ) -> None:
+        """`shared` are the settings that the other control node has too, and `hidden` the secret variables."""
+        self._variables, self._templar, self._shared, self._hidden = variables, templar, shared, hidden
         raw = variables["hostvars"].raw_get(variables["inventory_hostname"])
         implied = raw.get(_IMPLIED, {})
         self.names = {name for name, value in raw.items() if name not in implied or implied[name] != value}
@@ -41,30 +50,42 @@ class OperatorSettings:
     def portable(self, name: str) -> Any:
         """The value, in which templates stay that need nothing of this machine: they follow surveys and hosts.
 
+        Each part that comes from Ansible Vault or looks secret is a Secret.
+
         Raises:
             AnsibleError: another template fails.
         """
-        return self._portable(self._variables[name])
+        return self._portable(self._variables[name], name in self._hidden)
 
-    def reveals(self, name: str, hidden: Collection[str]) -> bool:
-        """Whether the portable value contains an encrypted string or one of the hidden variables."""
-        pending = [leaf for leaf in _leaves(self._variables[name]) if not self._stays(leaf)]
-        seen = {name}
+    def is_hidden(self, name: str, key: str | None = None) -> bool:
+        """Whether the value of a variable, or of one of its items, uses Ansible Vault or a password."""
+        value = self._variables.get(name)
+        return name in self._hidden or self._reveals(value.get(key) if key and isinstance(value, Mapping) else value)
+
+    def _reveals(self, value: Any) -> bool:
+        pending = [*leaves(value)]
+        seen: set[str] = set()
         while pending:
             leaf = pending.pop()
             if isinstance(leaf, EncryptedString):
                 return True
             for used in _references(leaf) - seen:
                 seen.add(used)
-                pending += _leaves(self._variables.get(used))
-        return not seen.isdisjoint(hidden)
+                pending += leaves(self._variables.get(used))
+        return not seen.isdisjoint(self._hidden)
 
-    def _portable(self, value: Any) -> Any:
+    def _portable(self, value: Any, in_secret_place: bool) -> Any:
         if isinstance(value, Mapping):
-            return {plain(key): self._portable(item) for key, item in value.items()}
+            return {
+                plain(key): self._portable(item, in_secret_place or has_secret_key(value, key))
+                for key, item in value.items()
+            }
         if isinstance(value, (list, tuple)):
-            return [self._portable(item) for item in value]
-        return plain(value) if self._stays(value) else _escaped(plain(self._templar.template(value)))
+            return [self._portable(item, in_secret_place) for item in value]
+        if self._stays(value) and not is_secret(value, in_secret_place):
+            return plain(value)
+        found = plain(self._templar.template(value))
+        return Secret(found) if has_secret(found, in_secret_place or self._reveals(value)) else _escaped(found)
 
     def _stays(self, value: object) -> bool:
         used = _references(value) - _OF_ANY_RUN - {*self._shared}
@@ -83,14 +104,6 @@ def _references(value: object) -> set[str]:
         return set(_OF_THIS_MACHINE)  # so that Ansible evaluates it, and reports the error
     filters = {node.name.removeprefix("ansible.builtin.") for node in tree.find_all(nodes.Filter)}
     return {node.name for node in tree.find_all(nodes.Name)} | (filters & _OF_THIS_MACHINE)
-
-
-def _leaves(value: Any) -> Iterator[Any]:
-    if isinstance(value, (Mapping, list, tuple)):
-        for item in value.values() if isinstance(value, Mapping) else value:
-            yield from _leaves(item)
-    else:
-        yield value
 
 
 def _escaped(value: Any) -> Any:

@@ -18,6 +18,7 @@ from ansible.errors import AnsibleError
 from ansible.parsing.splitter import parse_kv
 from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import read_role_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import NAMES
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._awx_job import AwxJob, awx_job
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import own_inventories
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES
 
@@ -42,6 +43,9 @@ _ACCESS_OPTIONS = {
     "become_ask_pass": "--ask-become-pass",
 }
 _SCOPE_OPTIONS = {"tags": "--tags", "skip_tags": "--skip-tags", "subset": "--limit"}
+_CONTINUE = "To continue after fixing the cause:"
+_STOP = "To stop the instances and keep the data (volumes, NAT gateway and EKS control plane are still billed):"
+_DELETE = "To delete the deployment and all its data:"
 _SECRET_NAME = re.compile(r"pass(?:word|phrase)|secret|token")
 _URL_WITH_CREDENTIALS = re.compile(r"://\S*[@?]")
 _PLAIN_VALUE = re.compile(r"[\w@%+:,./~-]*")
@@ -145,16 +149,34 @@ def playbook_command(
 
     A variable with the value None is removed from those of this run.
     """
+    variables = {key: value for key, value in given.items() if value is not None}
+    added = [f"-e {_assignment(key, value)}" for key, value in variables.items()]
+    if job := awx_job(options.get("extra_vars") or []):
+        by_hand = f"ansible-playbook playbooks/{name}.yml -e lambdafs_state_store=parameter_store"
+        return job.launcher(name, variables) or " ".join(
+            ["with the checkout and settings of awx.yml:", by_hand, *added]
+        )
     program, shared = _common(options, environment, default_inventory)
     kept = [word for word in shared if not word.startswith(tuple(f"-e {key}=" for key in given))]
-    added = [f"-e {_assignment(key, value)}" for key, value in given.items() if value is not None]
     return " ".join([*program, _playbook(options["args"], name), *kept, *added])
+
+
+def _next_jobs(job: AwxJob, cluster_name: str) -> list[str]:
+    confirmations = ", ".join(filter(_is_confirmation, job.variables))
+    return [
+        _CONTINUE,
+        f"  launch {job.origin} with the same input" + (f", but without {confirmations}" if confirmations else ""),
+        _STOP,
+        f"  launch {job.launcher('stop', {})}",
+        _DELETE,
+        f"  launch {job.launcher('teardown', {})}, and confirm with {cluster_name}",
+    ]
 
 
 def next_commands(
     options: Options, environment: Mapping[str, str], default_inventory: Sequence[str], cluster_name: str
 ) -> list[str]:
-    """The three commands, each below a line that says what it does.
+    """The three commands, each below a line that says what it does. In a job of AWX, what to launch.
 
     Args:
         options: the parsed command line of ansible-playbook.
@@ -162,16 +184,15 @@ def next_commands(
         default_inventory: the inventory sources that apply without -i.
         cluster_name: name of the deployment.
     """
+    if job := awx_job(options.get("extra_vars") or []):
+        return _next_jobs(job, cluster_name)
     program, shared = _common(options, environment, default_inventory)
     started = options["args"]
     confirmation = f"-e {quote(f'confirm_teardown={cluster_name}')}"
     commands = {
-        "To continue after fixing the cause:": [*map(quote, started), *shared, *_flags(options, _SCOPE_OPTIONS)],
-        "To stop the instances and keep the data (volumes, NAT gateway and EKS control plane are still billed):": [
-            _playbook(started, "stop"),
-            *shared,
-        ],
-        "To delete the deployment and all its data:": [_playbook(started, "teardown"), *shared, confirmation],
+        _CONTINUE: [*map(quote, started), *shared, *_flags(options, _SCOPE_OPTIONS)],
+        _STOP: [_playbook(started, "stop"), *shared],
+        _DELETE: [_playbook(started, "teardown"), *shared, confirmation],
     }
     lines = [line for title, words in commands.items() for line in (title, f"  {' '.join([*program, *words])}")]
     if any(word.startswith('-e "') for word in shared):

@@ -1,8 +1,8 @@
 """A fake of AWX's REST API: stores what the modules of awx.awx write, and rejects what AWX rejects.
 
 Lists with filters, objects with ids, associations, surveys and project updates are those of /api/v2. Secrets come back
-as `$encrypted$`. A project lists its playbooks once its first update is done. The token is SYSTEM_ADMIN, or the name of
-the organization that the user administers.
+as `$encrypted$`. A project lists its playbooks once an update has succeeded, which for PRIVATE_URL needs a credential.
+The token is SYSTEM_ADMIN, or the name of the organization that the user administers.
 """
 
 from __future__ import annotations
@@ -28,6 +28,7 @@ TEMPLATES = {
 SINGULAR = TEMPLATES | {"inventories": "inventory"}
 SURVEY_TYPES = {"text", "textarea", "password", "integer", "float", "multiplechoice", "multiselect"}
 SYSTEM_ADMIN = "t0ken"
+PRIVATE_URL = "https://git.example/private.git"
 FOR_SYSTEM_ADMINS = {"organizations", "credential_types"}
 
 
@@ -59,7 +60,7 @@ class Controller:
     _ids: Iterator[int] = field(default_factory=lambda: itertools.count(1))
 
     def __post_init__(self) -> None:
-        for name, kind in (("Amazon Web Services", "cloud"), ("Machine", "ssh")):
+        for name, kind in (("Amazon Web Services", "cloud"), ("Machine", "ssh"), ("Source Control", "scm")):
             self._store("credential_types", {"name": name, "kind": kind})
 
     def _store(self, endpoint: str, data: dict[str, Any]) -> dict[str, Any]:
@@ -119,15 +120,23 @@ class Controller:
         self.check(endpoint, data)
         item = self._store(endpoint, data)
         if endpoint == "projects":
-            update = self._store("project_updates", {"status": "running", "project": item["id"]})
-            item |= {"scm_revision": "", "summary_fields": {"current_update": {"id": update["id"]}}}
+            item |= {"scm_revision": "", "last_update_failed": False}
+            self.start_update(item)
         return item
+
+    def start_update(self, project: dict[str, Any]) -> dict[str, Any]:
+        update = self._store("project_updates", {"status": "running", "finished": None, "project": project["id"]})
+        project["summary_fields"] = {"current_update": {"id": update["id"]}}
+        return update
 
     def update(self, endpoint: str, item: dict[str, Any], data: dict[str, Any]) -> None:
         if endpoint == "execution_environments" and data.get("organization") not in (None, item["organization"]):
             raise Refused(organization=["Cannot change the organization of an execution environment"])
         self.check(endpoint, item | data)
+        has_moved = any(data.get(key, item.get(key)) != item.get(key) for key in ("scm_url", "scm_branch"))
         item.update(data)
+        if endpoint == "projects" and has_moved:  # a new credential starts no update
+            self.start_update(item)
 
     def delete(self, endpoint: str, number: int) -> None:
         del self.objects[endpoint][number]
@@ -156,8 +165,12 @@ class Controller:
         item = self.objects[endpoint][number]
         if endpoint == "project_updates" and item["status"] == "running":
             # The second poll finds it finished
-            self.objects[endpoint][number] = item | {"status": "successful"}
-            self.objects["projects"][item["project"]]["scm_revision"] = "0123abc"
+            project = self.objects["projects"][item["project"]]
+            failed = project["scm_url"] == PRIVATE_URL and not project.get("credential")
+            revision = {"scm_revision": project["scm_revision"] if failed else "0123abc"}
+            outcome = {"status": "failed" if failed else "successful", "failed": failed, "finished": "2026-01-01"}
+            self.objects[endpoint][number] = item | outcome | revision
+            project |= {"last_update_failed": failed, "summary_fields": {}} | revision
         return item
 
 
@@ -233,6 +246,8 @@ class Handler(BaseHTTPRequestHandler):
                 return self._collection(endpoint, dict(parse_qsl(address.query)), data)
             if len(rest) == 1:
                 return self._item(endpoint, int(rest[0]), data)
+            if (endpoint, rest[1]) == ("projects", "update"):
+                return self._answer(202, self.controller.start_update(self.controller.read(endpoint, int(rest[0]))))
             return self._part(f"/api/v2/{endpoint}/{rest[0]}/", rest[1], data)
         except Refused as refusal:
             return self._answer(refusal.status, refusal.reasons)

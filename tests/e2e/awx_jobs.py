@@ -29,7 +29,8 @@ needs_awx_collection = pytest.mark.skipif(
 )
 ALWAYS = {
     "awx_job_id": 1,
-    "awx_job_template_name": "lambdafs",
+    "awx_job_launch_type": "manual",
+    "awx_inventory_name": "lambdafs",
     "awx_project_revision": "0123abc",
     "awx_user_name": "me",
 }
@@ -130,7 +131,8 @@ class Awx:
                 file.parent.mkdir()
             hosts.write_text(f"#! /usr/bin/env python3\nprint({json.dumps(self._hosts)!r})\n", encoding="utf-8")
             hosts.chmod(0o700)
-            variables.write_text(json.dumps(self._controller.extra_vars(template, answers) | ALWAYS), encoding="utf-8")
+            of_awx = ALWAYS | {"awx_job_template_name": template["name"]}
+            variables.write_text(json.dumps(of_awx | self._controller.extra_vars(template, answers)), encoding="utf-8")
             tags = ["-t", template["job_tags"]] if template["job_tags"] and not playbook else []
             return _run(
                 job_directory,
@@ -140,6 +142,21 @@ class Awx:
                 cmdline=shlex.join(["-u", machine["username"], *tags]),
                 ssh_key=machine["ssh_key_data"],
             )
+
+    def run_workflow(self, name: str, **variables: Any) -> Job:
+        """Run the nodes of a workflow until one fails, and return its last job."""
+        controller = self._controller
+        workflow = controller.named("workflow_job_templates")[f"lambdafs {name}"]
+        nodes = controller.listed("workflow_job_template_nodes", {"workflow_job_template": str(workflow["id"])})
+        templates = {node["identifier"]: node["unified_job_template"] for node in nodes}
+
+        def launch(node: str) -> Job:
+            template = controller.objects["job_templates"][templates[node]]["name"].removeprefix("lambdafs ")
+            self.synchronize()
+            return self.launch(template, awx_workflow_job_name=workflow["name"], **variables)
+
+        first = launch("first")
+        return launch("second") if first.status == "successful" else first
 
     def _environment(self, credentials: list[dict[str, Any]]) -> dict[str, str]:
         """The variables of AWX, and of its credential for AWS."""

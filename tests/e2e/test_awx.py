@@ -16,13 +16,15 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.awx_api import Controller, running_controller
+from tests.e2e.api_only import settled_resources
+from tests.e2e.awx_api import PRIVATE_URL, Controller, running_controller
 from tests.e2e.awx_jobs import Awx, login, needs_awx_collection
 from tests.e2e.checkouts import copy_checkout
 from tests.e2e.releases import extract_release
 from tests.e2e.result import Result
 from tests.e2e.shell import TASK_RECORDER, as_typed, extra_vars, run
 from tests.e2e.site import program
+from tests.e2e.teardown_account import Account
 from tests.repository import commit_all
 
 pytestmark = [pytest.mark.e2e, needs_awx_collection]
@@ -32,6 +34,7 @@ PROBE = "playbooks/probe.yml"
 PROBED = (
     *("lambdafs_size", "lambdafs_stop_after", "lambdafs_project", "lambdafs_tags", "lambdafs_ndb_password"),
     *("lambdafs_zookeeper_count", "lambdafs_eks_invoker_count", "lambdafs_eks_invoker_max_count", "backup_passphrase"),
+    "eks_openwhisk_values",
 )
 PROBE_PLAYS = f"""
 - ansible.builtin.import_playbook: _scope.yml
@@ -58,8 +61,9 @@ owner: me
 lambdafs_eks_invoker_max_count: "{{ lambdafs_eks_invoker_count }}"
 lambdafs_ndb_password: "{{ vault_password }}"
 backup_location: s3://backups
+eks_openwhisk_values: {docker: {registry: {username: alice, password: "{{ vault_token }}"}}}
 """
-SECRETS = ("very-s3cret", "pw-of-the-database", "a long passphrase")
+SECRETS = ("very-s3cret", "pw-of-the-database", "a long passphrase", "dckr_pat_0123")
 
 
 @dataclass
@@ -130,7 +134,7 @@ def laptop(tmp_path_factory: pytest.TempPathFactory, repository: Path, endpoint:
         settings = laptop.checkout / "group_vars"
         append(settings / "all.yml", "lambdafs_stop_after: 8h\n")
         append(settings / "all" / "settings.yml", OWN_SETTINGS)
-        append(settings / "all" / "vault.yml", f"vault_password: {SECRETS[1]}\n")
+        append(settings / "all" / "vault.yml", f"vault_password: {SECRETS[1]}\nvault_token: {SECRETS[3]}\n")
         run(["ansible-vault", "encrypt", "group_vars/all/vault.yml"], laptop.checkout, environment).succeeded()
         yield laptop
 
@@ -183,7 +187,7 @@ def from_surveys(controller: Controller, organization: str = "lambdafs") -> set[
     """The extra variables of jobs whose questions are not answered."""
     templates = controller.named("job_templates", organization).values()
     found = {name for template in templates for name in controller.extra_vars(template, {})}
-    return found - {"lambdafs_ndb_password", "backup_passphrase"}
+    return found - {"lambdafs_ndb_password", "backup_passphrase", "awx_secret_values"}
 
 
 def test_an_unanswered_question_sets_nothing(laptop: Laptop) -> None:
@@ -204,8 +208,16 @@ def test_a_job_has_the_settings_of_the_laptop(awx: Awx) -> None:
             "lambdafs_eks_invoker_count": 7,
             "lambdafs_eks_invoker_max_count": 7,
             "backup_passphrase": SECRETS[2],
+            "eks_openwhisk_values": {"docker": {"registry": {"username": "alice", "password": SECRETS[3]}}},
         },
     }
+
+
+def test_the_start_workflow_creates_no_deployment(awx: Awx, account: Account) -> None:
+    before = settled_resources(account)
+    job = awx.run_workflow("start")
+    assert job.status == "failed" and "Found no deployment" in job.output
+    assert account.everything() == before
 
 
 def test_a_rerun_after_a_sync_changes_nothing(laptop: Laptop) -> None:
@@ -246,6 +258,7 @@ def test_existing_credentials_are_used_as_they_are(laptop: Laptop) -> None:
         "awx_aws_credential": "lambdafs AWS",
         "awx_machine_credential": "lambdafs VMs",
         "lambdafs_ndb_password": "",
+        "eks_openwhisk_values": {},
     }
     laptop.play("-e", json.dumps(named), LAMBDAFS_BACKUP_PASSPHRASE="").succeeded()
     controller = laptop.controller
@@ -267,6 +280,16 @@ def test_the_admin_of_a_second_organization_uses_the_same_names(laptop: Laptop) 
     assert json.dumps(controller.named("job_templates")) == before
 
 
+def test_a_rerun_with_a_credential_syncs_a_private_project(laptop: Laptop) -> None:
+    controller = laptop.controller
+    given = extra_vars("awx_organization=private", f"awx_project_url={PRIVATE_URL}")
+    laptop.play(*given).failed("Project update failed")
+    kind = controller.named("credential_types")["Source Control"]["id"]
+    controller.create("credentials", {"name": "git", "credential_type": kind})
+    laptop.play(*given, "-e", "awx_project_credential=git").succeeded()
+    assert "lambdafs site" in controller.named("job_templates", "private")
+
+
 def test_a_rerun_corrects_the_objects_of_0_5_0(laptop: Laptop, tmp_path: Path) -> None:
     controller = laptop.controller
     given = extra_vars("awx_organization=old", "awx_name=old", "lambdafs_ndb_password=of-the-old-one")
@@ -275,7 +298,7 @@ def test_a_rerun_corrects_the_objects_of_0_5_0(laptop: Laptop, tmp_path: Path) -
     kinds = ("execution_environments", "credentials")
     before = {kind: set(controller.named(kind, "old")) for kind in kinds}
 
-    laptop.play(*given, LAMBDAFS_BACKUP_PASSPHRASE="").succeeded()
+    laptop.play(*given, "-e", '{"eks_openwhisk_values": {}}', LAMBDAFS_BACKUP_PASSPHRASE="").succeeded()
     assert from_surveys(controller, "old") == set()
     assert {kind: set(controller.named(kind, "old")) for kind in kinds} == before
     assert controller.named("credentials", "old")["old AWS"]["inputs"]["username"] == "access"

@@ -38,7 +38,15 @@ SETTINGS = (
     "lambdafs_eks=false",
     "lambdafs_nat_gateway=false",
     "lambdafs_namenode_deployments=1",
+    "lambdafs_availability_zones=us-east-1b,us-east-1c",  # EKS, which a later job adds, needs them
 )
+WITH_OPENWHISK = {
+    "lambdafs_eks": True,
+    "lambdafs_nat_gateway": True,
+    "lambdafs_eks_core_count": 1,
+    "lambdafs_eks_invoker_count": 1,
+    "lambdafs_driver_lambdafs_count": 1,
+}
 GROUPS = {"all", "aws_ec2", "zookeeper", "ndb_mgmd", "ndb_datanode"}
 SERVER = "lambdafs-zookeeper-0"
 DATA_NODE = "ndb-datanode-type1-0"
@@ -73,7 +81,9 @@ def awx(site: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Awx]:
         }
         laptop = replace(site, environment=site.environment | login(address))
         laptop.play("playbooks/awx.yml", "-e", json.dumps(given)).succeeded()
-        yield Awx(controller, project, directory, {"AWS_ENDPOINT_URL": site.environment["AWS_ENDPOINT_URL"]})
+        # The lab's PATH has the Helm that an execution environment has
+        of_the_lab = {name: site.environment[name] for name in ("AWS_ENDPOINT_URL", "PATH")}
+        yield Awx(controller, project, directory, of_the_lab)
 
 
 def parameters(site: Site) -> dict[str, str]:
@@ -156,6 +166,12 @@ def test_a_job_reports_who_holds_the_lock(site: Site, awx: Awx) -> None:
             kill_tree(laptop.pid)
     assert job.status == "failed"
     assert f"root@{os.uname().nodename} (process {laptop.pid}" in job.output
+
+
+def test_the_workflow_adds_eks_and_openwhisk(site: Site, awx: Awx) -> None:
+    job = awx.run_workflow("deploy", **WITH_OPENWHISK).succeeded()
+    assert changes_by_vm(job, "driver_lambdafs")
+    assert [name for name in state(site) if name.startswith("state/openwhisk/")]
 
 
 @failing("ndb-datanode")

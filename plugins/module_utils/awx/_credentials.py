@@ -76,7 +76,7 @@ class Credentials:
                 "credential with the key in AWX, and name it in awx_machine_credential"
             )
 
-    def store_secret(self, setting: str, value: str) -> None:
+    def store_secret(self, setting: str, value: str, needed_by: str = "") -> None:
         """Store a secret setting. Each has its own type, because AWX does not add fields to a type that is in use."""
         suffix, key = ("database", "ndb_password") if setting == _DATABASE_PASSWORD else (setting, "value")
         name = f"{self.existing.prefix} {suffix}"
@@ -85,8 +85,8 @@ class Credentials:
             return
         if not self.existing.is_system_admin:
             self.problems.append(
-                f"{setting} needs the credential type {name}, which only a system administrator of AWX can create: "
-                "run awx.yml once with the token of one"
+                f"{needed_by or setting} needs the credential type {name}, which only a system administrator of AWX "
+                "can create: run awx.yml once with the token of one"
             )
         inputs = {"fields": [{"id": key, "type": "string", "label": setting, "secret": True}], "required": [key]}
         self.new_types.append(

@@ -4,7 +4,9 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable
+from contextlib import suppress
 from functools import cached_property
 from typing import Any
 
@@ -32,6 +34,13 @@ class Existing:
     def organization(self) -> Found:
         """The organization, or an empty dictionary."""
         return next(iter(self._query("organizations", {"name": self.organization_name})), {})
+
+    @cached_property
+    def variables(self) -> dict[str, Any]:
+        """The variables of the inventory, if awx.yml has written them."""
+        with suppress(ValueError):
+            return dict(json.loads(self.own("inventories", self.prefix).get("variables") or "{}"))
+        return {}
 
     def find(self, endpoint: str, name: str, **fields: object) -> Found:
         """The object with this name, which starts with the prefix, and these fields; or an empty dictionary."""

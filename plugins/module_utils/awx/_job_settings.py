@@ -4,11 +4,19 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import (
+    SECRET_VALUES,
+    has_secret,
+    leaves,
+    revealed,
+    with_references,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_source
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import SETTINGS
 
@@ -57,12 +65,14 @@ class JobSettings:
 
     variables: dict[str, Any] = field(default_factory=dict)
     secrets: dict[str, str] = field(default_factory=dict)
+    """The extra variables that credentials inject."""
+    parts: dict[str, list[Any]] = field(default_factory=dict)
+    """The secret parts of other settings, which are one of those variables."""
+    has_backups: bool = False
+    """A backup in a directory would be deleted when its job ends."""
+    exposed: list[str] = field(default_factory=list)
+    """The settings whose secrets an earlier run has stored in the inventory."""
     problems: list[str] = field(default_factory=list)
-
-    @property
-    def has_backups(self) -> bool:
-        """A backup in a directory would be deleted when its job ends."""
-        return _is_in_s3(self.variables.get(BACKUP_LOCATION))
 
 
 def names_for_jobs(specs: Mapping[str, Mapping[str, Mapping[str, Any]]]) -> tuple[set[str], set[str]]:
@@ -78,36 +88,45 @@ def names_for_jobs(specs: Mapping[str, Mapping[str, Mapping[str, Any]]]) -> tupl
 
 
 def job_settings(
-    given: Mapping[str, Any], overrides: Mapping[str, Any], secret: Collection[str], vaulted: Collection[str]
+    given: Mapping[str, Any], overrides: Mapping[str, Any], secret: Collection[str], stored: Mapping[str, Any]
 ) -> JobSettings:
     """Sort the settings.
 
     Args:
-        given: the settings for jobs that `site.yml` would use, without those in `overrides`.
-        overrides: `awx_settings`, which are passed as they are.
+        given: the settings for jobs that `site.yml` would use, without those in `overrides`. Parts may be a Secret.
+        overrides: `awx_settings`, likewise. They are not checked.
         secret: the names of passwords and keys.
-        vaulted: the names of the settings whose values come from Ansible Vault, or contain a secret.
+        stored: the variables that the inventory has now.
     """
     found = JobSettings()
-    for name, value in given.items():
+    for name, marked_value in {**given, **OF_A_JOB, **overrides}.items():
+        value = revealed(marked_value)
         if name in secret:
             found.secrets |= {} if value in (None, "") else {name: str(value)}
-        elif name == BACKUP_LOCATION and not _is_in_s3(value):
+        elif name == BACKUP_LOCATION and name in given and not _is_in_s3(value):
             continue
-        elif name in vaulted:
-            found.problems.append(
-                f"{name} comes from Ansible Vault or contains a secret, expected a value that the users of AWX's "
-                "inventory may read: if they may, repeat it in awx_settings"
-            )
-        elif _is_local_source(name, value):
+        elif name in given and _is_local_source(name, value):
             found.problems.append(
                 f"{name} is {value}, a path on this machine, expected one that a job can read: set it in awx_settings, "
                 "to a URL if it takes one, or to a path in the repository or the image"
             )
         else:
-            found.variables[name] = value
-    found.variables |= {**OF_A_JOB, **overrides}
+            found.variables[name] = with_references(name, marked_value, found.parts)
+            found.has_backups |= name == BACKUP_LOCATION and _is_in_s3(value)
+    if found.parts:
+        found.secrets[SECRET_VALUES] = json.dumps(found.parts, sort_keys=True, default=str)
+    found.exposed = sorted(
+        name for name, value in stored.items() if _is_exposed(value, name in secret, found.parts.get(name, []))
+    )
     return found
+
+
+def _is_exposed(stored: Any, is_password: bool, parts: list[Any]) -> bool:
+    """A sync stores a value from Ansible Vault as a dictionary, and encrypted."""
+    if is_password:
+        return not isinstance(stored, Mapping) and has_secret(stored, in_secret_place=True)
+    texts = [leaf for leaf in leaves(parts) if isinstance(leaf, str) and leaf]
+    return has_secret(stored) or any(leaf in texts for leaf in leaves(stored))
 
 
 def _is_in_s3(location: object) -> bool:

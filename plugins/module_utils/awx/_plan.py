@@ -4,9 +4,8 @@
 
 from __future__ import annotations
 
-import json
+import re
 from collections.abc import Iterator, Mapping
-from contextlib import suppress
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._credentials import Credentials
@@ -15,6 +14,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._job_settings
 from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._repository import RECORD
 
 _OF_THE_SYNC = "__lambdafs_"
+_URL_WITH_PASSWORD = re.compile(r"://[^/]*:[^/]*@")
 
 
 def awx_plan(
@@ -33,7 +33,8 @@ def awx_plan(
         "credentials": credentials.stored,
         "credential_ids": credentials.kept,
         "variables": settings.variables,
-        "variables_differ": _differ(existing.own("inventories", prefix).get("variables"), settings.variables),
+        "variables_differ": _differ(existing.variables, settings.variables),
+        "syncs_project": _needs_sync(existing, names),
         "templates": templates,
         "obsolete_templates": [
             one["name"]
@@ -46,7 +47,24 @@ def awx_plan(
         ],
     }
     problems = [*_problems(wanted, plan, existing), *settings.problems, *credentials.problems]
-    return plan | {"problems": problems, "missing": [*_missing(wanted, plan, existing)]}
+    notices = [*credentials.warnings, *_exposure(settings.exposed, prefix)]
+    return plan | {"problems": problems, "notices": notices, "missing": [*_missing(wanted, plan, existing)]}
+
+
+def _exposure(names: list[str], inventory: str) -> Iterator[str]:
+    exposed = ", ".join(name for name in names if not name.startswith(_OF_THE_SYNC))
+    if exposed:
+        yield (
+            f"The inventory {inventory} has {exposed} in clear, expected secrets only in credentials. awx.yml removes "
+            "them, but AWX's activity stream keeps them: replace each password or token, and run awx.yml again"
+        )
+
+
+def _needs_sync(existing: Existing, templates: list[str]) -> bool:
+    """AWX syncs a project when its URL or branch changes, but not for a new credential or commit."""
+    project = existing.own("projects", existing.prefix)
+    has_templates = all(existing.own("job_templates", f"{existing.prefix} {name}") for name in templates)
+    return bool(project) and (bool(project["last_update_failed"]) or not has_templates)
 
 
 def _environment_name(existing: Existing) -> str:
@@ -55,13 +73,10 @@ def _environment_name(existing: Existing) -> str:
     return name if existing.own("execution_environments", name) else f"{name} of {existing.organization_name}"
 
 
-def _differ(stored: str | None, variables: Mapping[str, Any]) -> bool:
+def _differ(stored: Mapping[str, Any], variables: Mapping[str, Any]) -> bool:
     """Whether the inventory has other variables, apart from those that a sync adds."""
-    with suppress(ValueError):
-        found = json.loads(stored or "{}")
-        kept = {name: value for name, value in found.items() if name == RECORD or not name.startswith(_OF_THE_SYNC)}
-        return kept != variables
-    return True
+    kept = {name: value for name, value in stored.items() if name == RECORD or not name.startswith(_OF_THE_SYNC)}
+    return kept != variables
 
 
 def _schedule(existing: Existing, name: str) -> dict[str, Any]:
@@ -74,6 +89,11 @@ def _problems(wanted: Mapping[str, Any], plan: Mapping[str, Any], existing: Exis
         yield (
             "awx_project_url is empty, expected the URL of the Git repository from which AWX gets the playbooks: "
             "-e awx_project_url=https://…"
+        )
+    if _URL_WITH_PASSWORD.search(wanted["project_url"]):
+        yield (
+            "awx_project_url contains a password, which AWX would store in clear; expected a URL without a login: "
+            "create a source control credential in AWX, and name it in awx_project_credential"
         )
     if not (wanted["image"] or plan["environment_id"] or existing.organization.get("default_environment")):
         yield (

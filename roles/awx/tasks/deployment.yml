@@ -44,6 +44,7 @@
     scm_branch: "{{ awx_project_branch }}"
     credential: "{{ __awx_credential_ids.project | default(omit) }}"
     scm_update_on_launch: true
+    update_project: "{{ __awx_plan.syncs_project }}"
     wait: true
 
 - name: Create the AWX inventory

@@ -74,6 +74,7 @@
     description: "{{ item.description }}"
     organization: "{{ awx_organization }}"
     inventory: "{{ __awx_inventory.id }}"
+    ask_variables_on_launch: true
     survey_enabled: "{{ item.ask is defined }}"
     survey_spec: "{{ (item.ask | lambdafs.cluster.awx_survey(__awx_options)) if item.ask is defined else omit }}"
     workflow_nodes:

@@ -65,6 +65,13 @@ __awx_templates:
   - name: stop
     description: Stops the VMs and EKS nodes and keeps the data; the start workflow starts them again
     playbook: playbooks/stop.yml
+  - name: start-vms
+    description: Starts the VMs of a stopped deployment, as the first step of the start workflow
+    playbook: playbooks/start.yml
+    tags: provision
+  - name: start-services
+    description: Starts the services on running VMs and verifies them, as the second step of the start workflow
+    playbook: playbooks/start.yml
   - name: teardown
     description: Deletes all AWS resources of the deployment
     playbook: playbooks/teardown.yml
@@ -75,10 +82,10 @@ __awx_templates:
 __awx_workflows:
   - name: deploy
     description: Creates the VMs, syncs the inventory and deploys on them
-    jobs: &deploy [provision, site]
+    jobs: [provision, site]
   - name: start
     description: Starts a stopped deployment
-    jobs: *deploy
+    jobs: [start-vms, start-services]
   - name: scale
     description: Scales and configures the clients and HopsFS NameNodes
     jobs: [resize, clients]

@@ -7,6 +7,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._job_settings
     job_settings,
     names_for_jobs,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import has_secret, marked
 
 from tests.unit.roles.test_settings_as_typed import LOCAL_PATHS, OPTIONS
 
@@ -15,7 +16,7 @@ READABLE, SECRET = names_for_jobs(OPTIONS)
 
 @pytest.mark.parametrize("name", sorted(LOCAL_PATHS & READABLE))
 def test_no_path_of_the_control_node_reaches_a_job(name):
-    found = job_settings({name: "~/files"}, {}, (), ())
+    found = job_settings({name: "~/files"}, {}, (), {})
     assert found.variables == OF_A_JOB
     assert name == "backup_location" or name in found.problems[0]
 
@@ -32,7 +33,7 @@ def test_no_path_of_the_control_node_reaches_a_job(name):
     ],
 )
 def test_other_values_do(given):
-    found = job_settings(given, {}, (), ())
+    found = job_settings(given, {}, (), {})
     assert (found.variables, found.problems) == (given | OF_A_JOB, [])
 
 
@@ -42,7 +43,30 @@ def test_confirmations_and_the_settings_of_the_role_stay_here(name):
 
 
 def test_secrets_stay_out_of_the_inventory():
-    given = {"password": 1234, "blank": None, "values": {"token": "x"}}
-    found = job_settings(given, {}, {"password", "blank"}, {"password", "values"})
-    assert (found.variables, found.secrets) == (OF_A_JOB, {"password": "1234"})
-    assert [problem.split()[0] for problem in found.problems] == ["values"]
+    found = job_settings({"password": 1234, "blank": None}, {"key": "x"}, {"password", "blank", "key"}, {})
+    assert (found.variables, found.secrets) == (OF_A_JOB, {"password": "1234", "key": "x"})
+
+
+@pytest.mark.parametrize(
+    ("value", "expected"),
+    [
+        ({"docker": {"registry": {"password": 1234}}}, True),
+        ({"env": [{"name": "API_TOKEN", "value": "x"}]}, True),
+        (["-Djavax.net.ssl.keyStorePassword=x"], True),
+        ("https://x@git.example/chart.git", True),
+        ("https://bucket.example/bundle?X-Amz-Signature=x", True),
+        ("ssh://git@git.example/chart.git", False),
+        ({"password": "", "useToken": True, "secret": "{{ lambdafs_ndb_password }}"}, False),
+        ({"env": [{"name": "LANG", "value": "C"}]}, False),
+    ],
+)
+def test_what_looks_secret(value, expected):
+    assert has_secret(value) is expected
+
+
+def test_only_an_earlier_form_of_the_inventory_counts_as_exposed():
+    clear = {"values": {"password": "x"}, "size": "trial"}
+    given = {name: marked(value) for name, value in clear.items()}
+    first = job_settings(given, {}, (), clear)
+    assert first.exposed == ["values"]
+    assert job_settings(given, {}, (), first.variables).exposed == []

@@ -64,6 +64,23 @@ def test_the_default_image_of_awx_is_rejected(objects, is_rejected):
     assert ("awx_execution_environment" in str(plan(awx(**objects), image="")["problems"])) == is_rejected
 
 
+@pytest.mark.parametrize(
+    ("failed", "templates", "syncs"), [(True, ["x site"], True), (False, [], True), (False, ["x site"], False)]
+)
+def test_the_project_is_synced_after_a_failure_and_for_a_new_template(failed, templates, syncs):
+    existing = awx(
+        projects=[{"name": "x", "organization": 1, "last_update_failed": failed}],
+        job_templates=[{"name": name, "organization": 1} for name in templates],
+    )
+    assert plan(existing, templates=[{"name": "site"}])["syncs_project"] is syncs
+
+
+def test_a_password_in_the_url_of_the_project_is_rejected_without_quoting_it():
+    (problem,) = plan(awx(), project_url="https://me:t0ken@git.example/x")["problems"]
+    assert "awx_project_credential" in problem and "t0ken" not in problem
+    assert plan(awx(), project_url="ssh://git@git.example:22/x")["problems"] == []
+
+
 def test_only_a_system_administrator_creates_the_organization():
     assert plan(awx(organizations=[]))["problems"] == []
     assert "awx_organization" in plan(awx(is_superuser=False, organizations=[]))["problems"][0]
