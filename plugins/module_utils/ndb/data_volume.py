@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-LSBLK = ("lsblk", "--json", "--tree", "--output", "PATH,TYPE,FSTYPE,LABEL,PTTYPE,MODEL")
+LSBLK = ("lsblk", "--json", "--tree", "--bytes", "--output", "PATH,TYPE,FSTYPE,LABEL,PTTYPE,MODEL,MOUNTPOINT,SIZE")
 FINDMNT = ("findmnt", "--noheadings", "--nofsroot", "--output", "SOURCE", "--target")
 WIPEFS = ("wipefs", "--noheadings", "--output", "TYPE")
 # EC2 gives its NVMe disks two models: this one, and "Amazon Elastic Block Store"
@@ -19,6 +19,8 @@ INSTANCE_STORE_MODEL = "Amazon EC2 NVMe Instance Storage"
 INSTANCE_DATA = Path("/run/cloud-init/instance-data.json")
 MOUNTS = Path("/proc/mounts")
 FSTAB = Path("/etc/fstab")
+# The partitions of boot loaders and firmware have no signature, but all are smaller
+_SMALLEST_PARTITION = 1 << 30
 
 
 def mapped_instance_stores(text: str) -> list[str]:
@@ -89,9 +91,11 @@ def find_disks(devices: Sequence[Mapping[str, Any]], label: str, mapped: Collect
 
 def content(device: Mapping[str, Any]) -> str:
     """A short description of a device's content; empty if it is blank."""
-    for name, words in (("fstype", "{}"), ("pttype", "a partition table ({})")):
-        if device.get(name):
-            return words.format(device[name])
+    if device.get("fstype"):
+        return str(device["fstype"])
+    # A partition has the PTTYPE of its disk
+    if device.get("pttype") and device.get("type") != "part":
+        return f"a partition table ({device['pttype']})"
     return "partitions or volumes" if device.get("children") else ""
 
 
@@ -100,6 +104,22 @@ def every_device(devices: Sequence[Mapping[str, Any]]) -> Iterator[Mapping[str, 
     for device in devices:
         yield device
         yield from every_device(device.get("children") or ())
+
+
+def _listed(device: str, devices: Sequence[Mapping[str, Any]]) -> Mapping[str, Any] | None:
+    """The entry of a device in a tree. That of a logical volume has the path of a link."""
+    path = Path(device).resolve()
+    return next((one for one in every_device(devices) if Path(one["path"]).resolve() == path), None)
+
+
+def _why_not_blank(device: Mapping[str, Any]) -> str:
+    if mounted := [one["mountpoint"] for one in every_device([device]) if one.get("mountpoint")]:
+        return f"is in use ({', '.join(mounted)})"
+    if content(device):
+        return f"contains {content(device)}"
+    if device["type"] == "part" and (size := int(device.get("size") or _SMALLEST_PARTITION)) < _SMALLEST_PARTITION:
+        return f"is a partition of {size >> 20} MiB and may belong to the boot loader"
+    return ""
 
 
 def check_named(device: str, devices: Sequence[Mapping[str, Any]], label: str) -> bool:
@@ -113,17 +133,17 @@ def check_named(device: str, devices: Sequence[Mapping[str, Any]], label: str) -
     Raises:
         ValueError: the device does not exist, or contains something other than the data volume.
     """
-    path = str(Path(device).resolve())
-    found = next((one for one in every_device(devices) if one["path"] == path), None)
+    found = _listed(device, devices)
     if found is None:
         known = ", ".join(one["path"] for one in devices if one["type"] == "disk") or "none"
         raise ValueError(f"ndb_datanode_data_device is {device}, expected a disk of this VM, which has {known}")
     if found.get("label") == label:
         return False
-    if content(found):
+    # lsblk cannot prove that a disk is unused, for example by ZFS or a virtual machine, so no advice erases one
+    if reason := _why_not_blank(found):
         raise ValueError(
-            f"ndb_datanode_data_device is {device}, which contains {content(found)}, expected a blank disk: choose "
-            "another, or erase this one with wipefs if its data is no longer needed"
+            f"ndb_datanode_data_device is {device}, which {reason}, expected a blank disk or partition: choose "
+            "another, or set it to '' to use the file system of ndb_common_datanode_data_dir"
         )
     return True
 
@@ -203,7 +223,7 @@ def _mount_entry(table: Path, directory: Path) -> list[str]:
 
 def mount_of(device: str, directory: Path, mounts: Path = MOUNTS, fstab: Path = FSTAB) -> list[str]:
     """Source, path, type and options of a directory in fstab; empty unless the device is mounted there."""
-    is_mounted = _mount_entry(mounts, directory)[:1] == [str(Path(device).resolve())]
+    is_mounted = [Path(source).resolve() for source in _mount_entry(mounts, directory)[:1]] == [Path(device).resolve()]
     return _mount_entry(fstab, directory) if is_mounted else []
 
 

@@ -73,7 +73,7 @@ def find_device(host: Host, volume: Mapping[str, str]) -> str:
         if content(disk):
             raise ValueError(
                 f"{disk['path']}, the data volume {volume['id']}, contains {content(disk)}, expected a blank disk: "
-                "erase it with wipefs if its data is no longer needed, or attach it under another device name"
+                "attach it under another device name, and a blank volume in its place"
             )
         require_blank(disk["path"], host.run)
     return str(disk["path"])

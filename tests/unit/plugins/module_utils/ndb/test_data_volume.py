@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -30,7 +31,7 @@ ROOT = disk(
     pttype="gpt",
     children=[
         partition("/dev/nvme0n1p1", fstype="ext4", label="cloudimg-rootfs"),
-        partition("/dev/nvme0n1p14"),
+        partition("/dev/nvme0n1p14", size=4 << 20),
         partition("/dev/nvme0n1p15", fstype="vfat", label="UEFI"),
     ],
 )
@@ -120,6 +121,44 @@ def test_a_new_disk_never_hides_data_that_is_on_another_volume() -> None:
 def test_a_named_device_must_exist_and_be_empty(device: str, message: str) -> None:
     with pytest.raises(ValueError, match=message):
         choose(ROOT, disk("/dev/nvme1n1", EBS), device=device)
+
+
+def test_a_blank_partition_of_the_root_disk_may_be_named() -> None:
+    root = disk("/dev/sda", pttype="gpt", children=[partition("/dev/sda1", fstype="ext4", mountpoint="/")])
+    root["children"].append(partition("/dev/sda4", size=400 << 30))
+    assert choose(root, device="/dev/sda4") == ("/dev/sda4", "")
+    assert choose(root) == ("", "")
+
+
+def test_the_boot_loaders_partition_only_looks_blank() -> None:
+    with pytest.raises(ValueError, match="/dev/nvme0n1p14, which is a partition of 4 MiB"):
+        choose(ROOT, device="/dev/nvme0n1p14")
+
+
+@pytest.mark.parametrize(
+    ("used", "found"),
+    [
+        ({"children": [partition("/dev/sdb1", fstype="ext4", mountpoint="/")]}, "is in use (/)"),
+        ({"fstype": "swap", "mountpoint": "[SWAP]"}, "is in use ([SWAP])"),
+        ({"mountpoint": "/scratch"}, "is in use (/scratch)"),
+        ({"fstype": "LVM2_member", "children": [disk("/dev/mapper/a-b", type="lvm")]}, "contains LVM2_member"),
+        ({"children": [disk("/dev/md0", type="raid1")]}, "contains partitions or volumes"),
+        ({"fstype": "zfs_member"}, "contains zfs_member"),
+    ],
+)
+def test_no_advice_erases_a_disk(used: dict[str, Any], found: str) -> None:
+    with pytest.raises(ValueError, match="choose another") as error:
+        choose(disk("/dev/sdb", **used), device="/dev/sdb")
+    assert found in str(error.value)
+    assert not re.search("wipe|erase", str(error.value))
+
+
+def test_a_logical_volume_is_listed_and_mounted_under_the_name_of_its_link(tmp_path: Path) -> None:
+    link = tmp_path / "vg-ndb"
+    link.symlink_to("/dev/dm-0")
+    assert choose(disk("/dev/sdb", children=[disk(str(link), type="lvm")]), device=str(link)) == (str(link), "")
+    (tmp_path / "mounts").write_text(f"{link} /data xfs rw 0 0\n", encoding="utf-8")
+    assert volume.mount_of(str(link), Path("/data"), tmp_path / "mounts", tmp_path / "mounts")
 
 
 def test_a_named_device_may_be_the_data_volume_already_or_a_link(tmp_path: Path) -> None:
