@@ -16,6 +16,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._apparmor import apparmor_rules, sql_paths
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._datanode_plan import datanode_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_fit import data_node_disks
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import stopped_resize_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._mgmd_plan import mgmd_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._package_plan import package_plan, version_problems
@@ -53,6 +54,7 @@ class FilterModule:
             "_mysql_module": _mysql_module,
             "_ndb_api_slots": _api_slots,
             "_ndb_apparmor_rules": apparmor_rules,
+            "_ndb_data_node_disks": data_node_disks,
             "_ndb_datanode_plan": datanode_plan,
             "_ndb_install_problems": install_problems,
             "_ndb_method_problems": method_problems,

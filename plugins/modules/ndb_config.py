@@ -104,6 +104,13 @@ options:
     type: list
     elements: int
     default: []
+  data_node_disks:
+    description:
+      - By host, C(room_mb) and C(has_data) as M(lambdafs.cluster.ndb_datanode_info) returns them.
+      - Parameters whose checkpoints and redo log do not fit are rejected, unless the node has data and does not grow.
+    type: dict
+    default: {}
+    version_added: 0.7.0
   kept:
     description: Content of a saved copy of C(config.ini). See RV(content).
     type: str
@@ -264,6 +271,7 @@ def main() -> None:
             "data_dir": {"type": "path", "required": True},
             "config_dir": {"type": "path", "required": True},
             "data_node_ids": {"type": "list", "elements": "int", "default": []},
+            "data_node_disks": {"type": "dict", "default": {}},
             "kept": {"type": "str", "default": ""},
             "confirm_new": {"type": "bool", "default": False},
             "datanode_data_dir": {"type": "path", "required": True},

@@ -73,6 +73,13 @@ mount:
   elements: str
   sample: [LABEL=ndb-data, /data/ndb, xfs, "defaults,noatime,nofail"]
   version_added: 0.2.0
+room_mb:
+  description: >-
+    The MiB that the data node may fill. This is the size of RV(device), or without one the free space of the file
+    system of O(data_dir), plus what the node already uses.
+  returned: success
+  type: int
+  version_added: 0.7.0
 volume_missing:
   description: Whether C(/etc/fstab) expects the data volume at O(data_dir), but the VM has no disk for it.
   returned: success

@@ -144,6 +144,15 @@ missing:
   returned: success
   type: list
   elements: str
+conflicts:
+  description: >-
+    The packages, binaries or unit of another MySQL or MariaDB that prevent the installation of RV(missing). Such a
+    C(mysqld) does not count as installed.
+  returned: success
+  type: list
+  elements: str
+  sample: [mariadb-client, mariadb-server]
+  version_added: 0.7.0
 missing_libraries:
   description: Shared libraries that the binaries need and that are not installed.
   returned: success

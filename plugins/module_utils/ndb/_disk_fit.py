@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk import disk_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk import disk_of, in_gib
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import (
     MIB,
     InvalidParameter,
@@ -42,3 +42,54 @@ def largest_memory_mb(
         # All sizes that are rounded to the same value have the same parameters
         memory_mb = steady(memory_mb) - 1
     return None
+
+
+def disk_problems(values: Mapping[str, Any], parameters: Mapping[str, str], before: Mapping[str, int]) -> Iterator[str]:
+    """Why data nodes with these parameters can fill their disks. A node that has data may keep its size.
+
+    Args:
+        values: the options of ndb_config.
+        parameters: the desired ones.
+        before: the numeric parameters of the existing cluster; empty before a first start.
+    """
+    needed = disk_of(parameters).needed
+    spelled = {name.lower(): name for name in parameters}
+    grows = needed > disk_of({spelled.get(name, name): str(number) for name, number in before.items()}).needed
+    small = {
+        host: int(disk["room_mb"])
+        for host, disk in values.get("data_node_disks", {}).items()
+        if (grows or not disk["has_data"]) and int(disk["room_mb"]) * MIB < needed
+    }
+    if not small:
+        return
+    found = ", ".join(f"{host} has {room_mb / 1024:.1f} GiB" for host, room_mb in small.items())
+    yield (
+        f"{found} for {values['datanode_data_dir']}, expected {in_gib(needed)} GiB for the checkpoints and the redo "
+        f"log of DataMemory={parameters['DataMemory']}: {_advice(values, min(small.values()), bool(before))}"
+    )
+
+
+def _advice(values: Mapping[str, Any], room_mb: int, exists: bool) -> str:
+    given = values["parameters"]
+    if exists:  # it keeps its redo log and its directory
+        return "free or add disk space, or lower ndb_mgmd_data_memory"
+    larger = "set ndb_common_datanode_data_dir to a larger file system, or ndb_datanode_data_device to a larger disk"
+    if given.get("DataMemory"):
+        return f"lower ndb_mgmd_data_memory, or {larger}"
+    size = largest_memory_mb(room_mb, values["memory_mb"], values["cpus"], values["replicas"], given)
+    return f"set ndb_mgmd_datanode_memory_mb to {size}, or {larger}" if size else larger
+
+
+def data_node_disks(hosts: Mapping[str, Mapping[str, Any]], probes: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+    """The option `data_node_disks` of ndb_config, for the hosts whose disk this run has inspected.
+
+    Args:
+        hosts: by data node host: `state`, the result of ndb_server_info, and `device`, its ndb_datanode_data_device.
+            Each is None if it is not defined.
+        probes: the results of ndb_datanode_info for each node. They count only if the device was known.
+    """
+    disks = {probe["item"]["name"]: probe for probe in probes if hosts[probe["item"]["name"]]["device"] is not None}
+    for name, host in hosts.items():
+        if "data_node" in (host["state"] or {}):
+            disks[name] = host["state"]["data_node"]
+    return {name: {"room_mb": disk["room_mb"], "has_data": disk["has_data"]} for name, disk in disks.items()}

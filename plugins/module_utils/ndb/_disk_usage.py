@@ -25,6 +25,13 @@ def checkpoint_bytes(data_dir: Path) -> int:
     return sum(file.st_blocks * _BLOCK_BYTES for file in _stats(data_dir, "ndb_*_fs/LCP/**/*"))
 
 
+def room_bytes(data_dir: Path) -> int:
+    """What a data node may fill: the free space where its directory is or will be, and what it already uses."""
+    existing = next(path for path in (data_dir, *data_dir.parents) if path.exists())
+    used = sum(file.st_blocks * _BLOCK_BYTES for file in _stats(data_dir, "ndb_*_fs/**/*"))
+    return shutil.disk_usage(existing).free + used
+
+
 def _stats(data_dir: Path, pattern: str) -> Iterator[os.stat_result]:
     for path in data_dir.glob(pattern):
         with suppress(FileNotFoundError):  # a checkpoint has replaced it

@@ -58,8 +58,8 @@ def package_plan(state: Mapping[str, Any], setting: object, cluster: Sequence[st
 
     Returns:
         `version`, which is empty until the first installation has decided it; `running`, the versions of the cluster;
-        `packages`, as APT takes them; `servers`, those of them that need `version`; and the `preferences`, with those
-        that apply `while_installing`.
+        `packages`, as APT takes them; `servers`, those of them that need `version`; `installs_sql_server`; and the
+        `preferences`, with those that apply `while_installing`.
     """
     running = [one for one in dict.fromkeys([state["package_version"], *cluster]) if one]
     uses_packages = state["method"] == "package"
@@ -74,6 +74,7 @@ def package_plan(state: Mapping[str, Any], setting: object, cluster: Sequence[st
         "running": running,
         "upgrading": upgrading,
         "servers": servers + upgraded,
+        "installs_sql_server": _SQL_SERVER in servers + upgraded,
         "packages": servers + clients + [f"{package}={version}-*" for package in upgraded],
         "preferences": _preferences(version, {}),
         "while_installing": _preferences(version, {} if upgraded else other),

@@ -21,7 +21,13 @@ def install_problems(method: str, archive: str, checksum: object, fingerprint: o
 
 def method_problems(server: Mapping[str, Any], bin_dir: str, base_dir: str) -> Iterator[str]:
     """Check that a host, as ndb_server_info describes it, supports its installation method."""
-    if server["method"] == "preinstalled" and server["missing"]:
+    if server["conflicts"]:
+        yield (
+            f"found {', '.join(server['conflicts'])} of another MySQL or MariaDB, expected none with the installation "
+            f"method {server['method']}. To run NDB beside it, set ndb_common_install_method to archive, and "
+            "ndb_common_archive and ndb_common_archive_checksum to Oracle's archive of NDB Cluster"
+        )
+    elif server["method"] == "preinstalled" and server["missing"]:
         yield (
             f"{', '.join(server['missing'])} found neither in {bin_dir} nor in {base_dir}/bin, expected there: choose "
             "another ndb_common_install_method"

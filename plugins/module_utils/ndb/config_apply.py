@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_earlier, config_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_plan as plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._config_history import previous_file
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_fit import disk_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._early_versions import (
     accepted_parameters,
     with_restarts_of,
@@ -223,6 +224,7 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
     found = read_both(module, live, earlier, text)
     changes = with_restarts_of(versions, config_file.changes(found.before, found.after, NAMES)) if found.before else []
     refuse(plan.restart_problems(changes, values["confirm_restart"]))
+    refuse(list(disk_problems(values, parameters, numbers_of(known))))
     _check_memory(values, live, numbers_of(known), numbers_of(config_file.parse(text)))
     restart = strongest([change.restart for change in changes])
     present = read_text(Path(values["path"])) or ""

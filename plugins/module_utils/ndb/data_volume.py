@@ -200,6 +200,10 @@ def data_volume(
     )
 
 
+def _size_bytes(device: str, run: Callable[[Sequence[str]], str]) -> int:
+    return int(run(["lsblk", "--bytes", "--nodeps", "--noheadings", "--output", "SIZE", device]))
+
+
 def is_temporary(directory: Path, run: Callable[[Sequence[str]], str], instance_data: str) -> bool:
     """Whether a directory is on an instance store, which is erased when the VM stops.
 

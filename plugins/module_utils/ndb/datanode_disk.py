@@ -8,9 +8,11 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_usage import room_bytes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.data_volume import (
     INSTANCE_DATA,
     _is_volume_missing,
+    _size_bytes,
     data_volume,
     is_temporary,
     mount_of,
@@ -48,6 +50,8 @@ def describe_disk(module: AnsibleModule, values: Mapping[str, Any]) -> dict[str,
     if warning:
         module.warn(warning)
     return {
+        # A volume counts whole, as it does before it is created
+        "room_mb": (_size_bytes(device, run) if device else room_bytes(data_dir)) >> 20,
         "has_data": has_data,
         "known_ids": known_ids(Path(values["known_file"])),
         "device": device,

@@ -21,13 +21,17 @@ _NAMES = {
 SERVER_NAMES = frozenset(name for names in _NAMES.values() for name in names)
 # Any other unit may be cron, SSH or cloud-init, which only happened to start the process and must not be disabled
 _DATABASE_UNIT = re.compile(r"(?:mysql|mariadb|ndb)[\w@.-]*\.service")
+# By unit, the port that such a server takes by default, and the setting that moves the node's own
+_PORTS = {"ndb-mgmd.service": (1186, "ndb_common_mgmd_port"), "ndb-sql.service": (3306, "ndb_sql_port")}
 
 
 def _conflicts(process: Process, unit: str, port: int) -> bool:
-    """A server on other ports does not conflict; one without a port may still be starting."""
+    """A server on other ports does not conflict; one without a port may still be starting on the default one."""
     if process["unit"] == unit:
         return False
-    return port in process["ports"] or (process["name"] in _NAMES[unit] and not (port and process["ports"]))
+    if process["name"] not in _NAMES[unit]:
+        return port in process["ports"]
+    return not port or unit not in _PORTS or port in (process["ports"] or [_PORTS[unit][0]])
 
 
 def _stop_command(processes: Sequence[Process]) -> str:
@@ -54,8 +58,9 @@ def foreign_server_problem(processes: Iterable[Process], unit: str, port: int = 
         + (f", listening on port {port})" if int(port) in process["ports"] else ")")
         for process in foreign
     )
+    beside = f" To keep it, set {_PORTS[unit][1]} to a free port." if unit in _PORTS else ""
     return (
-        f"found {found}, which {unit} did not start; expected no other such server on this VM. If nothing depends on"
-        f" it, stop it on the VM with '{_stop_command(foreign)}', which keeps its files, make sure that it does not"
-        " start at boot, and run again"
+        f"found {found}, which {unit} did not start; expected no other such server on this VM.{beside} If nothing"
+        f" depends on it, stop it on the VM with '{_stop_command(foreign)}', which keeps its files, make sure that it"
+        " does not start at boot, and run again"
     )

@@ -7,13 +7,18 @@ from __future__ import annotations
 import os
 import typing
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from importlib.util import find_spec
 from pathlib import Path
 from platform import machine
 from shutil import which
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._foreign_mysql import (
+    PACKAGE_DIRS,
+    is_foreign_server,
+    package_conflicts,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import NO_VERSIONS, package_versions
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.foreign_servers import SERVER_NAMES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import libraries as vm_libraries
@@ -27,7 +32,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import 
 )
 
 METHODS = ("auto", "archive", "package", "preinstalled")
-PACKAGE_DIRS = (Path("/usr/sbin"), Path("/usr/bin"))
 PLUGIN_DIRS = ("lib/plugin", "lib/mysql/plugin")
 OS_RELEASE = Path("/etc/os-release")
 # Debian's name for each Linux architecture
@@ -49,20 +53,24 @@ class Layout:
 
 @dataclass(frozen=True)
 class Installation:
-    """A resolved installation: `directories` in search order, and MySQL's `base_dir`."""
+    """A resolved installation: `directories` in search order, MySQL's `base_dir`, and `foreign` binaries to skip."""
 
     method: str
     directories: tuple[Path, ...]
     base_dir: Path
+    foreign: tuple[Path, ...] = ()
 
     def path_of(self, program: str) -> Path:
         """Where a program is, or will be once it is installed."""
-        found = [directory / program for directory in self.directories if (directory / program).exists()]
-        return (found or [self.directories[0] / program])[0]
+        return (self._found(program) or [self.directories[0] / program])[0]
 
     def has(self, program: str) -> bool:
         """Whether a binary is installed."""
-        return self.path_of(program).exists()
+        return bool(self._found(program))
+
+    def _found(self, program: str) -> list[Path]:
+        paths = (directory / program for directory in self.directories)
+        return [path for path in paths if path.exists() and path not in self.foreign]
 
     @property
     def plugin_dir(self) -> Path:
@@ -77,27 +85,34 @@ def preinstalled(layout: Layout) -> Installation:
     return Installation("preinstalled", directories, layout.preinstalled_base_dir)
 
 
-def find_installation(layout: Layout, programs: Sequence[str]) -> Installation:
+def find_installation(
+    layout: Layout, programs: Sequence[str], is_foreign: Callable[[Path], bool] = lambda _mysqld: False
+) -> Installation:
     """Resolve the installation for the method.
 
     Args:
         layout: where to search; `auto` uses the archive if one is given, otherwise a preinstalled copy that has every
             binary, otherwise the MySQL packages.
         programs: names of programs.
+        is_foreign: whether a mysqld did not come with NDB. Only NDB has the other programs.
 
     Raises:
         ValueError: the method is `archive` and no archive is given.
     """
+
+    def without_foreign(found: Installation) -> Installation:
+        servers = [directory / "mysqld" for directory in found.directories if "mysqld" in programs]
+        return replace(found, foreign=tuple(filter(is_foreign, servers)))
+
     method = layout.method
-    if method == "auto":
-        image = preinstalled(layout)
-        if not layout.archive_home and all(image.has(program) for program in programs):
+    if method == "auto" and layout.archive_home:
+        method = "archive"
+    if method in ("auto", "preinstalled"):
+        image = without_foreign(preinstalled(layout))
+        if method == "preinstalled" or all(image.has(program) for program in programs):
             return image
-        method = "archive" if layout.archive_home else "package"
-    if method == "preinstalled":
-        return preinstalled(layout)
-    if method == "package":
-        return Installation(method, PACKAGE_DIRS, Path("/usr"))
+    if method in ("auto", "package"):
+        return without_foreign(Installation("package", PACKAGE_DIRS, Path("/usr")))
     if layout.archive_home is None:
         raise ValueError("method is archive and archive_home is empty, expected the directory of an unpacked archive")
     return Installation(method, (layout.archive_home / "bin",), layout.archive_home)
@@ -151,20 +166,21 @@ def describe(
     Raises:
         ValueError: the layout lacks what the method needs.
     """
-    installation = find_installation(layout, programs)
+    installation = find_installation(layout, programs, lambda mysqld: is_foreign_server(mysqld, run))
     if installation.method == "package" and "ndbmtd" in programs:
         # When a restore needs it, the repository may be out of reach
         programs = [*programs, "ndb_restore"]
     paths = {program: installation.path_of(program) for program in programs}
-    missing = [program for program, path in paths.items() if not path.exists()]
+    missing = [program for program in programs if not installation.has(program)]
     # For a symlink, ldd would look for the bundled libraries beside the link
     needs = {
         program: vm_libraries.read_ldd(run(["ldd", str(path.resolve())]))
         for program, path in paths.items()
-        if path.exists() and is_binary(path)
+        if program not in missing and is_binary(path)
     }
     libraries = sorted({library for need in needs.values() for library in need.missing})
     apt = which("apt-get") is not None
+    uses_apt = installation.method == "package" and apt
     distribution_id, codename = distribution(read_text(OS_RELEASE) or "")
     first = next(iter(paths.values()), installation.directories[0] / "-")
     return {
@@ -174,6 +190,9 @@ def describe(
         "plugin_dir": str(installation.plugin_dir),
         "paths": {program: str(path) for program, path in paths.items()},
         "missing": missing,
+        "conflicts": package_conflicts(missing, installation.foreign, run)
+        if uses_apt and missing
+        else [str(path) for path in installation.foreign if "mysqld" in missing],
         "missing_libraries": libraries,
         "library_packages": vm_libraries.packages(libraries, run) if apt else [],
         "library_links": vm_libraries.links(libraries),
@@ -195,7 +214,7 @@ def describe(
         "memory_mb": memory_mb(),
         "cpus": len(os.sched_getaffinity(0)),
         "apt_key": keys_of(keyring, run) if installation.method == "package" else "",
-        **(package_versions(run) if installation.method == "package" and apt else NO_VERSIONS),
+        **(package_versions(run) if uses_apt else NO_VERSIONS),
         "user_exists": user_exists(user),
         "pymysql": find_spec("pymysql") is not None,
         "apt": apt,

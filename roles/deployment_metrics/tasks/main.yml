@@ -31,6 +31,7 @@
       action: "{{ 'mysql_user' | lambdafs.cluster._mysql_module }}"
       args:
         login_unix_socket: "{{ deployment_metrics_ndb_sql_socket }}"
+        config_file: "" # root's .my.cnf is for another server
         name: "{{ __deployment_metrics_account }}"
         host: localhost
         plugin: auth_socket

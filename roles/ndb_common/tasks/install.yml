@@ -83,6 +83,7 @@
   ansible.builtin.apt:
     name: python3-pymysql
     install_recommends: false
+    fail_on_autoremove: true
     update_cache: true
     lock_timeout: 300
   register: __ndb_common_pymysql

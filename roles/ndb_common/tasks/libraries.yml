@@ -16,6 +16,7 @@
   ansible.builtin.apt:
     name: "{{ _ndb_common_server.library_packages }}"
     install_recommends: false
+    fail_on_autoremove: true
     lock_timeout: 300
   when: _ndb_common_server.library_packages | length > 0
 

@@ -1,5 +1,8 @@
 ---
 # Preflight may not have known the cluster's version yet, or may not have run
+- name: Check the installation method
+  ansible.builtin.import_tasks: check_method.yml
+
 - name: Check the MySQL APT repository
   ansible.builtin.import_tasks: repository.yml
 
@@ -7,6 +10,7 @@
   ansible.builtin.apt:
     name: [gpg, python3-debian]
     install_recommends: false
+    fail_on_autoremove: true
     update_cache: true
     lock_timeout: 300
   register: __ndb_common_tools
@@ -28,11 +32,13 @@
     signed_by: "{{ __ndb_common_keyring }}"
   when: not ansible_check_mode
 
+# The check of the method has found no such unit, or that of our own package
 - name: Mask mysql.service so that the packages do not start it
   ansible.builtin.file:
     src: /dev/null
     dest: /etc/systemd/system/mysql.service
     state: link
+  when: __ndb_common_plan.installs_sql_server
 
 - name: Pin the MySQL packages for this installation
   ansible.builtin.copy:
@@ -45,6 +51,7 @@
   ansible.builtin.apt:
     name: "{{ __ndb_common_plan.packages }}"
     install_recommends: false
+    fail_on_autoremove: true
     update_cache: true
     lock_timeout: 300
   register: __ndb_common_packages

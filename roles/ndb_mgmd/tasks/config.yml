@@ -13,6 +13,7 @@
     data_dir: "{{ ndb_mgmd_data_dir }}"
     config_dir: "{{ ndb_mgmd_data_dir }}"
     data_node_ids: "{{ __ndb_mgmd_data_node_ids }}"
+    data_node_disks: "{{ __ndb_mgmd_disks if __ndb_mgmd_check else {} }}"
     kept: "{{ __ndb_mgmd_saved_config }}"
     confirm_new: "{{ ndb_mgmd_confirm_new_configuration == lambdafs_cluster_name }}"
     datanode_data_dir: "{{ ndb_common_datanode_data_dir }}"

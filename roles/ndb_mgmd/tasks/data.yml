@@ -5,7 +5,7 @@
     node_id: "{{ item.id }}"
     data_dir: "{{ ndb_common_datanode_data_dir }}"
     known_file: /nonexistent
-    device: ""
+    device: "{{ hostvars[item.name].ndb_datanode_data_device | default('') | lambdafs.cluster._or_empty }}"
   register: __ndb_mgmd_data
   delegate_to: "{{ item.name }}"
   loop: "{{ _ndb_common_nodes | selectattr('kind', '==', 'datanode') }}"

@@ -69,6 +69,10 @@ __ndb_mgmd_saved_config: >-
 __ndb_mgmd_data_node_ids: >-
   {{ __ndb_mgmd_data.results | default([]) | selectattr('has_data', 'defined') | selectattr('has_data')
      | map(attribute='item.id') }}
+__ndb_mgmd_disks: >-
+  {{ ndb_common_datanode_hosts
+     | lambdafs.cluster._host_variables(hostvars, {'state': '_ndb_common_server', 'device': 'ndb_datanode_data_device'})
+     | lambdafs.cluster._ndb_data_node_disks(__ndb_mgmd_data.results | default([])) }}
 # The version to be installed, if the name of the archive or APT component contains it
 __ndb_mgmd_version: >-
   {{ (_ndb_common_archive_name if _ndb_common_server.method == 'archive'

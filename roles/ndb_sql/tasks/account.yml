@@ -15,6 +15,7 @@
   action: "{{ 'mysql_user' | lambdafs.cluster._mysql_module }}"
   args:
     login_unix_socket: "{{ ndb_sql_socket }}"
+    config_file: "" # root's .my.cnf is for another server
     connect_timeout: "{{ ndb_sql_start_timeout }}"
     name: "{{ ndb_sql_user }}"
     host: "%"

@@ -5,6 +5,7 @@
       action: "{{ 'mysql_query' | lambdafs.cluster._mysql_module }}"
       args:
         login_unix_socket: "{{ ndb_sql_socket }}"
+        config_file: "" # root's .my.cnf is for another server
         connect_timeout: "{{ ndb_sql_start_timeout }}"
         query:
           - "{{ __ndb_sql_engine_query }}"

@@ -18,3 +18,10 @@ def test_the_lists_are_updated_before_each_installation():
                 stale.append(task.content["name"])
             is_updated = updates and "name" not in options
     assert stale == []
+
+
+def test_no_installation_of_ndb_removes_a_package():
+    tasks = [task.content for file in ROOT.glob("roles/ndb_*/tasks/*.yml") for task in static_tasks(file)]
+    installing = {task["name"]: task[APT] for task in tasks if "name" in task.get(APT, {})}
+    assert installing
+    assert [name for name, options in installing.items() if options.get("fail_on_autoremove") != "true"] == []

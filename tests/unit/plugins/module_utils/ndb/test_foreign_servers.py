@@ -19,11 +19,20 @@ def process(name: str, unit: str, *ports: int, pid: int = 7) -> dict[str, Any]:
         (process("mysqld", SQL, 3306), SQL, 3306),
         (process("mysqld", SQL), SQL, 3306),
         (process("mysqld", "mysql.service", 3306), SQL, 3307),
+        (process("mariadbd", "mariadb.service"), SQL, 3307),
         (process("ndb_mgmd", MGMD, 1186), SQL, 3306),
         (process("ndbmtd", DATA, 11860), DATA, 0),
         (process("sshd", "ssh.service", 22), DATA, 0),
     ],
-    ids=["own", "own and starting", "on another port", "another kind", "own data node", "no data node"],
+    ids=[
+        "own",
+        "own and starting",
+        "on another port",
+        "without networking",
+        "another kind",
+        "own data node",
+        "no data node",
+    ],
 )
 def test_no_conflict(found: dict[str, Any], unit: str, port: int) -> None:
     assert foreign_server_problem([found], unit, port) == ""
@@ -47,3 +56,7 @@ def test_a_conflict_names_the_process_and_a_safe_command(
     problem = foreign_server_problem([found], unit, port)
     assert problem.startswith(f"found {found['name']} (process 7")
     assert f"'{command}'" in problem
+
+
+def test_another_port_keeps_the_other_server() -> None:
+    assert "ndb_sql_port" in foreign_server_problem([process("mariadbd", "mariadb.service", 3306)], SQL, 3306)

@@ -18,8 +18,16 @@ def test_installation_settings():
 
 @pytest.mark.parametrize(("method", "names"), [("archive", []), ("preinstalled", ["ndbmtd"]), ("package", ["apt-get"])])
 def test_installation_method(method, names):
-    assert_names(method_problems({"method": method, "missing": ["ndbmtd"], "apt": False}, "/bin", "/usr"), *names)
-    assert_names(method_problems({"method": method, "missing": [], "apt": True}, "/bin", "/usr"))
+    host = {"method": method, "missing": [], "conflicts": [], "apt": True}
+    assert_names(method_problems(host | {"missing": ["ndbmtd"], "apt": False}, "/bin", "/usr"), *names)
+    assert_names(method_problems(host, "/bin", "/usr"))
+
+
+@pytest.mark.parametrize("method", ["preinstalled", "package"])
+def test_the_archive_is_the_way_around_another_server(method):
+    host = {"method": method, "missing": ["mysqld"], "conflicts": ["mariadb-server"], "apt": True}
+    for name in ("mariadb-server", "ndb_common_archive"):
+        assert_names(method_problems(host, "/bin", "/usr"), name)
 
 
 @pytest.mark.parametrize("socket", ["/run/ndb-sql/a.sock", "/run/a.sock", "/var/mysql/a.sock"])
