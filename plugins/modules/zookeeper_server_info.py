@@ -187,6 +187,11 @@ exporter_settled:
   returned: success
   type: bool
   version_added: 0.2.0
+foreign_unit:
+  description: The file that defines C(zookeeper.service) if the role did not write it. Otherwise empty.
+  returned: success
+  type: str
+  version_added: 0.7.0
 foreign_pids:
   description: Process IDs of ZooKeeper servers that C(zookeeper.service) did not start.
   returned: success

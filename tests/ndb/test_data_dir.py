@@ -26,7 +26,7 @@ def test_a_confined_mysqld_initializes_its_data_directory(tmp_path):
         confined.write_text(f'#!/bin/sh\nexec {command} "$@"\n', encoding="utf-8")
         confined.chmod(0o755)
         variables = {
-            "ndb_sql_data_dir": str(root / "data"),
+            "ndb_sql_data_dir": str(root / "new/data"),
             "ndb_common_user": "nobody",
             "ndb_common_group": "nogroup",
             "_ndb_common_server": {"paths": {"mysqld": str(confined)}, "base_dir": str(programs), "user_exists": True},
@@ -38,4 +38,5 @@ def test_a_confined_mysqld_initializes_its_data_directory(tmp_path):
         code, output = play(playbook, write_inventory(tmp_path, {"ndb_sql": ["sql"]}))
 
         assert code == 0, output
-        assert (root / "data/mysql.ibd").owner() == "nobody"
+        assert (root / "new/data/mysql.ibd").owner() == "nobody"
+        assert ((root / "new").owner(), (root / "new").stat().st_mode & 0o777) == ("root", 0o755)

@@ -70,7 +70,12 @@ def host_problems(server: Mapping[str, Any], given: Mapping[str, Any]) -> Iterat
             f"{given['log_dir']} holds transactions without a snapshot, as ZooKeeper 3.4 leaves them; expected one, "
             f"since newer servers do not start without it: set zookeeper_jvm_options to [{_TRUST_EMPTY}] for one run"
         )
-    if server["foreign_pids"] and not given["stop_foreign_server"]:
+    if server["foreign_unit"] and not given["stop_foreign_server"]:
+        yield (
+            f"{server['foreign_unit']} defines zookeeper.service, expected no such unit: use another host, or set "
+            "zookeeper_stop_foreign_server to have that server stopped and its unit overridden"
+        )
+    elif server["foreign_pids"] and not given["stop_foreign_server"]:
         yield (
             "a ZooKeeper server that zookeeper.service did not start runs as process "
             f"{', '.join(map(str, server['foreign_pids']))}: stop it, or set zookeeper_stop_foreign_server to have it "

@@ -53,7 +53,8 @@ def apply(module: AnsibleModule, values: Mapping[str, Any], files: list[WantedFi
     """Write the directories and files unless in check mode; returns the paths that changed."""
     owner, group, log_dir = values["owner"], values["group"], _log_dir(values)
     password_dir = Path(values["super_password_file"]).parent
-    created = [password_dir] if make_directory(module, password_dir, "root", "root", "0755") else []
+    is_created = not password_dir.is_dir() and make_directory(module, password_dir, "root", "root", "0755")
+    created = [password_dir] if is_created else []
     created += [
         path for path in wanted_directories(files, log_dir) if make_directory(module, path, owner, group, "0750")
     ]

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from importlib.util import find_spec
 from pathlib import Path
@@ -206,6 +206,12 @@ def foreign_pids(proc: Path, own_pid: int) -> list[int]:
     return sorted(found)
 
 
+def _foreign_unit(unit: Mapping[str, str]) -> str:
+    """The file of a zookeeper.service that ours would override, such as the init script of the package zookeeperd."""
+    file = unit.get("SourcePath") or unit.get("FragmentPath", "")
+    return "" if file == str(UNIT_DIR / UNIT) else file
+
+
 def describe_server(
     layout: Layout, run: Callable[[Sequence[str]], str], restart_asked_ago: float = 0
 ) -> dict[str, Any]:
@@ -248,6 +254,7 @@ def describe_server(
         ),
         "exporter_loaded": exporter.get("LoadState") == "loaded",
         "exporter_settled": is_settled(exporter),
+        "foreign_unit": _foreign_unit(unit),
         "foreign_pids": foreign_pids(Path("/proc"), int(unit.get("MainPID") or 0)),
         "memory_mb": memory_mb(),
         "java": which("java") or "",

@@ -1,6 +1,7 @@
 ---
 inputs:
   _ndb_common_data_node: the node ID, directories and device of the data node that inspect.yml checks
+  _ndb_common_directories: the directories that directories.yml checks, as _directories_check takes them
   _ndb_common_files: the files whose fingerprints inspect.yml gathers
   _ndb_common_units: the systemd units that inspect.yml checks, each with the files that it reads at its start
 results:

@@ -21,6 +21,15 @@
     __ndb_datanode_foreign: >-
       {{ _ndb_common_server.processes | lambdafs.cluster.ndb_foreign_server('ndb-datanode.service') }}
 
+- name: Check the directories of the data node
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.ndb_common
+    tasks_from: directories.yml
+  vars:
+    _ndb_common_directories:
+      - {setting: ndb_common_datanode_data_dir, path: "{{ ndb_common_datanode_data_dir }}", markers: ["ndb_[0-9]*"]}
+  when: __ndb_datanode_files | lambdafs.cluster.differing_files(_ndb_common_server.fingerprints) | length > 0
+
 - name: Validate ndb_datanode_stop_timeout
   ansible.builtin.assert:
     that: ndb_datanode_stop_timeout | int > 30

@@ -63,5 +63,5 @@ __ndb_datanode_known_entry:
   content: "{{ __ndb_datanode_plan.known_ids | to_json }}\n"
   mode: "0644"
 __ndb_datanode_known_files: >-
-  {{ [{'path': ndb_datanode_known_file | dirname, 'state': 'directory', 'mode': '0755'}]
+  {{ [{'path': ndb_datanode_known_file | dirname, 'state': 'directory', 'mode': '0755', 'force': false}]
      + ([__ndb_datanode_known_entry] if __ndb_datanode_plan.known_ids | length > 0 else []) }}

@@ -17,6 +17,16 @@
     __ndb_mgmd_foreign: >-
       {{ _ndb_common_server.processes | lambdafs.cluster.ndb_foreign_server('ndb-mgmd.service', ndb_common_mgmd_port) }}
 
+- name: Check the directories of the management server
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.ndb_common
+    tasks_from: directories.yml
+  vars:
+    _ndb_common_directories:
+      - {setting: ndb_mgmd_conf_dir, path: "{{ ndb_mgmd_conf_dir }}", markers: [config.ini]}
+      - {setting: ndb_mgmd_data_dir, path: "{{ ndb_mgmd_data_dir }}", markers: [config.ini, "ndb_[0-9]*"]}
+  when: __ndb_mgmd_files | lambdafs.cluster.differing_files(_ndb_common_server.fingerprints) | length > 0
+
 - name: Gather the state of the data node hosts
   ansible.builtin.import_tasks: inspect_data_nodes.yml
 

@@ -18,12 +18,13 @@
 
     # The AppArmor profile of MySQL's packages does not let mysqld change the owner of a directory
     - name: Create the staging directory
-      ansible.builtin.file:
-        path: "{{ __ndb_sql_staging }}"
-        state: directory
-        owner: "{{ _ndb_common_owner }}"
-        group: "{{ _ndb_common_owner_group }}"
-        mode: "0750"
+      lambdafs.cluster.vm_files:
+        files:
+          - path: "{{ __ndb_sql_staging }}"
+            state: directory
+            owner: "{{ _ndb_common_owner }}"
+            group: "{{ _ndb_common_owner_group }}"
+            mode: "0750"
 
     - name: Initialize a MySQL data directory in a staging directory
       ansible.builtin.command:

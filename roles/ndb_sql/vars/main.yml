@@ -4,19 +4,12 @@ __ndb_sql_my_cnf: "{{ ndb_sql_conf_dir }}/my.cnf"
 __ndb_sql_init_file: "{{ ndb_sql_conf_dir }}/init.sql"
 __ndb_sql_files:
   - "{{ __lambdafs_needrestart }}"
-  - path: "{{ ndb_sql_conf_dir }}"
-    state: directory
-    mode: "0755"
-  - path: "{{ ndb_sql_data_dir | dirname }}"
-    state: directory
-    owner: "{{ _ndb_common_owner }}"
-    group: "{{ _ndb_common_owner_group }}"
-    mode: "0750"
-  - path: "{{ __ndb_sql_my_cnf }}"
-    content: "{{ lookup('ansible.builtin.template', 'my.cnf.j2') }}"
-    mode: "0644"
+  # First, since it shows that the my.cnf beside it is ours
   - path: "{{ __ndb_sql_init_file }}"
     content: "{{ lookup('ansible.builtin.template', 'init.sql.j2') }}"
+    mode: "0644"
+  - path: "{{ __ndb_sql_my_cnf }}"
+    content: "{{ lookup('ansible.builtin.template', 'my.cnf.j2') }}"
     mode: "0644"
   - path: "{{ __ndb_sql_unit }}"
     content: "{{ lookup('ansible.builtin.template', 'ndb-sql.service.j2') }}"
@@ -42,7 +35,7 @@ __ndb_sql_configure_steps:
 __ndb_sql_steps: "{{ __ndb_sql_plan.steps }}"
 
 # A staging directory becomes the data directory when it is complete
-__ndb_sql_staging: "{{ ndb_sql_data_dir | dirname }}/.{{ ndb_sql_data_dir | basename }}"
+__ndb_sql_staging: "{{ ndb_sql_data_dir | normpath | dirname }}/.{{ ndb_sql_data_dir | normpath | basename }}"
 
 __ndb_sql_tls_settings: >-
   {{ {'ssl_ca': ndb_sql_tls_ca | lambdafs.cluster._or_empty,
@@ -51,7 +44,7 @@ __ndb_sql_tls_settings: >-
      | dict2items | selectattr('value') | items2dict }}
 # What AppArmor must let the server use
 __ndb_sql_paths: >-
-  {{ {'configuration': ndb_sql_conf_dir, 'data': ndb_sql_data_dir | dirname, 'socket': ndb_sql_socket | dirname}
+  {{ {'configuration': ndb_sql_conf_dir, 'data': ndb_sql_data_dir | normpath | dirname, 'socket': ndb_sql_socket | dirname}
      | lambdafs.cluster._ndb_sql_paths(__ndb_sql_tls_settings, ndb_sql_extra_settings) }}
 # The role depends on these, so ndb_sql_extra_settings must not override them
 __ndb_sql_fixed_settings:

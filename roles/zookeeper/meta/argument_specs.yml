@@ -58,7 +58,7 @@ argument_specs:
         default: false
         description:
           - Whether to stop a server that C(zookeeper.service) did not start, such as one from C(zkServer.sh start). If false,
-            such a server fails the run.
+            such a server fails the run, as does the C(zookeeper.service) of a package.
       zookeeper_restart_asked:
         type: int
         default: 0

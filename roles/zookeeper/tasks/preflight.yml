@@ -41,3 +41,17 @@
       jvm_options: "{{ zookeeper_jvm_options }}"
       log_dir: "{{ zookeeper_data_log_dir }}"
       stop_foreign_server: "{{ zookeeper_stop_foreign_server | bool }}"
+
+- name: Check ZooKeeper's directories
+  lambdafs.cluster._directories_check:
+    directories: "{{ __zookeeper_owned + ([__zookeeper_archive_parent] if _zookeeper_server.method == 'archive' else []) }}"
+    user: "{{ zookeeper_user }}"
+    group: "{{ zookeeper_group }}"
+  vars:
+    __zookeeper_owned:
+      - {setting: zookeeper_conf_dir, path: "{{ zookeeper_conf_dir }}", markers: [zoo.cfg.dynamic*]}
+      - {setting: zookeeper_data_dir, path: "{{ zookeeper_data_dir }}", markers: [myid, version-2]}
+      - {setting: zookeeper_data_log_dir, path: "{{ zookeeper_data_log_dir }}", markers: [myid, version-2]}
+    __zookeeper_archive_parent: {setting: zookeeper_archive_dir, path: "{{ zookeeper_archive_dir }}", kind: parent}
+  register: _zookeeper_directories
+  when: __zookeeper_configure_steps.zoo_cfg or __zookeeper_configure_steps.units

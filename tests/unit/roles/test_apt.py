@@ -21,7 +21,8 @@ def test_the_lists_are_updated_before_each_installation():
 
 
 def test_no_installation_of_ndb_removes_a_package():
-    tasks = [task.content for file in ROOT.glob("roles/ndb_*/tasks/*.yml") for task in static_tasks(file)]
+    files = ROOT.glob("roles/ndb_*/tasks/*.yml")
+    tasks = [task.content for file in files for task in static_tasks(file) if task.file == file]
     installing = {task["name"]: task[APT] for task in tasks if "name" in task.get(APT, {})}
     assert installing
     assert [name for name, options in installing.items() if options.get("fail_on_autoremove") != "true"] == []

@@ -43,3 +43,9 @@ def test_the_targets_of_symbolic_links_are_allowed(tmp_path) -> None:
 
 def test_a_path_is_not_a_pattern() -> None:
     assert rules(ndb_sql_tls_key="/srv/my keys/*.example.org")[3] == r'"/srv/my keys/\*.example.org" r,'
+
+
+def test_no_directory_that_may_be_the_owners_gets_an_owner_or_a_mode() -> None:
+    role = Roles("settings", "ndb_common", "ndb_sql", ndb_sql_data_dir="/scratch/x/", ndb_sql_conf_dir="/etc")
+    assert [path for path in role.value("__ndb_sql_files | map(attribute='path')") if path.count("/") < 2] == []
+    assert role.value("__ndb_sql_staging") == "/scratch/.x"

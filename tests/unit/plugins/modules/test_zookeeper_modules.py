@@ -85,6 +85,14 @@ def test_config_is_written_once(tmp_path: Path, capsys: pytest.CaptureFixture[st
 
 @pytest.mark.system
 @pytest.mark.skipif(Path.home() != Path("/root"), reason="files belong to root")
+def test_the_passwords_directory_keeps_its_mode(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    (tmp_path / "secret").mkdir(mode=0o700)
+    assert run(zookeeper_config, capsys, **config(tmp_path, members=[LINE]))["changed"]
+    assert (tmp_path / "secret").stat().st_mode & 0o777 == 0o700
+
+
+@pytest.mark.system
+@pytest.mark.skipif(Path.home() != Path("/root"), reason="files belong to root")
 def test_server_info_reports_whether_config_would_change_anything(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:

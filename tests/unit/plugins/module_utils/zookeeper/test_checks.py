@@ -28,6 +28,7 @@ SERVER = {
     "data": {"logs_alone": False, "blank": True},
     "configuration": {"members": []},
     "foreign_pids": [],
+    "foreign_unit": "",
 }
 HOST = {
     "missing_packages": ["java"],
@@ -59,6 +60,8 @@ def test_settings(given, names):
     ("server", "given", "names"),
     [
         ({}, {}, []),
+        ({"foreign_unit": "/etc/init.d/zookeeper"}, {}, ["/etc/init.d/zookeeper"]),
+        ({"foreign_unit": "/etc/init.d/zookeeper"}, {"stop_foreign_server": True}, []),
         ({"apt": False}, {"heap_mb": 2000}, ["java", "zookeeper_heap_mb"]),
         ({"version": "3.4.13-6ubuntu4", "installed": False}, {}, ["3.4.13"]),
         ({"version": "", "installed": False}, {}, ["/opt/zk/lib"]),

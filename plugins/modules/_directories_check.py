@@ -1,0 +1,122 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Check the directories that the settings of a service name."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _directories_check
+version_added: 0.7.0
+short_description: Check the directories that the settings of a service name (internal)
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Fails if the service cannot reach a directory, or would take over one that others use. Changes nothing.
+author:
+  - lambdafs.cluster developers (@lambdafs)
+options:
+  directories:
+    description: The directories.
+    type: list
+    elements: dict
+    required: true
+    suboptions:
+      setting:
+        description: The setting that names it.
+        type: str
+        required: true
+      path:
+        description: The directory.
+        type: str
+        required: true
+      kind:
+        description:
+          - V(owned) is given to O(user), and V(new) must also not exist without a marker.
+          - V(parent) keeps its owner and mode. So does V(configuration), which gets a C(my.cnf).
+          - V(runtime) is a C(RuntimeDirectory) of O(unit_file).
+        type: str
+        choices: [owned, new, parent, configuration, runtime]
+        default: owned
+      markers:
+        description: Patterns of the entries that show that the directory is already this service's.
+        type: list
+        elements: str
+        default: []
+  user:
+    description: The user of the service. It need not exist yet.
+    type: str
+    required: true
+  group:
+    description: Its group.
+    type: str
+    required: true
+  unit_file:
+    description: Its systemd unit.
+    type: str
+    default: ''
+  others:
+    description: The directories of a service of another user.
+    type: list
+    elements: str
+    default: []
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes.info
+"""
+
+EXAMPLES = r"""
+- name: Check ZooKeeper's data directory
+  lambdafs.cluster._directories_check:
+    directories:
+      - {setting: zookeeper_data_dir, path: /data/zookeeper, markers: [version-2]}
+    user: zookeeper
+    group: zookeeper
+"""
+
+RETURN = r"""
+owned:
+  description: The directories that are given to O(user).
+  returned: success
+  type: list
+  elements: str
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._directories import (
+    KINDS,
+    Directory,
+    Service,
+    directory_problems,
+)
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(
+        argument_spec={
+            "directories": {
+                "type": "list",
+                "elements": "dict",
+                "required": True,
+                "options": {
+                    "setting": {"type": "str", "required": True},
+                    "path": {"type": "str", "required": True},
+                    "kind": {"type": "str", "choices": list(KINDS), "default": "owned"},
+                    "markers": {"type": "list", "elements": "str", "default": []},
+                },
+            },
+            "user": {"type": "str", "required": True},
+            "group": {"type": "str", "required": True},
+            "unit_file": {"type": "str", "default": ""},
+            "others": {"type": "list", "elements": "str", "default": []},
+        },
+        supports_check_mode=True,
+    )
+    values = module.params
+    directories = [Directory(**one) for one in values["directories"]]
+    service = Service.named(values["user"], values["group"], values["unit_file"])
+    if problems := list(directory_problems(directories, service, values["others"])):
+        module.fail_json(msg="\n".join(problems))
+    module.exit_json(owned=[one.path for one in directories if one.kind == "owned"])
+
+
+if __name__ == "__main__":
+    main()
