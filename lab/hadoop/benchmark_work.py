@@ -110,6 +110,7 @@ def run(job: Job) -> Result:
         # The branch for HopsFS keeps the total in a double
         failed = len(result.errors) if is_lambda(job.site) else float(len(result.errors))
         for line in (
+            f"Benchmark completed in {result.seconds * 1000:.0f}ms. Joining the {len(job.threads)} threads now...",
             f"Finished performing all {result.operations + failed} operations in {result.seconds:.3f} sec.",
             f"Number of successful operations: {result.operations}",
             f"Number of failed operations: {failed}",

@@ -6,12 +6,14 @@
 from __future__ import annotations
 
 import json
+from collections import Counter
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio_table import ratio_tables
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_problem, images_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_problem, files_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of, table_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.workload import workload_runs, workload_tables
@@ -40,24 +42,29 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             rows, manifest = report_of(directories, given["prices"])
         except ExperimentError as error:
             return result | {"failed": True, "msg": "\n".join(error.problems)}
-        ratios = ratio_tables(rows)
+        ratios = ratio_tables(rows, sum((Counter(one["discarded"]) for one in manifest["experiments"]), Counter()))
+        figures = files_of(rows)
+        if runs := workload_runs(directories, rows):
+            figures |= {f"{name}.csv": table.encode() for name, table in workload_tables(runs).items()}
+            figures |= workload_images(runs)
+        path, panels = Path(given["path"]), [name for name in figures if name.endswith(".pdf")]
         contents = {
             "results.csv": table_of(rows).encode(),
             **{f"ratios.{kind}": table.encode() for kind, table in ratios.items()},
-            "manifest.json": (json.dumps(manifest, indent=2, ensure_ascii=False) + "\n").encode(),
-            **{f"figure.{kind}": image for kind, image in images_of(rows).items()},
+            **figures,
+            "manifest.json": (json.dumps(manifest | {"panels": panels}, indent=2, ensure_ascii=False) + "\n").encode(),
         }
-        if runs := workload_runs(directories, rows):
-            contents |= {f"{name}.csv": table.encode() for name, table in workload_tables(runs).items()}
-            contents |= workload_images(runs)
-        files = {Path(given["path"]) / name: content for name, content in contents.items()}
+        files = {path / name: content for name, content in contents.items()}
         before = {file: file.read_bytes() if file.is_file() else b"" for file in files}
         changed = [file for file, content in files.items() if before[file] != content]
+        outdated = [file for file in _written_panels(path) if file not in files]
         if not self._task.check_mode:
+            for file in outdated:
+                file.unlink()
             for file in changed:
                 replace(file, files[file])
         result |= {
-            "changed": bool(changed),
+            "changed": bool(changed or outdated),
             "files": [str(file) for file in files],
             "runs": len(rows),
             "ratios": ratios["txt"],
@@ -80,6 +87,14 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 if file.suffix in (".csv", ".json", ".txt")
             ]
         return result
+
+
+def _written_panels(path: Path) -> list[Path]:
+    """The panels of the previous report. One that no longer has data must not be mistaken for a current one."""
+    with suppress(OSError, ValueError, KeyError, TypeError):
+        names = json.loads((path / "manifest.json").read_text(encoding="utf-8"))["panels"]
+        return [file for file in path.glob("panels/*.pdf") if f"panels/{file.name}" in names]
+    return []
 
 
 def replace(file: Path, content: bytes) -> None:

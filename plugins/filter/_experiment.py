@@ -13,7 +13,7 @@ author: lambdafs.cluster developers (@lambdafs)
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import cpu_use, sampled_vms
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import cpu_facts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._failure import failure_message
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._build_parts import build_parts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import (
@@ -21,6 +21,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capac
     missing_hosts,
     peak_instances,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import deployment_tuning
 
 
 class FilterModule:
@@ -30,9 +31,9 @@ class FilterModule:
         return {
             "_benchmark_failure": failure_message,
             "_build_parts": build_parts,
-            "_cpu_use": cpu_use,
+            "_cpu_facts": cpu_facts,
+            "_deployment_tuning": deployment_tuning,
             "_memory_verdict": memory_verdict,
             "_missing_hosts": missing_hosts,
             "_peak_instances": peak_instances,
-            "_sampled_vms": sampled_vms,
         }

@@ -12,10 +12,10 @@ description:
   - This module is internal to the collection's roles and may change in any release.
   - Starts a sampler in a transient systemd unit, or stops it and returns its samples.
 options:
-  period:
-    description: Start and end of the measurement, in seconds since 1970.
+  periods:
+    description: Start and end of each measured trial, in seconds since 1970.
     type: list
-    elements: float
+    elements: list
     default: []
   seconds:
     description: After how many seconds the sampler ends by itself.
@@ -47,17 +47,25 @@ EXAMPLES = r"""
 
 RETURN = r"""
 percent:
-  description: The CPU use in each second of O(period).
+  description: The CPU use during O(periods), or null without a sample.
   returned: if O(state=stopped)
-  type: list
-  elements: int
+  type: int
+sampled_seconds:
+  description: How much of O(periods) the samples cover.
+  returned: if O(state=stopped)
+  type: float
+vcpus:
+  description: Number of the VM's processors.
+  returned: if O(state=stopped)
+  type: int
 """
 
+import os
 import sys
 from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_sampler import busy_percent, start, stop
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_sampler import cpu_use_in, start, stop
 from ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit import UnitError
 
 
@@ -65,7 +73,7 @@ def main() -> None:
     """Run the module."""
     module = AnsibleModule(
         argument_spec={
-            "period": {"type": "list", "elements": "float", "default": []},
+            "periods": {"type": "list", "elements": "list", "default": []},
             "seconds": {"type": "int", "default": 3600},
             "state": {"type": "str", "choices": ["started", "stopped"], "required": True},
         },
@@ -76,7 +84,7 @@ def main() -> None:
 
     try:
         if module.params["state"] == "stopped":
-            module.exit_json(changed=True, percent=busy_percent(stop(run), module.params["period"]))
+            module.exit_json(changed=True, vcpus=os.cpu_count(), **cpu_use_in(stop(run), module.params["periods"]))
         start(sys.executable, module.params["seconds"], run)
     except UnitError as error:
         module.fail_json(msg=str(error))

@@ -34,7 +34,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 pods:
-  description: By the name of a pod, its CPU limit in C(cores), the C(seconds) that it has used, and their C(time).
+  description:
+    - By the name of a pod, its CPU limit in C(cores), and its C(node_address).
+    - If its kubelet has a counter for it, also the C(seconds) that it has used, and their C(time).
   returned: success
   type: dict
 """

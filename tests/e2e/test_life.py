@@ -229,7 +229,9 @@ def test_a_benchmark_stores_a_valid_result(site):
     (manifest,) = site.state.glob("benchmarks/2*/manifest.json")
     stored = json.loads(manifest.read_text(encoding="utf-8"))
     assert (stored["outcome"]["problems"], stored["outcome"]["evictions"]) == ([], 0)
-    assert stored["cpu_percent"].keys() == {"clients", "ndb", "zookeeper"}
+    assert stored["cpu_sampled_seconds"].keys() == {"clients", "ndb", "zookeeper"}
+    assert len(stored["outcome"]["periods"]) == 1
+    assert stored["outcome"]["peak_namenodes"] is not None
 
 
 def test_an_experiment_with_one_system_ends_with_its_figure(site):

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Samples the CPU use of a VM once a second, in a transient unit."""
+"""Samples the CPU use of a VM ten times a second, in a transient unit."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ _UNIT = "lambdafs-benchmark-cpu"
 _FILE = Path(f"/run/{_UNIT}.log")
 PROGRAM = """
 import sys, threading, time
-for _second in range(int(sys.argv[1])):
+for _sample in range(10 * int(sys.argv[1])):
     with open("/proc/stat") as counters:
         print(time.time(), *counters.readline().split()[1:9], flush=True)
-    threading.Event().wait(1)
+    threading.Event().wait(0.1)
 """
 # A line has the time, and the ticks of user, nice, system, idle, iowait, irq, softirq and steal
 _FIELDS = 9
@@ -39,14 +39,17 @@ def stop(run: transient_unit.Run) -> str:
     return text
 
 
-def busy_percent(text: str, period: Sequence[float]) -> list[int]:
-    """The CPU use in each second that overlaps a period, given by its start and end; none without both."""
+def cpu_use_in(text: str, periods: Sequence[Sequence[float]]) -> dict[str, float | None]:
+    """The `percent` and the `sampled_seconds` of the samples that are wholly between a start and an end."""
     rows = [line.split() for line in text.splitlines()]
     samples = [[float(field) for field in row] for row in rows if len(row) == _FIELDS and "".join(row[1:]).isdecimal()]
-    found = []
-    for index in range(1, len(samples) if len(period) == 2 else 0):
+    seconds = total = idle = 0.0
+    for index in range(1, len(samples)):
         before, after = samples[index - 1], samples[index]
-        total, idle = sum(after[1:]) - sum(before[1:]), sum(after[4:6]) - sum(before[4:6])
-        if after[0] > period[0] and before[0] < period[1] and total > 0:
-            found.append(round(100 * (1 - idle / total)))
-    return found
+        if any(start <= before[0] < after[0] <= end for start, end in periods):
+            seconds += after[0] - before[0]
+            total += sum(after[1:]) - sum(before[1:])
+            idle += sum(after[4:6]) - sum(before[4:6])
+    if total <= 0:
+        return {"percent": None, "sampled_seconds": 0}
+    return {"percent": round(100 * (1 - idle / total)), "sampled_seconds": round(seconds, 2)}

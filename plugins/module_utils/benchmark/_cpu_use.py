@@ -5,48 +5,109 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from pathlib import Path
-from statistics import fmean
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import measured_trials
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.output import Trial
+
+Pods = Mapping[str, Mapping[str, Any]]
 
 TIERS = {"clients": "clients", "namenodes": "NameNodes", "ndb": "NDB", "zookeeper": "ZooKeeper"}
-# The VMs of a tier have a similar load, and each one costs two SSH commands
-_SAMPLED_VMS = 3
+SATURATED_PERCENT = 85
+_MIN_SAMPLED_SECONDS = 1
+# Release 0.6.0 sampled at most this many VMs of a tier, in whole seconds that also covered the pauses between trials
+_STORED_VMS, _STORED_MIN_TRIAL_SECONDS = 3, 10
 
 
-def sampled_vms(tiers: Mapping[str, Sequence[str]]) -> list[str]:
-    """The VMs whose CPU use is sampled."""
-    return list(dict.fromkeys(host for hosts in tiers.values() for host in hosts[:_SAMPLED_VMS]))
-
-
-def cpu_use(
+def cpu_facts(
     tiers: Mapping[str, Sequence[str]],
     samples: Sequence[Mapping[str, Any]],
-    pods: Sequence[Mapping[str, Mapping[str, float]] | None],
-    directory: str,
-    warmup_trials: int,
-) -> dict[str, int]:
-    """The percentage for each tier that was measured.
+    pods: Sequence[Pods | None],
+    periods: Sequence[Sequence[float]],
+    hostvars: Mapping[str, Mapping[str, Any]],
+) -> dict[str, Any]:
+    """Entries of a run's manifest.
 
     Args:
         tiers: the VMs of each tier.
-        samples: for a VM (`item`), its use in each second of the measurement (`percent`).
+        samples: for a VM (`item`), the result of the module _benchmark_cpu.
         pods: the CPU times of λFS's NameNodes before and after the run; None where they are unknown.
-        directory: has the run's logs.
+        periods: start and end of each measured trial.
+        hostvars: has the address of each VM.
+
+    Returns:
+        `cpu_percent` for each tier whose samples determine it, and `cpu_sampled_seconds`, the least of a VM that
+        answered. `namenode_vcpus` is the total of HopsFS's hosts, and `shared_hosts` has the tiers that share one.
     """
-    durations = [trial.seconds or 0 for trial in measured_trials(Path(directory), 0)]
-    # The clients pause between trials, so only as many seconds count as the trials took
-    seconds = max(int(sum(durations[warmup_trials:])), 1) if sum(durations) else None
-    by_vm = {
-        one["item"]: fmean(sorted(one["percent"], reverse=True)[:seconds]) for one in samples if one.get("percent")
-    }
-    found = {tier: [by_vm[host] for host in hosts if host in by_vm] for tier, hosts in tiers.items()}
+    by_vm = {one["item"]: one for one in samples if "sampled_seconds" in one}
+    percents, seconds = {}, {}
+    for tier, hosts in tiers.items():
+        if answers := [by_vm[host] for host in hosts if host in by_vm]:
+            seconds[tier] = min(one["sampled_seconds"] for one in answers)
+        known = [one["percent"] for one in answers if one["sampled_seconds"] >= _MIN_SAMPLED_SECONDS]
+        # A member without samples may have been the busiest
+        if known and (len(known) == len(hosts) or max(known) >= SATURATED_PERCENT):
+            percents[tier] = max(known)
     before, after = pods
-    if before is not None and after and sum(durations):
-        found["namenodes"] = [
-            100 * (pod["seconds"] - before.get(name, {}).get("seconds", 0)) / pod["cores"] / sum(durations)
-            for name, pod in after.items()
-        ]
-    return {tier: min(round(max(values)), 100) for tier, values in found.items() if values}
+    if before is not None and after and (percent := _busiest_pod(before, after, periods)) is not None:
+        percents["namenodes"] = percent
+    vcpus = [by_vm.get(host, {}).get("vcpus") for host in tiers["namenodes"]]
+    return {
+        "cpu_percent": percents,
+        "cpu_sampled_seconds": seconds,
+        "namenode_vcpus": sum(vcpus) if vcpus and all(vcpus) else None,
+        "shared_hosts": _shared_hosts(tiers, after or {}, hostvars),
+    }
+
+
+def _busiest_pod(before: Pods, after: Pods, periods: Sequence[Sequence[float]]) -> int | None:
+    """A bound that shows on which side of SATURATED_PERCENT the busiest pod was; None if neither bound does.
+
+    A pod's counter also covers the time around the trials, in which it may have been idle or fully busy.
+    """
+    trials = sum(end - start for start, end in periods)
+    if trials < _MIN_SAMPLED_SECONDS:
+        return None
+    lower, upper = [0.0], []
+    for name, pod in after.items():
+        first = before.get(name, {"seconds": 0})
+        if "seconds" not in pod or pod["time"] < periods[-1][1]:
+            continue
+        used = (pod["seconds"] - first.get("seconds", 0)) / pod["cores"]
+        upper.append(100 * used / trials if used >= 0 else 100)
+        if "time" in first:
+            lower.append(100 * (used - (pod["time"] - first["time"] - trials)) / trials)
+    if round(max(lower)) >= SATURATED_PERCENT:
+        return min(round(max(lower)), 100)
+    is_complete = len(upper) == len(before.keys() | after.keys())
+    return round(max(upper)) if is_complete and round(max(upper)) < SATURATED_PERCENT else None
+
+
+def _shared_hosts(
+    tiers: Mapping[str, Sequence[str]], pods: Pods, hostvars: Mapping[str, Mapping[str, Any]]
+) -> list[list[str]]:
+    nodes = {pod.get("node_address") for pod in pods.values()} - {None}
+    by_host: dict[str, set[str]] = {}
+    for tier, hosts in tiers.items():
+        for host in hosts:
+            by_host.setdefault(host, {"namenodes"} if hostvars[host].get("private_ip_address") in nodes else set())
+            by_host[host].add(tier)
+    return [list(own) for own in sorted({tuple(sorted(own)) for own in by_host.values() if len(own) > 1})]
+
+
+def stored_cpu_percent(manifest: Mapping[str, Any], trials: Sequence[Trial]) -> Mapping[str, int]:
+    """A run's `cpu_percent`. Of a run of release 0.6.0, only the values that its coarser samples support."""
+    percents: Mapping[str, int] = manifest.get("cpu_percent", {})
+    if "cpu_sampled_seconds" in manifest:
+        return percents
+    if min(trial.seconds or 0 for trial in trials) < _STORED_MIN_TRIAL_SECONDS:
+        return {}
+    groups = {"namenodes": "namenode_hopsfs", "ndb": "ndb_datanode", "zookeeper": "zookeeper"}
+    sizes = {tier: manifest.get("tiers", {}).get(group, {}).get("count", 0) for tier, group in groups.items()}
+    sizes["clients"] = manifest["labels"]["clients"] + 1
+    return {
+        tier: percent
+        for tier, percent in percents.items()
+        if (sizes[tier] <= _STORED_VMS or percent >= SATURATED_PERCENT)
+        and (tier, manifest["labels"]["system"]) != ("namenodes", LAMBDAFS)
+    }

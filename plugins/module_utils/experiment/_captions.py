@@ -7,11 +7,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from statistics import fmean
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import TIERS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import UNTHROTTLED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import NAMENODE_LIMIT, NAMENODE_MEMORY
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import saturation_notes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import CONCURRENCY, UNLABELED
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
 
 SYSTEM_NAMES = {"lambdafs": "λFS", "hopsfs": "HopsFS", "hopsfs_cache": "HopsFS+Cache"}
@@ -29,7 +32,7 @@ _CREATING = ("write", "random_workload")
 def plain_series_name(row: Row, *, with_experiment: bool, among: Sequence[Row]) -> str:
     """The name of a row's series `among` all rows."""
     parts = (SYSTEM_NAMES[row.system], row.experiment if with_experiment else "", build_name(row, among))
-    return ", ".join(filter(None, (*parts, mode_name(row, among))))
+    return ", ".join(filter(None, (*parts, mode_name(row, among), *_setting_names(row, among))))
 
 
 def caveats_of(rows: Sequence[Row]) -> str:
@@ -59,6 +62,14 @@ def mode_name(row: Row, rows: Sequence[Row]) -> str:
     return "with scheduler" if row.scheduler else "without scheduler"
 
 
+def _setting_names(row: Row, rows: Sequence[Row]) -> Iterator[str]:
+    """The settings in which a row differs from others of its system."""
+    others = [one.setup.tuning for one in rows if one.system == row.system]
+    for name, default in UNLABELED[PLATFORMS[row.system]].items():
+        if len({tuning.get(name) for tuning in others}) > 1:
+            yield f"{name}={row.setup.tuning.get(name, 'earlier default' if name == CONCURRENCY else default)}"
+
+
 def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
     """The conditions of the runs that limit what any figure of them shows."""
     if any(row.build.startswith(UNKNOWN) for row in rows):
@@ -71,6 +82,8 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
         yield "The VMs were in several Availability Zones, so their placement affects latency."
     if {row.scheduler for row in rows} - {None} == {True}:
         yield "OpenWhisk ran with its scheduler."
+    yield from _resource_notes(rows)
+    yield from _scaling_notes([row for row in rows if row.system == LAMBDAFS])
     yield from saturation_notes(rows)
     if any(row.axis == NAMENODE_MEMORY for row in rows):
         yield "A NameNode's memory does not change its Java heap, which the image sets: 7,500 MB in the default one."
@@ -90,6 +103,33 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
         yield f"With {' and '.join(unthrottled)}, the mixed workload runs unthrottled and has no timeline."
 
 
+def _resource_notes(rows: Sequence[Row]) -> Iterator[str]:
+    """What each system ran on."""
+    systems = {name: own for system, name in SYSTEM_NAMES.items() if (own := [r for r in rows if r.system == system])}
+    vcpus = {name: sorted(filter(None, (row.namenode_vcpus for row in own))) for name, own in systems.items()}
+    if any(vcpus.values()):
+        spans = {
+            name: " to ".join(dict.fromkeys(f"{one:g}" for one in own[:1] + own[-1:])) for name, own in vcpus.items()
+        }
+        totals = ", ".join(f"{name} {span or 'unknown'}" for name, span in spans.items())
+        yield f"vCPUs of all NameNodes at their peak: {totals}."
+    for name, own in systems.items():
+        shared = {" with ".join(TIERS[tier] for tier in tiers) for row in own for tiers in row.setup.shared_hosts}
+        if shared:
+            yield f"Tiers of {name} shared hosts: {'; '.join(sorted(shared))}."
+
+
+def _scaling_notes(rows: Sequence[Row]) -> Iterator[str]:
+    """Whether λFS's runs show its elasticity, or its limit."""
+    single = sum(row.scaled_out is False for row in rows)
+    if single and single == len(rows):
+        yield "λFS never scaled out: no deployment had more than one NameNode."
+    elif single:
+        yield f"λFS did not scale out in {single} of {len(rows)} runs: no deployment had more than one NameNode."
+    if evictions := [row.evictions for row in rows if row.evictions]:
+        yield f"Up to {max(evictions)} NameNodes were evicted or crashed in {len(evictions)} of {len(rows)} λFS runs."
+
+
 def _limit_notes(rows: Sequence[Row]) -> Iterator[str]:
     """Whether the auto-scaling limit had an effect shows only in the number of NameNodes."""
     live: dict[float, list[float]] = {}
@@ -102,9 +142,8 @@ def _limit_notes(rows: Sequence[Row]) -> Iterator[str]:
 
 
 def latency_notes(rows: Sequence[Row]) -> Iterator[str]:
-    """How the latencies of λFS differ from those of HopsFS."""
-    operations = {row.operation for row in rows if row.system == LAMBDAFS}
-    if operations.intersection(_CREATING):
-        yield "Latency is per request: λFS reports two for each create, HopsFS one."
-    if operations and any(row.system != LAMBDAFS for row in rows):
-        yield "λFS omits latencies of 0 ms, HopsFS does not."
+    """What the latencies are."""
+    if any(row.operation != "random_workload" for row in rows):
+        yield "The mean latency of a single operation is client threads divided by throughput."
+    if any(row.operation == "random_workload" for row in rows):
+        yield "The mixed workload's latencies are sampled in whole milliseconds."

@@ -6,17 +6,21 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import _setup
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import HOPSFS_CACHE, NAMENODE_LIMIT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import OPERATION_NAMES, SYSTEM_NAMES
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PAPER_SEED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
 
 THROUGHPUT, LATENCY = "throughput_ops_per_s", "latency_mean_ms"
 _WORKLOAD = "random_workload"
 _FIVE = ("reads_v2", "list_dirs", "stat", "write", "mkdir")
 _HIGH_RATE = 50_000
+
+Ratios = Mapping[tuple[str, str, str, str], str]
 
 
 @dataclass(frozen=True)
@@ -29,6 +33,8 @@ class PaperFigure:
         setup: the aspects that the paper states, as captions print them.
         systems: those of its systems that the collection deploys.
         ratios: by system, baseline, operation and column of the results.
+        ratios_by_threads: the same for each number of client threads, in a figure that varies it.
+        condition: the aspects that runs must share with the figure for its ratios to apply to them.
         meaning: what those ratios are.
         design: how the figure differs from every experiment.
     """
@@ -37,9 +43,18 @@ class PaperFigure:
     operations: tuple[str, ...]
     setup: Mapping[str, str]
     systems: tuple[str, ...] = (LAMBDAFS, HOPSFS, HOPSFS_CACHE)
-    ratios: Mapping[tuple[str, str, str, str], str] = field(default_factory=dict)
+    ratios: Ratios = field(default_factory=dict)
+    ratios_by_threads: Mapping[Any, Ratios] = field(default_factory=dict)
+    condition: Mapping[str, str] = field(default_factory=dict)
     meaning: str = ""
     design: str = ""
+
+    def ratios_for(self, rows: Sequence[Row]) -> Ratios:
+        """The paper's ratios at the point of these runs; none if it has no such point."""
+        aspects = [{**row.setup.load, **row.setup.scale} for row in rows]
+        if any(_summary(own[name] for own in aspects if name in own) != text for name, text in self.condition.items()):
+            return {}
+        return self.ratios_by_threads.get(aspects[0].get(_setup.THREADS), self.ratios)
 
 
 def _throughputs(baseline: str, **ratios: str) -> dict[tuple[str, str, str, str], str]:
@@ -68,14 +83,26 @@ _SCALE = {
     _setup.POOL: "1840000 MB",
 }
 _MICROBENCHMARK = {**_SCALE, _setup.OPERATIONS: "3,072", _setup.PLACEMENT: "random"}
-_SPOTIFY = {
-    **_SCALE,
+_SPOTIFY_LOAD = {
     _setup.THREADS: "1,024",
     _setup.MIX: _setup.mix_name(_setup.PAPER_MIX),
     _setup.RATE: "25,000",
     _setup.BURSTS: "PARETO 2 every 15 s",
+    _setup.SEEDS: str(PAPER_SEED),
     _setup.SECONDS: "300",
     _setup.KILLS: "0",
+}
+_SPOTIFY = {**_SCALE, **_SPOTIFY_LOAD}
+# Client threads: λFS's throughput over HopsFS's, for each of the five operations
+_FIGURE_11 = {
+    8: ("23.9", "9.7", "5.5", "0.95", "1.36"),
+    16: ("21.3", "9.2", "4.4", "1.19", "1.31"),
+    32: ("18.9", "10.2", "2.8", "1.19", "1.18"),
+    64: ("15.6", "9.9", "3.1", "1.32", "0.88"),
+    128: ("17.5", "12.0", "4.2", "1.42", "0.97"),
+    256: ("21.7", "16.7", "4.9", "1.57", "1.04"),
+    512: ("26.0", "18.8", "8.4", "1.52", "1.06"),
+    1024: ("26.4", "19.9", "8.2", "1.50", "1.03"),
 }
 _FIGURES = {
     figure.name: figure
@@ -85,6 +112,7 @@ _FIGURES = {
             (_WORKLOAD,),
             {**_SPOTIFY, _setup.INVOKER_VCPUS: "256", _setup.NAMENODE_VCPUS: "5", _setup.NAMENODE_GB: "6"},
             ratios=_workload_ratios({LAMBDAFS: (45_690, 1.02), HOPSFS: (38_134, 10.58), HOPSFS_CACHE: (45_945, 3.348)}),
+            condition=_SPOTIFY_LOAD,
             meaning="those of its means over the workload",
         ),
         PaperFigure(
@@ -92,22 +120,25 @@ _FIGURES = {
             (_WORKLOAD,),
             {**_SPOTIFY, _setup.RATE: f"{_HIGH_RATE:,}", _setup.NAMENODE_VCPUS: "5"},
             ratios=_workload_ratios({LAMBDAFS: (90_876, 4.31), HOPSFS: (44_956, 22.40)}),
+            condition={**_SPOTIFY_LOAD, _setup.RATE: f"{_HIGH_RATE:,}"},
             meaning="those of its means over the workload",
         ),
         PaperFigure(
             "11",
             _FIVE,
             {**_MICROBENCHMARK, _setup.THREADS: "8 to 1,024"},
-            ratios=_throughputs(
-                HOPSFS, reads_v2="28.91", stat="8.22", list_dirs="20.53", write="1.49", mkdir="about 1"
-            ),
-            meaning="means over all numbers of client threads",
+            ratios_by_threads={
+                threads: _throughputs(HOPSFS, **dict(zip(_FIVE, ratios, strict=True)))
+                for threads, ratios in _FIGURE_11.items()
+            },
+            meaning="read from its plot at the same number of client threads",
         ),
         PaperFigure(
             "12",
             _FIVE,
             {**_MICROBENCHMARK, _setup.INVOKER_VCPUS: "16 to 512", _setup.HOPSFS_VCPUS: "16 to 512"},
             ratios=_throughputs(HOPSFS, reads_v2="30.67", stat="9.30", list_dirs="20.69"),
+            condition={_setup.INVOKER_VCPUS: "512", _setup.HOPSFS_VCPUS: "512"},
             meaning="those at 512 vCPUs",
             design="The paper varies the total vCPUs of every system.",
         ),
@@ -117,6 +148,7 @@ _FIGURES = {
             _SCALE,
             systems=(LAMBDAFS,),
             ratios=_throughputs(LAMBDAFS, reads_v2="3.53 to 3.80", stat="3.53 to 3.80", list_dirs="14.37"),
+            condition={_setup.INVOKER_VCPUS: "512"},
             meaning="those of no limit to one NameNode for each deployment",
             design="The paper limits each deployment (1, 2 to 3, or any number of NameNodes), not their total.",
         ),

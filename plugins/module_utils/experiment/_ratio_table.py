@@ -7,12 +7,14 @@ from __future__ import annotations
 import csv
 import io
 import textwrap
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import pip_install
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import SATURATED_PERCENT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import (
     OPERATION_NAMES,
+    SYSTEM_NAMES,
     condition_notes,
     latency_notes,
     plain_series_name,
@@ -35,10 +37,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio
     Ratio,
     comparisons_of,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import (
-    SATURATED_PERCENT,
-    saturated_tiers,
-)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import saturated_tiers
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, size_of
 
 _WIDTH = 110
@@ -64,13 +63,34 @@ _COLUMNS = (
     "paper_figure",
     "paper_differences",
     "caveat",
+    "discarded",
+    "baseline_discarded",
+    "peak_namenodes",
+    "baseline_peak_namenodes",
+    "scaled_out",
+    "baseline_scaled_out",
 )
 
 
-def ratio_tables(rows: Sequence[Row]) -> dict[str, str]:
-    """The table by its format, txt and csv."""
+def ratio_tables(rows: Sequence[Row], discarded: Mapping[str, int] | None = None) -> dict[str, str]:
+    """The table by its format, txt and csv. `discarded` has each system's invalid runs, also of points without rows."""
     comparisons = comparisons_of(rows)
-    return {"txt": "".join(f"{line}\n" for line in _lines(comparisons, rows)), "csv": _csv(comparisons, rows)}
+    lines = _lines(comparisons, rows, discarded or {})
+    return {"txt": "".join(f"{line}\n" for line in lines), "csv": _csv(comparisons, rows)}
+
+
+def _discarded(runs: Sequence[Row]) -> int:
+    return runs[0].discarded_runs
+
+
+def _peak(runs: Sequence[Row]) -> int | None:
+    return max(filter(None, (row.peak_namenodes for row in runs)), default=None)
+
+
+def _scaled_out(runs: Sequence[Row]) -> bool | None:
+    """Whether λFS scaled out in any of the runs."""
+    found = {row.scaled_out for row in runs}
+    return True if True in found else False if found == {False} else None
 
 
 def _names(one: Comparison, rows: Sequence[Row]) -> tuple[str, str]:
@@ -101,13 +121,17 @@ def _csv(comparisons: Sequence[Comparison], rows: Sequence[Row]) -> str:
                 (one.paper[column], figure.name, differences_text(figure, both)) if column in one.paper else ("",) * 3
             )
             own = (column, *numbers, *ratio.runs, ratio.note, saturated_tiers(one.runs), saturated_tiers(one.baseline))
-            writer.writerow((*_names(one, rows), *point, *own, *paper, warning_of(both)))
+            sides = (of(runs) for of in (_discarded, _peak, _scaled_out) for runs in (one.runs, one.baseline))
+            writer.writerow((*_names(one, rows), *point, *own, *paper, warning_of(both), *sides))
     return text.getvalue()
 
 
-def _lines(comparisons: Sequence[Comparison], rows: Sequence[Row]) -> Iterator[str]:
+def _lines(comparisons: Sequence[Comparison], rows: Sequence[Row], discarded: Mapping[str, int]) -> Iterator[str]:
+    counts = (f"{count} run{'s' * (count > 1)} of {SYSTEM_NAMES[system]}" for system, count in discarded.items())
+    notes = [*[f"Discarded as invalid: {', '.join(counts)}."] * bool(discarded), *condition_notes(rows)]
     if not comparisons:
         yield "No ratios: they need two systems or builds under the same load, or two values of an axis."
+        yield from _wrapped(" ".join(notes))
         return
     size, axis = _axis(rows)
     axis = _SIZES.get(axis) or label_of(axis)
@@ -121,7 +145,7 @@ def _lines(comparisons: Sequence[Comparison], rows: Sequence[Row]) -> Iterator[s
         yield from (warning, "")
     for title, own in tables.items():
         yield from (title, *_table(own, size), "")
-    for note in (*_interval_notes(comparisons), " ".join([*condition_notes(rows), *latency_notes(rows)])):
+    for note in (*_interval_notes(comparisons), " ".join([*notes, *latency_notes(rows)])):
         yield from _wrapped(note)
     yield from _paper_lines(comparisons)
 
@@ -131,7 +155,7 @@ def _wrapped(text: str) -> list[str]:
 
 
 def _table(comparisons: Sequence[Comparison], size: str) -> Iterator[str]:
-    """A line for each point. A column of the paper appears only if it has a value."""
+    """A line for each point. An optional column appears only if it has a value."""
     operations = list(dict.fromkeys(one.runs[0].operation for one in comparisons))
     ordered = sorted(comparisons, key=lambda one: operations.index(one.runs[0].operation))
     columns = [
@@ -139,15 +163,24 @@ def _table(comparisons: Sequence[Comparison], size: str) -> Iterator[str]:
         ["at", *(f"{getattr(one.runs[0], size):.10g}" for one in ordered)],
         ["runs", *("{}/{}".format(*one.ratios[THROUGHPUT].runs) for one in ordered)],
     ]
+    sides = [(one.runs, one.baseline) for one in ordered]
+    if any(_discarded(runs) for pair in sides for runs in pair):
+        columns.append(["discarded", *("{}/{}".format(*map(_discarded, pair)) for pair in sides)])
     for column, title in {THROUGHPUT: "throughput", LATENCY: "mean latency"}.items():
         columns.append([title, *(_number(one.ratios[column].value) for one in ordered)])
         columns.append([f"{CONFIDENCE:.0%} CI", *(_interval(one.ratios[column]) for one in ordered)])
         if any(column in one.paper for one in ordered):
             columns.append(["paper", *(one.paper.get(column, _MISSING) for one in ordered)])
-    saturated = [(saturated_tiers(one.runs), saturated_tiers(one.baseline)) for one in ordered]
+    if any(_peak(runs) for pair in sides for runs in pair):
+        columns.append(["peak NameNodes", *(" / ".join(map(_peak_text, pair)) for pair in sides)])
+    saturated = [list(map(saturated_tiers, pair)) for pair in sides]
     if any(map(any, saturated)):
         columns.append(["saturated", *(" / ".join(tiers or _MISSING for tiers in pair) for pair in saturated)])
     return _aligned(columns)
+
+
+def _peak_text(runs: Sequence[Row]) -> str:
+    return f"{_peak(runs) or _MISSING}{' (no scale-out)' if _scaled_out(runs) is False else ''}"
 
 
 def _aligned(columns: Iterable[Sequence[str]]) -> Iterator[str]:
@@ -168,10 +201,15 @@ def _interval(ratio: Ratio) -> str:
 def _interval_notes(comparisons: Sequence[Comparison]) -> Iterator[str]:
     yield (
         "Each number is a ratio to the baseline: better is a throughput above 1 and a latency below 1. A confidence"
-        " interval (CI) that includes 1 does not establish a difference."
+        " interval (CI) that includes 1 does not establish a difference. It covers only the variation between"
+        " repetitions, which run back to back on the same NameNodes: not that between restarts, VMs or hours. To see"
+        " those, measure the baseline twice (docs/comparison.md)."
     )
     if any(saturated_tiers(runs) for one in comparisons for runs in (one.runs, one.baseline)):
-        yield f"Saturated: the tiers, of the series / the baseline, with a member at {SATURATED_PERCENT}% CPU or more."
+        yield (
+            f"Saturated: the tiers, of the series / the baseline, with a member at {SATURATED_PERCENT}% CPU or more;"
+            f' "{_MISSING}" where the samples allow no verdict.'
+        )
     reasons = {ratio.note for one in comparisons for ratio in one.ratios.values()}
     if ONE_RUN in reasons:
         yield "One run gives no interval: set repetitions to 3 or more."

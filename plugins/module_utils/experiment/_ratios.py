@@ -103,7 +103,7 @@ def _pairs(series: Sequence[Runs]) -> Iterator[tuple[Runs, Runs]]:
 
 
 def _compare(runs: Runs, baseline: Runs, *, has_paper: bool) -> Comparison:
-    published = paper_figure(runs[0]).ratios if has_paper else {}
+    published = paper_figure(runs[0]).ratios_for([*runs, *baseline]) if has_paper else {}
     keys = {column: (runs[0].system, baseline[0].system, runs[0].operation, column) for column in (THROUGHPUT, LATENCY)}
     return Comparison(
         runs,
@@ -118,7 +118,7 @@ def ratio_of(runs: Runs, baseline: Runs, column: str) -> Ratio:
 
     Runs of the Spotify workload that had the same seed, and so the same bursts, are paired instead.
     """
-    # The utility reports 0 for a latency that it has not measured
+    # A latency of 0 is below the resolution of the samples
     sides = [[row for row in side if getattr(row, column)] for side in (runs, baseline)]
     by_seed = [{row.seed: row for row in side if row.seed} for side in sides]
     shared = sorted(by_seed[0].keys() & by_seed[1].keys())

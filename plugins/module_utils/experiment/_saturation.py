@@ -7,25 +7,33 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from statistics import fmean
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import TIERS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import SATURATED_PERCENT, TIERS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
-
-SATURATED_PERCENT = 85
 
 
 def saturated_tiers(runs: Sequence[Row]) -> str:
-    """The tiers that were saturated in the mean of these runs. `none` needs a value for every tier but ZooKeeper."""
-    means = {}
-    for tier in TIERS:
-        if values := [value for row in runs if (value := getattr(row, f"cpu_{tier}_percent")) is not None]:
-            means[tier] = fmean(values)
-    names = "+".join(TIERS[tier] for tier, mean in means.items() if mean >= SATURATED_PERCENT)
-    return names or ("none" if TIERS.keys() - means.keys() <= {"zookeeper"} else "")
+    """The tiers that were saturated in the mean of these runs. `none` needs all values; empty is no verdict."""
+    names = (
+        name for tier, name in TIERS.items() if (known := _percents(runs, tier)) and fmean(known) >= SATURATED_PERCENT
+    )
+    return "+".join(names) or ("none" if _is_fully_sampled(runs) else "")
+
+
+def _percents(runs: Sequence[Row], tier: str) -> list[int]:
+    return [value for row in runs if (value := getattr(row, f"cpu_{tier}_percent")) is not None]
+
+
+def _is_fully_sampled(runs: Sequence[Row]) -> bool:
+    """Whether each run has a value for each of its tiers. HopsFS has no ZooKeeper."""
+    return all(
+        _percents([row], tier) for row in runs for tier in TIERS if tier != "zookeeper" or row.system == LAMBDAFS
+    )
 
 
 def saturation_notes(rows: Sequence[Row]) -> Iterator[str]:
     """A note for runs in which the clients were the limit."""
-    if count := sum(saturated_tiers([row]) == TIERS["clients"] for row in rows):
+    if count := sum(saturated_tiers([row]) == TIERS["clients"] and _is_fully_sampled([row]) for row in rows):
         yield (
             f"In {count} of {len(rows)} runs only the clients' CPUs were saturated, so those measure the clients,"
             " not the file system."

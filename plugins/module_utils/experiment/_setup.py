@@ -4,30 +4,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._namenode_prices import vm_size
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import (
+    IDLE_CONTAINER,
+    POOL_MEMORY,
+    TUNING,
+    UNLABELED,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PAPER_SEED, SEED
 
 # By the name that captions use; None if the run has not recorded it
 Aspects = Mapping[str, "float | str | None"]
 
 THREADS = "client threads"
 OPERATIONS, PLACEMENT = "operations per thread", "parent directories"
-MIX, BURSTS = "mix", "bursts"
+MIX, BURSTS, SEEDS = "mix", "bursts", "seed of the bursts"
 RATE, SECONDS, KILLS = "base rate in ops/s", "duration in s", "seconds between kills"
 INVOKER_VCPUS, HOPSFS_VCPUS = "vCPUs for λFS's NameNodes", "vCPUs for HopsFS's NameNodes"
 NAMENODE_VCPUS, NAMENODE_GB = "vCPUs of a λFS NameNode", "GB of a λFS NameNode"
 HANDLERS, DATA_NODES, STRAGGLERS = "HopsFS's handlers", "NDB data nodes", "straggler mitigation"
 IDLE_TIMEOUT, POOL = "OpenWhisk's idle timeout", "OpenWhisk's pool"
 
-# A manifest has these only if the user set them. If a default changes, runs must record the setting
-UNRECORDED_DEFAULTS: Mapping[str, Any] = {
-    "eks_openwhisk_idle_container": "60 minutes",
-    "eks_openwhisk_pool_memory_mb": 0,
-}
 # The operations of the paper's table 2, and the utility's that each consists of
 _WRITES = {"create": ("create",), "mkdir": ("mkdir",), "delete": ("delete",), "rename": ("rename",)}
 _READS = {"read": ("read",), "stat": ("file_info", "dir_info"), "list": ("ls_dirs", "ls_files")}
@@ -47,22 +49,27 @@ PAPER_MIX = {
 
 @dataclass(frozen=True)
 class Setup:
-    """What the clients of a run did, and what served them. Only runs of the same `load` are compared."""
+    """What the clients of a run did, and what served them. Only runs of the same `load` are compared.
+
+    `tuning` is the run's label of that name, and `shared_hosts` has the tiers that ran on one host.
+    """
 
     load: Aspects = field(default_factory=dict)
     scale: Aspects = field(default_factory=dict)
+    tuning: Mapping[str, str] = field(default_factory=dict)
+    shared_hosts: Sequence[Sequence[str]] = ()
 
 
 def setup_of(manifest: Mapping[str, Any]) -> Setup:
     """The setup of a run, from its own manifest."""
     labels = manifest["labels"]
     scale = _lambdafs_scale(manifest) if labels["system"] == LAMBDAFS else _hopsfs_scale(manifest)
-    return Setup(_load(labels), {**scale, DATA_NODES: labels["deployment"].get("ndb_datanode")})
-
-
-def openwhisk_settings(manifest: Mapping[str, Any]) -> dict[str, Any]:
-    """Those of a manifest's many settings that a setup needs."""
-    return {name: manifest.get("settings", {}).get(name, default) for name, default in UNRECORDED_DEFAULTS.items()}
+    return Setup(
+        _load(labels, manifest.get("workload") or {}),
+        {**scale, DATA_NODES: labels["deployment"].get("ndb_datanode")},
+        labels.get(TUNING, {}),
+        manifest.get("shared_hosts", ()),
+    )
 
 
 def write_percent(shares: Mapping[str, Any]) -> float:
@@ -82,17 +89,20 @@ def _grouped(shares: Mapping[str, Any], groups: Mapping[str, tuple[str, ...]]) -
     return {name: round(sum(float(shares.get(part, 0)) for part in parts), 2) for name, parts in groups.items()}
 
 
-def _load(labels: Mapping[str, Any]) -> Aspects:
+def _load(labels: Mapping[str, Any], workload: Mapping[str, Any]) -> Aspects:
     settings, vms = labels["settings"], labels["clients"] + 1
     if "workload_percentages" not in settings:
         placement = {PLACEMENT: settings["spread"]} if "spread" in settings else {}
         return {THREADS: vms * int(settings["threads"]), OPERATIONS: int(settings["operations"]), **placement}
     shape = f" {float(settings['workload_pareto_alpha']):g}" if settings["workload_distribution"] == "PARETO" else ""
+    skipped = f", without the first {count}" if (count := int(settings.get("workload_rate_skipped", 0))) else ""
+    seed = settings.get("workload_extra", {}).get(SEED, "one for each repetition" if SEED in workload else PAPER_SEED)
     return {
         THREADS: vms * int(settings["workload_threads"]),
         MIX: mix_name(settings["workload_percentages"]),
         RATE: float(settings["workload_pareto_location"]),
-        BURSTS: f"{settings['workload_distribution']}{shape} every {settings['workload_rate_interval']} s",
+        BURSTS: f"{settings['workload_distribution']}{shape} every {settings['workload_rate_interval']} s{skipped}",
+        SEEDS: str(seed),
         SECONDS: float(settings["workload_duration_ms"]) / 1000,
         KILLS: float(settings.get("workload_kill_interval", 0)),
     }
@@ -102,22 +112,23 @@ def _lambdafs_scale(manifest: Mapping[str, Any]) -> Aspects:
     deployment = manifest["labels"]["deployment"]
     invokers = (manifest.get("node_groups") or {}).get("invoker", {})
     size = deployment.get("namenode_size")
-    settings = openwhisk_settings(manifest)
-    pool = settings["eks_openwhisk_pool_memory_mb"]
+    settings = {**UNLABELED[LAMBDAFS], **manifest["labels"].get(TUNING, {})}
+    pool = settings[POOL_MEMORY]
     return {
         INVOKER_VCPUS: _vcpus(manifest, invokers.get("count", 0), invokers.get("instance_type", "")),
         NAMENODE_VCPUS: size["millicpus"] / 1000 if size else None,
         NAMENODE_GB: size["memory_mb"] / 1000 if size else None,
         STRAGGLERS: {True: "on", False: "off"}.get(deployment.get("straggler_mitigation")),
-        IDLE_TIMEOUT: str(settings["eks_openwhisk_idle_container"]),
+        IDLE_TIMEOUT: str(settings[IDLE_CONTAINER]),
         POOL: "what the nodes hold" if str(pool) == "0" else f"{pool} MB",
     }
 
 
 def _hopsfs_scale(manifest: Mapping[str, Any]) -> Aspects:
     tier = manifest.get("tiers", {}).get("namenode_hopsfs", {})
+    by_type = _vcpus(manifest, tier.get("count", 0), next(iter(tier.get("instance_types", [])), ""))
     return {
-        HOPSFS_VCPUS: _vcpus(manifest, tier.get("count", 0), next(iter(tier.get("instance_types", [])), "")),
+        HOPSFS_VCPUS: by_type or manifest.get("namenode_vcpus"),
         HANDLERS: manifest["labels"]["deployment"].get("hopsfs_handlers"),
     }
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 import io
 import textwrap
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from itertools import pairwise
+from itertools import cycle, product
 from statistics import fmean
 from typing import TYPE_CHECKING, Any
 
@@ -31,13 +31,19 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capti
     plain_series_name,
     warning_of,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._panel import (
+    Panel,
+    panel_files,
+    rotate_crowded_labels,
+    style_handles,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import paper_notes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, size_of
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-# Experiment, system, build and OpenWhisk's mode; without the last two, it stands for all
+# Experiment, system, build, OpenWhisk's mode and settings; without the last three, it stands for all
 Series = tuple[str, ...]
 Columns = Mapping[str, tuple[Any, Any, str]]
 
@@ -46,12 +52,6 @@ SYSTEM_NAMES, OPERATION_NAMES = _captions.SYSTEM_NAMES, _captions.OPERATION_NAME
 COLOURS = ("#0072B2", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#56B4E9", "#000000")
 MARKERS = ("o", "s", "^", "D", "v", "P", "X", "*")
 # Column of the table: its line, how its markers are filled, and its name in the legend
-PERCENTILES: Columns = {
-    "latency_p50_ms": ("solid", "full", "median"),
-    "latency_p95_ms": ("dashed", "bottom", "95th percentile"),
-    "latency_p99_ms": ("dotted", "none", "99th percentile"),
-}
-# Stands in where there are no percentiles
 MEAN: Columns = {"latency_mean_ms": ("solid", "full", "mean latency")}
 OFFERED: Columns = {
     "throughput_ops_per_s": ("solid", "full", "completed"),
@@ -59,22 +59,21 @@ OFFERED: Columns = {
 }
 PANELS: Mapping[str, Columns] = {
     "operations per second": {"throughput_ops_per_s": ("solid", "full", "")},
-    "latency (ms)": PERCENTILES,
+    "mean latency (ms)": MEAN,
     "US$ per million operations\nall servers, AWS's prices": {"usd_per_million_ops": ("solid", "full", "")},
     "US$ per million operations\nNameNodes only, upstream's prices": {
         "lifetime_usd_per_million_ops": ("solid", "full", "per lifetime"),
         "use_usd_per_million_ops": ("dashed", "none", "per use, at most"),
     },
 }
+_PANEL_NAMES = ("throughput", "latency", "cost", "namenode-cost")
 # Column of the table that the horizontal axis may have, and its name there
 SIZES = {"clients": "client VMs, excluding the driver", "namenodes": "NameNode deployments (HopsFS: VMs)"}
 # A linear axis shows no difference between values that lie further apart
 FACTOR_OF_LOGARITHM = 30
 _MAX_TICKS = 10
-_LABEL_GAP = 2  # pixels
-# Three labels of this many characters fit side by side
-_SHORT_LABEL = 50
-_CAPTION_COLUMNS = 190
+_CAPTION_COLUMNS_PER_INCH = 13.5
+_LEGEND_COLUMNS_PER_INCH = 11
 _CAPTION_LINE_INCHES = 0.135
 STYLE: dict[Any, Any] = {
     "font.size": 9,
@@ -113,70 +112,107 @@ def render(build: Callable[[], Figure]) -> dict[str, bytes]:
     return images
 
 
+def files_of(rows: Sequence[Row]) -> dict[str, bytes]:
+    """The figure, its caption and each of its panels, by path; none if `figure_problem` reports a problem."""
+    if not HAS_MATPLOTLIB:
+        return {}
+    return {
+        **{f"figure.{kind}": image for kind, image in images_of(rows).items()},
+        "figure-caption.txt": caption_text(rows, _summary(rows), latency_notes(rows)),
+        **panel_files([panel for line in _panels(rows) for panel in line if panel], STYLE),
+    }
+
+
 def figure_of(rows: Sequence[Row]) -> Figure:
     """The figure: a line of panels for each operation, or one for all where there is one size."""
-    size = size_of(rows)
-    sizes = {getattr(row, size) for row in rows}
-    by_operation: dict[str, list[Row]] = {}
-    for row in rows:
-        by_operation.setdefault(row.operation, []).append(row)
+    lines = _panels(rows)
+    places = [place for place in range(len(PANELS)) if any(line[place] for line in lines)]
+    figure = Figure(figsize=(max(3.5 * len(places), 9), 2.9 * len(lines) + 1.4), layout="constrained")
+    grid = figure.add_gridspec(len(lines), len(places))
+    for (top, line), (left, place) in product(enumerate(lines), enumerate(places)):
+        if panel := line[place]:
+            add_panel(figure.add_subplot(grid[top, left]), panel)
+    add_heading(figure, list(_handles(rows).values()), rows)
+    add_caption(figure, rows, _summary(rows), latency_notes(rows))
+    rotate_crowded_labels(figure)
+    return figure
+
+
+def add_panel(axes: Axes, panel: Panel) -> None:
+    """Draw a panel as part of a figure."""
+    panel.draw(axes)
+    axes.set_title(panel.title, loc="left")
+    if len(panel.columns) > 1:
+        style_legend(axes, panel.columns, panel.marker)
+
+
+def _handles(rows: Sequence[Row]) -> dict[Series, Line2D]:
+    """The legend's entry of each series."""
     series: dict[Series, list[Row]] = {}
     for row in rows:
         series.setdefault(row.series(), []).append(row)
-    looks = {one: (COLOURS[number % len(COLOURS)], MARKERS[number % len(MARKERS)]) for number, one in enumerate(series)}
-    lines = [("", list(rows))] if len(sizes) == 1 else list(by_operation.items())
-    latency = MEAN if all(row.latency_p50_ms is None for row in rows) else PERCENTILES
-    figure = Figure(figsize=(14, 2.9 * len(lines) + 1.4), layout="constrained")
-    grid = figure.subplots(len(lines), len(PANELS), squeeze=False)
-    for (operation, own), line in zip(lines, grid, strict=True):
-        for (title, own_columns), axes in zip(PANELS.items(), line, strict=True):
-            columns = latency if own_columns is PERCENTILES else own_columns
-            if "throughput_ops_per_s" in columns and any(row.offered_ops_per_s is not None for row in own):
-                columns = OFFERED
-            draw(axes, own, columns, looks, list(by_operation) if len(sizes) == 1 else [], size)
-            axes.set_ylabel(title)
-            if columns is MEAN or len(columns) > 1:
-                style_legend(axes, columns, "o")
-            axes.set_title(OPERATION_NAMES.get(operation, operation), loc="left")
-            if len(sizes) > 1:
-                _label_sizes(axes, rows, size)
     several = len({row.experiment for row in rows}) > 1
-    handles = [
-        Line2D([], [], color=colour, marker=marker, label=series_name(series[one], with_experiment=several, among=rows))
-        for one, (colour, marker) in looks.items()
+    return {
+        one: Line2D([], [], color=colour, marker=marker, label=series_name(own, with_experiment=several, among=rows))
+        for (one, own), colour, marker in zip(series.items(), cycle(COLOURS), cycle(MARKERS))
+    }
+
+
+def _panels(rows: Sequence[Row]) -> list[list[Panel | None]]:
+    """The lines of the figure, each with an entry for each of PANELS; None for one without data."""
+    size, handles = size_of(rows), _handles(rows)
+    looks = {one: (str(handle.get_color()), str(handle.get_marker())) for one, handle in handles.items()}
+    operations = list(dict.fromkeys(row.operation for row in rows))
+    has_axis = len({getattr(row, size) for row in rows}) > 1
+
+    def panel(operation: str, label: str, name: str) -> Panel | None:
+        own = [row for row in rows if operation in ("", row.operation)]
+        wanted = OFFERED if name == "throughput" else PANELS[label]
+        columns = {key: look for key, look in wanted.items() if any(getattr(row, key) is not None for row in own)}
+        shown = {row.series() for row in own if any(getattr(row, key) is not None for key in columns)}
+
+        def plot(axes: Axes) -> None:
+            draw(axes, own, columns, looks, [] if has_axis else operations, size)
+            axes.set_ylabel(label)
+            if has_axis:
+                _label_sizes(axes, rows, size)
+
+        title, series = OPERATION_NAMES.get(operation, ""), [handles[one] for one in handles if one in shown]
+        return Panel((title, name), title, plot, series, columns, "o") if columns else None
+
+    return [
+        [panel(operation, label, name) for label, name in zip(PANELS, _PANEL_NAMES, strict=True)]
+        for operation in (operations if has_axis else [""])
     ]
-    add_heading(figure, handles, rows)
+
+
+def _summary(rows: Sequence[Row]) -> str:
     clients = {row.clients for row in rows}
     load = f"; {SIZES['clients']}: {clients.pop()}" if len(clients) == 1 else ""
     repetitions = max(row.repetition for row in rows)
     runs = f"means of up to {repetitions} runs, with minimum and maximum" if repetitions > 1 else "one run each"
-    add_caption(figure, rows, f"{runs}{load}", latency_notes(rows))
-    _rotate_crowded_labels(figure)
-    return figure
+    return f"{runs}{load}"
 
 
-def _rotate_crowded_labels(figure: Figure) -> None:
-    """Rotate the labels of the horizontal axes if some touch, and skip those that are too close even then."""
-    figure.draw_without_rendering()
-    boxes = ([label.get_window_extent() for label in axes.get_xticklabels()] for axes in figure.axes)
-    if not any(right.x0 - left.x1 < _LABEL_GAP for own in boxes for left, right in pairwise(own)):
-        return
-    for axes in figure.axes:
-        axes.tick_params(axis="x", labelrotation=90)
-        end = 0.0
-        for label in axes.get_xticklabels():
-            box = label.get_window_extent()
-            label.set_visible(box.x0 >= end)
-            end = box.x1 + 1 if label.get_visible() else end
+def _caption(rows: Sequence[Row], summary: str, notes: Iterable[str]) -> list[str]:
+    """Its paragraphs: the experiments, then the runs' conditions and these notes, then differences from the paper."""
+    first = f"{', '.join(dict.fromkeys(row.experiment for row in rows))}: {summary}"
+    return [first, " ".join([*condition_notes(rows), *notes]), " ".join(paper_notes(rows))]
+
+
+def caption_text(rows: Sequence[Row], summary: str, notes: Iterable[str] = ()) -> bytes:
+    """The caption as a file, with a line for each paragraph."""
+    return "".join(f"{text}\n" for text in (warning_of(rows), *_caption(rows, summary, notes)) if text).encode()
 
 
 def add_caption(figure: Figure, rows: Sequence[Row], summary: str, notes: Iterable[str] = ()) -> None:
-    """Name the experiments below the figure, then the runs' conditions, these notes, and differences from the paper."""
-    first = f"{', '.join(dict.fromkeys(row.experiment for row in rows))}: {summary}"
-    paragraphs = (" ".join([*condition_notes(rows), *notes]), " ".join(paper_notes(rows)))
-    lines = [line for text in paragraphs for line in textwrap.wrap(text, _CAPTION_COLUMNS, break_on_hyphens=False)]
-    figure.set_figheight(figure.get_figheight() + _CAPTION_LINE_INCHES * max(len(lines) - 2, 0))
-    figure.supxlabel("\n".join([first, *lines]), fontsize=8)
+    """Print the caption below the figure."""
+    width = int(figure.get_figwidth() * _CAPTION_COLUMNS_PER_INCH)
+    lines = [
+        line for text in _caption(rows, summary, notes) for line in textwrap.wrap(text, width, break_on_hyphens=False)
+    ]
+    figure.set_figheight(figure.get_figheight() + _CAPTION_LINE_INCHES * max(len(lines) - 3, 0))
+    figure.supxlabel("\n".join(lines), fontsize=8)
 
 
 def _label_sizes(axes: Axes, rows: Sequence[Row], size: str) -> None:
@@ -202,10 +238,11 @@ def series_name(rows: Sequence[Row], *, with_experiment: bool, among: Sequence[R
 
 def add_heading(figure: Figure, handles: Sequence[Line2D], rows: Sequence[Row]) -> None:
     """Add the legend of the systems. If a run has a caveat, a title above the legend states it."""
+    longest = max(len(str(handle.get_label())) for handle in handles)
     legend = figure.legend(
         handles=handles,
         loc="outside upper center",
-        ncols=3 if max(len(str(handle.get_label())) for handle in handles) <= _SHORT_LABEL else 2,
+        ncols=min(max(int(figure.get_figwidth() * _LEGEND_COLUMNS_PER_INCH / longest), 1), 3),
         frameon=False,
         title=warning_of(rows) or None,
         title_fontproperties={"size": 14, "weight": "bold"},
@@ -215,12 +252,8 @@ def add_heading(figure: Figure, handles: Sequence[Line2D], rows: Sequence[Row]) 
 
 def style_legend(axes: Axes, columns: Columns, marker: str = "") -> None:
     """Add a legend of a panel's line styles above it."""
-    handles = [
-        Line2D([], [], color="grey", linestyle=line, marker=marker, fillstyle=fill, label=name)
-        for line, fill, name in columns.values()
-    ]
     axes.legend(
-        handles=handles,
+        handles=style_handles(columns, marker),
         loc="lower right",
         bbox_to_anchor=(1, 1),
         fontsize=7,
@@ -305,3 +338,8 @@ def finish(axes: Axes, values: Sequence[float], operations: Sequence[str]) -> No
 
 # Released names
 LOOK = STYLE
+PERCENTILES: Columns = {
+    "latency_p50_ms": ("solid", "full", "median"),
+    "latency_p95_ms": ("dashed", "bottom", "95th percentile"),
+    "latency_p99_ms": ("dotted", "none", "99th percentile"),
+}

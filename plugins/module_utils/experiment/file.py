@@ -57,6 +57,8 @@ KEYS = (
     "paper_figure",
 )
 _PAPER_FIGURES = (8, 11, 12, 14, 15)
+# It determines the bursts of the Spotify workload. The paper's figures have the utility's default
+SEED, PAPER_SEED = "benchmark.random.seed", 0
 # The settings that answer the prompts of a benchmark
 SETTINGS: Mapping[str, tuple[str, ...]] = {
     "threads": ("threads",),
@@ -138,6 +140,8 @@ def read_experiment(content: bytes, file_name: str) -> dict[str, Any]:
         "prepare": {key: setting_defaults()[key] for key in PREPARE} | dict(given.get("prepare") or {}),
         **({"paper_figure": given["paper_figure"]} if "paper_figure" in given else {}),
     }
+    if "paper_figure" in given and (workload := definition["operations"].get("random_workload")):
+        workload["workload_extra"] = {SEED: PAPER_SEED, **workload["workload_extra"]}
     problems = list(value_problems(definition))
     if problems:
         raise ExperimentError([f"{file_name}: {problem}" for problem in problems])

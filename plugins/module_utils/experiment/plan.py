@@ -21,6 +21,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capac
     created_inodes,
     prepared_inodes,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import TUNING, tuning_label
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import (
     FILES,
     LIMITS,
@@ -68,6 +69,7 @@ def run_of(definition: Definition, system: str, benchmark: str, settings: Mappin
     # Likewise a run with OpenWhisk's scheduler, and one of HopsFS
     deployment = dict(definition["deployment"])
     lacks_scheduler = not deployment.pop(SCHEDULER, True) and system == LAMBDAFS
+    tuning = tuning_label(deployment.pop(TUNING, {}), PLATFORMS[system], axis_of(definition)[0])
     return {
         "benchmark": benchmark,
         "settings": applied,
@@ -76,6 +78,7 @@ def run_of(definition: Definition, system: str, benchmark: str, settings: Mappin
             "experiment": definition["name"],
             "deployment": deployment,
             **({SCHEDULER: False} if lacks_scheduler else {}),
+            TUNING: tuning,
             "system": system,
             **({"build": build} if build else {}),
             **({"namenodes": definition["hopsfs_namenodes"]} if PLATFORMS[system] == HOPSFS else {}),

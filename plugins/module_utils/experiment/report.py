@@ -7,17 +7,18 @@ from __future__ import annotations
 import csv
 import io
 import json
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields, replace
 from pathlib import Path
-from statistics import fmean
+from statistics import fmean, harmonic_mean
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._repeated_keys import repeated_key_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import aws_planned_costs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import TIERS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import TIERS, stored_cpu_percent
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import load_of_run
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import DISTRIBUTION, HOPSFS, LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import measured_trials
@@ -30,11 +31,19 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
     SCHEDULER,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN, build_caveat, build_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._latency import latency_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._namenode_prices import (
     namenode_price,
     vm_size,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import Setup, setup_of, write_percent
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import (
+    HOPSFS_VCPUS,
+    NAMENODE_VCPUS,
+    Setup,
+    setup_of,
+    write_percent,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import TUNING
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS, ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import (
@@ -64,6 +73,8 @@ class Row:
     `scheduler` is whether OpenWhisk's scheduler placed λFS's NameNodes.
     `write_percent` is that of the Spotify workload's mix, and `paper_figure` the figure that the experiment names.
     `cold_starts` and `evictions` are λFS's, during the measurement. A `cpu` column is that of a tier's busiest member.
+    `settings` are the run's tuning, and `discarded_runs` the invalid runs of its series at its point.
+    `scaled_out` is whether a deployment of λFS had several NameNodes; `namenode_vcpus` is the total at the peak.
     `setup` is not a column.
     """
 
@@ -114,11 +125,16 @@ class Row:
     cpu_namenodes_percent: int | None = None
     cpu_ndb_percent: int | None = None
     cpu_zookeeper_percent: int | None = None
+    settings: str = ""
+    discarded_runs: int = 0
+    peak_namenodes: int | None = None
+    scaled_out: bool | None = None
+    namenode_vcpus: float | None = None
     setup: Setup = field(default_factory=Setup, compare=False)
 
     def series(self) -> tuple[str, ...]:
-        """What the runs of one line in a figure share: experiment, system, build and OpenWhisk's mode."""
-        return self.experiment, self.system, self.build, str(self.scheduler)
+        """What the runs of one line in a figure share: experiment, system, build, OpenWhisk's mode and settings."""
+        return self.experiment, self.system, self.build, str(self.scheduler), self.settings
 
 
 def read_definition(folder: Path) -> dict[str, Any]:
@@ -143,13 +159,15 @@ def read_definition(folder: Path) -> dict[str, Any]:
 
 
 def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Prices | None = None) -> list[Row]:
-    """A row for each run that is wanted and has a result, in the order of the experiment, for each build and mode.
+    """A row for each run that is wanted and has a result, in the order of the experiment, for each series.
 
     Args:
         definition: as of read_definition.
         results: of all runs.
         prices: as for aws_costs.
     """
+    results = list(results)
+    discarded = Counter(_key_of_point(result.manifest["labels"]) for result in _discarded(definition, results))
     builds: dict[str, list[Result]] = {}
     for result in successes(results).values():
         labels = result.manifest.get("labels") or {}
@@ -161,13 +179,34 @@ def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Pr
             if row := row_of(run, result, prices):
                 build, label = build_of(definition, result.manifest)
                 caveat = build_caveat(definition.get("builds", {}), build)
-                figure = definition.get("paper_figure")
-                rows.append(replace(row, build=build, build_label=label, build_caveat=caveat, paper_figure=figure))
+                row = replace(row, build=build, build_label=label, build_caveat=caveat)
+                invalid = discarded[_key_of_point(result.manifest["labels"])]
+                rows.append(replace(row, paper_figure=definition.get("paper_figure"), discarded_runs=invalid))
     return rows
 
 
 def _key_across_series(labels: Mapping[str, Any]) -> str:
-    return key_of({**labels, "build": "", SCHEDULER: None})
+    return key_of({**labels, "build": "", SCHEDULER: None, TUNING: None})
+
+
+def _key_of_point(labels: Mapping[str, Any]) -> str:
+    """The same for the repetitions of a series at one point."""
+    return key_of({**labels, "repetition": None})
+
+
+def _discarded(definition: Mapping[str, Any], results: Iterable[Result]) -> list[Result]:
+    """The invalid runs of any series, without warm-ups and preparations."""
+    wanted = {_key_across_series(run["labels"]) for run in all_measurements(definition)}
+    return [one for one in results if one.problems and _key_across_series(one.manifest.get("labels") or {}) in wanted]
+
+
+def _throughput(trials: Sequence[Trial]) -> tuple[float, float]:
+    """All operations divided by all seconds, and the number of operations, or 0 if it is unknown."""
+    durations = [trial.seconds for trial in trials if trial.seconds]
+    if len(durations) < len(trials):
+        return harmonic_mean([trial.throughput for trial in trials]), 0  # each trial attempts the same number
+    operations = sum(trial.throughput * seconds for trial, seconds in zip(trials, durations, strict=True))
+    return operations / sum(durations), operations
 
 
 def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row | None:
@@ -175,14 +214,15 @@ def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row
     labels, outcome = run["labels"], result.outcome
     trials = measured_trials(result.folder, result.warmup_trials)
     trials = trials or [Trial(float(number)) for number in outcome.get("throughput") or []]
-    if not trials or not any(trial.throughput for trial in trials):
+    throughput, operations = _throughput(trials) if trials else (0, 0)
+    if not throughput:
         return None
-    throughput = fmean(trial.throughput for trial in trials)
-    means = [trial.latency_ms for trial in trials if trial.latency_ms is not None]
-    latency = outcome.get("latency_ms") or {}
+    latency = latency_of(result, throughput, operations)
+    cpu = stored_cpu_percent(result.manifest, trials)
+    cpu_columns: dict[str, Any] = {f"cpu_{tier}_percent": cpu.get(tier) for tier in TIERS}
     hourly = hourly_cost(labels["system"], result.manifest, prices)
     live, price = _namenodes(labels, result)
-    busy = _busy_namenodes(live, latency, trials) if labels["system"] == LAMBDAFS else live
+    busy = _busy_namenodes(live, outcome.get("latency_ms") or {}, trials) if labels["system"] == LAMBDAFS else live
     lookups = sum(trial.cache_hits + trial.cache_misses for trial in trials)
     # λFS counts a miss by inode ID as a hit, and a write makes no other lookup
     has_hit_rate = lookups and "directories" not in BENCHMARKS[labels["benchmark"]].needs
@@ -200,7 +240,7 @@ def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row
         repetition=labels["repetition"],
         trials=len(trials),
         throughput_ops_per_s=round(throughput, 3),
-        latency_mean_ms=latency.get("mean", round(fmean(means), 3) if means else None),
+        latency_mean_ms=latency.get("mean"),
         latency_p50_ms=latency.get("p50"),
         latency_p95_ms=latency.get("p95"),
         latency_p99_ms=latency.get("p99"),
@@ -221,6 +261,7 @@ def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row
         cold_starts=outcome.get("cold_starts"),
         evictions=outcome.get("evictions"),
         cache_hit_rate=round(sum(trial.cache_hits for trial in trials) / lookups, 4) if has_hit_rate else None,
+        **cpu_columns,
         **_conditions(PLATFORMS[labels["system"]], result),
     )
 
@@ -233,10 +274,12 @@ def _conditions(platform: str, result: Result) -> dict[str, Any]:
     load = load_of_run(result.folder) if result.manifest["labels"]["benchmark"] == "random_workload" else []
     mix = result.manifest["labels"]["settings"].get("workload_percentages")
     concurrency = result.manifest.get("experiment", {}).get("namenode_concurrency")
+    setup = setup_of(result.manifest)
     return {
-        **{f"cpu_{tier}_percent": result.manifest.get("cpu_percent", {}).get(tier) for tier in TIERS},
+        **_peak(platform, result, setup),
+        "settings": "; ".join(f"{name}={value}" for name, value in setup.tuning.items()),
         "namenode_concurrency": concurrency if platform == LAMBDAFS else None,
-        "setup": setup_of(result.manifest),
+        "setup": setup,
         "write_percent": write_percent(mix) if mix else None,
         "namespace_inodes": result.manifest.get("experiment", {}).get("namespace_inodes"),
         "zones": " ".join(sorted({zone for tier in tiers for zone in zones.get(tier, [])})),
@@ -245,6 +288,23 @@ def _conditions(platform: str, result: Result) -> dict[str, Any]:
         "distribution": workload.get(DISTRIBUTION, ""),
         "seed": workload.get(SEED, "0") if workload else "",
         "offered_ops_per_s": round(fmean(second.offered for second in load), 3) if load else None,
+    }
+
+
+def _peak(platform: str, result: Result, setup: Setup) -> dict[str, Any]:
+    """The columns about the largest number of NameNodes. Runs up to release 0.6.0 recorded only each second's total."""
+    if platform != LAMBDAFS:
+        count = result.manifest.get("tiers", {}).get("namenode_hopsfs", {}).get("count")
+        return {"peak_namenodes": count, "namenode_vcpus": setup.scale[HOPSFS_VCPUS]}
+    outcome, vcpus = result.outcome, setup.scale[NAMENODE_VCPUS]
+    peak = outcome.get("peak_namenodes", max(filter(None, outcome.get("live_namenodes", [])), default=None))
+    deployments = outcome.get("properties", {}).get("serverless.deployments.max")
+    # The znode of a dead NameNode counts for a while beside that of its replacement
+    has_more = peak and deployments and peak > int(deployments) and outcome.get("evictions") == 0 and not result.kills
+    return {
+        "peak_namenodes": peak,
+        "scaled_out": outcome.get("scaled_out", True if has_more else None),
+        "namenode_vcpus": round(peak * float(vcpus), 3) if peak and vcpus else None,
     }
 
 
@@ -361,7 +421,9 @@ def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[li
             )
         rows += own
         wanted = {row.run for row in own}
-        done = {result.key for result in results if result.folder.name in wanted}
+        # A definition up to release 0.6.0 has no tuning, so its runs count with any
+        ignored = {} if TUNING in definition["deployment"] else {TUNING: {}}
+        done = {key_of({**result.manifest["labels"], **ignored}) for result in results if result.folder.name in wanted}
         versions = {key_of(result.manifest.get("versions", {})) for result in results if result.folder.name in wanted}
         experiments.append(
             {
@@ -370,6 +432,7 @@ def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[li
                 "runs_with_result": len(own),
                 "runs_without_result": sum(key_of(run["labels"]) not in done for run in all_measurements(definition)),
                 "runs_that_failed": [result.folder.name for result in results if result.problems],
+                "discarded": dict(Counter(one.manifest["labels"]["system"] for one in _discarded(definition, results))),
                 "problems": {result.folder.name: result.problems for result in results if result.problems},
                 "versions": [json.loads(version) for version in sorted(versions)],
             }

@@ -28,9 +28,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs im
     DEFAULT_MAX_FAILED_PERCENT,
     check_logs,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import file as experiment_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import HOPSFS_CACHE, SCHEDULER
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import openwhisk_settings
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import TUNING, stored_tuning
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS, ExperimentError
 
 RUNS = "runs"
 DEFINITION = "experiment.json"
@@ -49,8 +50,11 @@ NEEDED = (
     "workload",
     "zones",
     "cpu_percent",
+    "cpu_sampled_seconds",
+    "namenode_vcpus",
+    "shared_hosts",
 )
-SEED = "benchmark.random.seed"
+SEED = experiment_file.SEED
 
 
 @dataclass(frozen=True)
@@ -59,7 +63,7 @@ class Result:
 
     Attributes:
         folder: the directory with the run's files.
-        manifest: of its manifest, the keys that are `NEEDED`, and a few of its `settings`.
+        manifest: of its manifest, the keys that are `NEEDED`.
     """
 
     folder: Path
@@ -119,20 +123,26 @@ def key_of(labels: Mapping[str, Any]) -> str:
     return json.dumps(labels, sort_keys=True, ensure_ascii=False)
 
 
+def _stored_definition(folder: Path) -> Mapping[str, Any]:
+    """Without a readable one, that of a new experiment; read_definition reports what is wrong."""
+    try:
+        return dict(json.loads((folder / DEFINITION).read_text(encoding="utf-8-sig")))
+    except (OSError, ValueError, TypeError):
+        return {"format": experiment_file.FORMAT}
+
+
 def has_earlier_format(folder: Path) -> bool:
     """Whether the experiment was run by a version in which the system `hopsfs` had its cache on."""
-    try:
-        return "format" not in json.loads((folder / DEFINITION).read_text(encoding="utf-8-sig"))
-    except (OSError, ValueError, TypeError):
-        return False
+    return "format" not in _stored_definition(folder)
 
 
 def has_earlier_mix(stored: Mapping[str, Any], definition: Mapping[str, Any]) -> bool:
-    """Whether the stored results are from before the experiment adopted the paper's mix, as the included ones did."""
-    before, now = (
-        one.get("operations", {}).get("random_workload", {}).get("workload_percentages") for one in (stored, definition)
-    )
-    return "paper_figure" in definition.keys() - stored.keys() and bool(before) and before != now
+    """Whether the stored results are from before the experiment adopted the paper's mix, or the paper's bursts."""
+    before, now = (one.get("operations", {}).get("random_workload") for one in (stored, definition))
+    if not (before and now and "paper_figure" in definition):
+        return False
+    has_other_mix = "paper_figure" not in stored and before["workload_percentages"] != now["workload_percentages"]
+    return has_other_mix or SEED not in before.get("workload_extra", {})
 
 
 def earlier_folder(folder: Path) -> Path:
@@ -161,6 +171,14 @@ def _with_mode(manifest: Mapping[str, Any]) -> Mapping[str, Any]:
     return {**manifest, "labels": {**labels, SCHEDULER: False}}
 
 
+def _with_tuning(manifest: Mapping[str, Any], axis: str) -> Mapping[str, Any]:
+    """Label a run of a release up to 0.6.0 with its settings."""
+    labels = manifest.get("labels") or {}
+    if TUNING in labels or labels.get("system") not in PLATFORMS:
+        return manifest
+    return {**manifest, "labels": {**labels, TUNING: stored_tuning(manifest, PLATFORMS[labels["system"]], axis)}}
+
+
 def read_results(folder: Path) -> list[Result]:
     """All runs of an experiment that have ended, in the order of time.
 
@@ -169,6 +187,7 @@ def read_results(folder: Path) -> list[Result]:
     """
     found = []
     earlier = has_earlier_format(folder)
+    axis = next(iter(_stored_definition(folder).get("axis") or {}), "")
     for file in sorted((folder / RUNS).glob("*/manifest.json")):
         try:
             manifest = json.loads(file.read_text(encoding="utf-8"))
@@ -179,8 +198,8 @@ def read_results(folder: Path) -> list[Result]:
             raise ExperimentError([f"{file} cannot be read ({error.strerror}), expected a result: {advice}"]) from error
         if isinstance(manifest, Mapping):
             manifest = _with_mode(_relabelled(manifest) if earlier else manifest)
-            needed = {key: manifest[key] for key in NEEDED if key in manifest}
-            found.append(Result(file.parent, needed | {"settings": openwhisk_settings(manifest)}))
+            manifest = _with_tuning(manifest, axis)
+            found.append(Result(file.parent, {key: manifest[key] for key in NEEDED if key in manifest}))
     return found
 
 

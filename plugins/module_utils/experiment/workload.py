@@ -10,7 +10,6 @@ from __future__ import annotations
 import csv
 import io
 import math
-import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import astuple, dataclass, fields
@@ -19,21 +18,10 @@ from pathlib import Path
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import load_of_run, load_of_vm
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import lines_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._latency import workload_latencies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import Result, read_results
 
-_LATENCY = re.compile(r"\d+,(\d{1,9})$")
-# Name of the utility's file: the operation. λFS's branch has a file for each request, HopsFS's for each operation
-_OPERATIONS = {
-    **dict.fromkeys(("getBlockLocations", "READ"), "read"),
-    **dict.fromkeys(("getFileInfo", "STAT FILE", "STAT DIR"), "stat"),
-    **dict.fromkeys(("getListing", "LS FILE", "LS DIR"), "list"),
-    **dict.fromkeys(("mkdirs", "MKDIR"), "mkdir"),
-    "CREATE FILE": "create",
-    "create": "create request",
-    "complete": "complete request",
-}
 _RUN_COLUMNS = ("experiment", "system", "clients", "namenodes", "repetition", "caveat", "axis", "axis_value")
 # After the first released columns, which keep their positions
 _BUILD_COLUMNS = ("build", "build_label")
@@ -78,16 +66,7 @@ def workload_runs(folders: Iterable[Path], rows: Iterable[Row]) -> list[Workload
         for name in (result.manifest.get("labels", {}).get("experiment"), directory.name)
     }
     found = ((row, results[row.experiment, row.run]) for row in wanted)
-    return [WorkloadRun(row, _latencies(result.folder), _timeline(row, result)) for row, result in found]
-
-
-def _latencies(directory: Path) -> dict[str, Counter[int]]:
-    found: dict[str, Counter[int]] = {}
-    for file in sorted(directory.glob("random_workload_data/*/*.txt")):
-        counts = Counter(int(match[1]) for match in map(_LATENCY.match, lines_of(file)) if match)
-        if counts:
-            found.setdefault(_OPERATIONS.get(file.stem, file.stem.lower()), Counter()).update(counts)
-    return found
+    return [WorkloadRun(row, workload_latencies(result.folder), _timeline(row, result)) for row, result in found]
 
 
 def throughput_of(lines: Iterable[str]) -> list[float]:
@@ -146,16 +125,20 @@ def _cumulative(usd_per_hour: float | None, counts: Sequence[float | None]) -> l
 
 def workload_tables(runs: Sequence[WorkloadRun]) -> dict[str, str]:
     """The CSV files `latency` and `timeline`."""
-    latency: list[list[object]] = [[*_RUN_COLUMNS, "operation", "latency_ms", "count", *_BUILD_COLUMNS]]
+    latency: list[list[object]] = [[*_RUN_COLUMNS, "operation", "latency_ms", "count", *_BUILD_COLUMNS, "settings"]]
     *columns, last = (field.name for field in fields(Second))
-    timeline: list[list[object]] = [[*_RUN_COLUMNS, *columns, *_BUILD_COLUMNS, last]]
+    timeline: list[list[object]] = [[*_RUN_COLUMNS, *columns, *_BUILD_COLUMNS, last, "settings"]]
     for run in runs:
         labels = [getattr(run.row, column) for column in _RUN_COLUMNS]
         build = [getattr(run.row, column) for column in _BUILD_COLUMNS]
         latency += [
-            [*labels, name, *item, *build] for name, own in run.latencies.items() for item in sorted(own.items())
+            [*labels, name, *item, *build, run.row.settings]
+            for name, own in run.latencies.items()
+            for item in sorted(own.items())
         ]
-        timeline += [[*labels, *values[:-1], *build, values[-1]] for values in map(astuple, run.timeline)]
+        timeline += [
+            [*labels, *values[:-1], *build, values[-1], run.row.settings] for values in map(astuple, run.timeline)
+        ]
     tables = {"latency": io.StringIO(), "timeline": io.StringIO()}
     for text, lines in zip(tables.values(), (latency, timeline), strict=True):
         csv.writer(text, lineterminator="\n").writerows(lines)

@@ -5,30 +5,39 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from itertools import accumulate, cycle, product
-from typing import Any
+from functools import partial
+from itertools import accumulate, compress, cycle
+from typing import TYPE_CHECKING, Any
 
 with suppress(ImportError):  # `render` builds no figure then
+    import matplotlib as mpl
     from matplotlib.figure import Figure
     from matplotlib.lines import Line2D
     from matplotlib.ticker import MaxNLocator
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import latency_notes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._panel import Panel, panel_files
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import (
     COLOURS,
+    HAS_MATPLOTLIB,
     OFFERED,
+    STYLE,
     Columns,
     add_caption,
     add_heading,
+    add_panel,
+    caption_text,
     render,
     series_name,
-    style_legend,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.workload import WorkloadRun
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
 
 # Title of a panel: its operations. λFS times the two requests that create a file separately
 _LATENCY_PANELS: dict[str, Columns] = {
@@ -49,6 +58,11 @@ _TIMELINE_PANELS: dict[str, Columns] = {
         "use_usd": ("dashed", "none", "billed per use (estimate)"),
     },
 }
+_TIMELINE_NAMES = ("throughput", "namenodes", "cost", "namenode-cost")
+_SUMMARIES = {
+    "latency": "Spotify workload, all repetitions pooled",
+    "timeline": "Spotify workload, first valid run of each series",
+}
 _PANELS_IN_A_ROW = 4
 # Column of the timeline: the ID, the line style and the label of its marks
 _EVENTS: dict[str, tuple[str, Any, str]] = {
@@ -65,22 +79,31 @@ class _Series:
     colour: str
     runs: list[WorkloadRun]
 
+    def handle(self) -> Line2D:
+        return Line2D([], [], color=self.colour, label=self.name)
+
 
 def workload_images(runs: Sequence[WorkloadRun]) -> dict[str, bytes]:
-    """The figures by file name. One for which no run has data is skipped."""
-    images: dict[str, bytes] = {}
-    if any(name in run.latencies for run in runs for columns in _LATENCY_PANELS.values() for name in columns):
-        images |= {f"latency.{kind}": image for kind, image in render(lambda: _latency_figure(runs)).items()}
-    if any(run.timeline for run in runs):
-        images |= {f"timeline.{kind}": image for kind, image in render(lambda: _timeline_figure(runs)).items()}
-    return images
+    """The figures, their captions and their panels, by path. A panel for which no run has data is skipped."""
+    files: dict[str, bytes] = {}
+    if not HAS_MATPLOTLIB:
+        return files
+    timed = [run for run in runs if run.timeline]
+    for name, own, panels in (("latency", runs, _latency_panels(runs)), ("timeline", timed, _timeline_panels(timed))):
+        if panels:
+            rows = [run.row for run in own]
+            notes = list(latency_notes(rows)) if name == "latency" else []
+            images = render(partial(_figure, name, panels, own, notes))
+            files |= {f"{name}.{kind}": image for kind, image in images.items()}
+            files |= {f"{name}-caption.txt": caption_text(rows, _SUMMARIES[name], notes)} | panel_files(panels, STYLE)
+    return files
 
 
 def _series_of(runs: Sequence[WorkloadRun]) -> list[_Series]:
-    groups: dict[tuple[str, str, int, int | None, float | None, str, bool | None], list[WorkloadRun]] = {}
+    groups: dict[tuple[Any, ...], list[WorkloadRun]] = {}
     for run in runs:
         row = run.row
-        key = (row.experiment, row.system, row.clients, row.namenodes, row.axis_value, row.build, row.scheduler)
+        key = (row.experiment, row.system, row.clients, row.namenodes, row.axis_value, row.series())
         groups.setdefault(key, []).append(run)
     rows = [run.row for run in runs]
     several_experiments = len({key[0] for key in groups}) > 1
@@ -93,78 +116,83 @@ def _series_of(runs: Sequence[WorkloadRun]) -> list[_Series]:
             colour,
             own,
         )
-        for ((_experiment, _system, clients, _namenodes, value, _build, _mode), own), colour in zip(
+        for ((_experiment, _system, clients, _namenodes, value, _series), own), colour in zip(
             groups.items(), cycle(COLOURS)
         )
     ]
 
 
-def _finish(
-    figure: Figure, series: Sequence[_Series], summary: str, notes: Iterable[str], *more_handles: Line2D
-) -> Figure:
-    rows = [run.row for one in series for run in one.runs]
-    add_heading(figure, [*(Line2D([], [], color=one.colour, label=one.name) for one in series), *more_handles], rows)
-    add_caption(figure, rows, summary, notes)
+def _figure(name: str, panels: Sequence[Panel], runs: Sequence[WorkloadRun], notes: Sequence[str]) -> Figure:
+    width = min(len(panels), _PANELS_IN_A_ROW) if name == "latency" else 1
+    height = -(-len(panels) // width)
+    figure = Figure(figsize=(14 if name == "latency" else 12, 2.6 * height + 1.4), layout="constrained")
+    for number, panel in enumerate(panels):
+        add_panel(figure.add_subplot(height, width, number + 1), panel)
+    handles = {handle.get_label(): handle for panel in panels for handle in panel.series}
+    rows = [run.row for run in runs]
+    add_heading(figure, list(handles.values()), rows)
+    add_caption(figure, rows, _SUMMARIES[name], notes)
     return figure
 
 
-def _latency_figure(runs: Sequence[WorkloadRun]) -> Figure:
-    series = _series_of(runs)
-    measured = {name for run in runs for name in run.latencies}
-    panels = {title: columns for title, columns in _LATENCY_PANELS.items() if measured & set(columns)}
-    width = min(len(panels), _PANELS_IN_A_ROW)
-    height = -(-len(panels) // width)
-    figure = Figure(figsize=(14, 2.9 * height + 1.4), layout="constrained")
-    for number, (title, columns) in enumerate(panels.items()):
-        axes = figure.add_subplot(height, width, number + 1)
-        for one in series:
-            for operation, (style, _fill, _name) in columns.items():
-                counts = sum((run.latencies.get(operation, Counter()) for run in one.runs), Counter[int]())
-                if counts:
-                    latencies, total = sorted(counts), counts.total()
-                    shares = [count / total for count in accumulate(counts[latency] for latency in latencies)]
-                    gid = f"{one.runs[0].row.system}-{operation}"
-                    axes.step(
-                        latencies[:1] + latencies, [0, *shares], where="post", color=one.colour, ls=style, gid=gid
-                    )
-        axes.set_xscale("symlog", linthresh=1, linscale=0.3)  # the utility counts whole milliseconds, including 0
-        axes.xaxis.set_major_formatter("{x:g}")
-        axes.set(xlim=(0, max(axes.dataLim.x1, 1) * 1.5), ylim=(0, 1.02), xlabel="latency (ms)")
-        axes.set_ylabel("cumulative share")
-        axes.set_title(title, loc="left")
-        if len(columns) > 1:
-            style_legend(axes, columns)
-    return _finish(figure, series, "Spotify workload, all repetitions pooled", latency_notes([run.row for run in runs]))
+def _latency_panels(runs: Sequence[WorkloadRun]) -> list[Panel]:
+    panels, series = [], _series_of(runs)
+    for title, wanted in _LATENCY_PANELS.items():
+        columns = {name: look for name, look in wanted.items() if any(name in run.latencies for run in runs)}
+        if shown := [one for one in series if any(columns.keys() & run.latencies.keys() for run in one.runs)]:
+            plot = partial(_draw_latencies, series=shown, columns=columns)
+            panels.append(Panel(("distribution", title), title, plot, [one.handle() for one in shown], columns))
+    return panels
 
 
-def _timeline_figure(runs: Sequence[WorkloadRun]) -> Figure:
-    series = _series_of([run for run in runs if run.timeline])
-    figure = Figure(figsize=(12, 10.5), layout="constrained")
-    panels = figure.subplots(len(_TIMELINE_PANELS), sharex=True)
-    for (title, columns), axes in zip(_TIMELINE_PANELS.items(), panels, strict=True):
-        for number, one in enumerate(series):
-            width = 1 + 2 * (len(series) - 1 - number) / len(series)  # systems of equal cost must not hide each other
-            run = one.runs[0]  # bursts are random, so a mean of repetitions would hide them
-            for column, (style, _fill, _name) in columns.items():
-                values = [getattr(second, column) for second in run.timeline]
-                if any(value is not None for value in values):
-                    seconds = [second.second for second in run.timeline]
-                    axes.plot(seconds, values, color=one.colour, ls=style, lw=width, gid=f"{run.row.system}-{column}")
-        if axes.lines:
-            axes.set_ylim(0, axes.dataLim.y1 * 1.1 or 1)
-        else:
-            axes.text(0.5, 0.5, "not known", transform=axes.transAxes, ha="center", color="grey")
-        axes.set_ylabel(title)
-        if len(columns) > 1:
-            style_legend(axes, columns)
-    panels[1].yaxis.set_major_locator(MaxNLocator(integer=True))
-    panels[-1].xaxis.set_major_locator(MaxNLocator(integer=True))
-    panels[-1].set_xlabel("seconds since the start of the workload")
-    handles = []
-    for column, (name, style, label) in _EVENTS.items():
-        marks = [(one, second.second) for one in series for second in one.runs[0].timeline if getattr(second, column)]
-        for (one, moment), axes in product(marks, panels[:2]):
-            axes.axvline(moment, color=one.colour, gid=f"{one.runs[0].row.system}-{name}-{moment}", linestyle=style)
-        if marks:
-            handles.append(Line2D([], [], color="grey", label=label, linestyle=style))
-    return _finish(figure, series, "Spotify workload, first valid run of each series", (), *handles)
+def _draw_latencies(axes: Axes, series: Sequence[_Series], columns: Columns) -> None:
+    for one in series:
+        for operation, (style, _fill, _name) in columns.items():
+            counts = sum((run.latencies.get(operation, Counter()) for run in one.runs), Counter[int]())
+            if counts:
+                latencies, total = sorted(counts), counts.total()
+                shares = [count / total for count in accumulate(counts[latency] for latency in latencies)]
+                gid = f"{one.runs[0].row.system}-{operation}"
+                axes.step(latencies[:1] + latencies, [0, *shares], where="post", color=one.colour, ls=style, gid=gid)
+    axes.set_xscale("symlog", linthresh=1, linscale=0.3)  # the utility counts whole milliseconds, including 0
+    axes.xaxis.set_major_formatter("{x:g}")
+    axes.set(xlim=(0, max(axes.dataLim.x1, 1) * 1.5), ylim=(0, 1.02), xlabel="latency (ms)", ylabel="cumulative share")
+
+
+def _values(one: _Series, column: str) -> list[Any]:
+    """Those of its first run, because a mean of repetitions with different seeds would hide the bursts."""
+    values = [getattr(second, column) for second in one.runs[0].timeline]
+    return values if any(value is not None for value in values) else []
+
+
+def _timeline_panels(runs: Sequence[WorkloadRun]) -> list[Panel]:
+    panels, series = [], _series_of(runs)
+    for (label, wanted), name in zip(_TIMELINE_PANELS.items(), _TIMELINE_NAMES, strict=True):
+        columns = {key: look for key, look in wanted.items() if any(_values(one, key) for one in series)}
+        if shown := [one for one in series if any(_values(one, key) for key in columns)]:
+            events = [key for key in _EVENTS if "cost" not in name and any(any(_values(one, key)) for one in shown)]
+            handles = [
+                *(one.handle() for one in shown),
+                *(Line2D([], [], color="grey", linestyle=_EVENTS[key][1], label=_EVENTS[key][2]) for key in events),
+            ]
+            plot = partial(_draw_timeline, series=shown, columns=columns, events=events, label=label)
+            panels.append(Panel(("timeline", name), "", plot, handles, columns))
+    return panels
+
+
+def _draw_timeline(axes: Axes, series: Sequence[_Series], columns: Columns, events: Sequence[str], label: str) -> None:
+    scale = mpl.rcParams["lines.linewidth"] / 1.5
+    for number, one in enumerate(series):
+        width = scale * (1 + 2 * (len(series) - 1 - number) / len(series))  # equal values must not hide each other
+        system, seconds = one.runs[0].row.system, _values(one, "second")
+        for column, (style, _fill, _name) in columns.items():
+            if values := _values(one, column):
+                axes.plot(seconds, values, color=one.colour, ls=style, lw=width, gid=f"{system}-{column}")
+        for column in events:
+            name, style, _label = _EVENTS[column]
+            for moment in compress(seconds, _values(one, column)):
+                axes.axvline(moment, color=one.colour, gid=f"{system}-{name}-{moment}", ls=style, lw=scale * 0.8)
+    axes.set(ylim=(0, axes.dataLim.y1 * 1.1 or 1), xlabel="seconds since the start of the workload", ylabel=label)
+    axes.xaxis.set_major_locator(MaxNLocator("auto", integer=True))
+    if "live_namenodes" in columns:
+        axes.yaxis.set_major_locator(MaxNLocator("auto", integer=True))

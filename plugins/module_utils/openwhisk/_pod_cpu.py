@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import re
+from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, Release, name_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._namenode_pods import action_pods
@@ -17,9 +18,10 @@ _COUNTER = re.compile(
 )
 
 
-def cpu_times(release: Release, after: float, timeout: float) -> dict[str, dict[str, float]]:
-    """For each running pod that has a CPU limit: that limit in `cores`, the `seconds` used, and their `time`.
+def cpu_times(release: Release, after: float, timeout: float) -> dict[str, dict[str, Any]]:
+    """For each running pod that has a CPU limit: that limit in `cores`, and its `node_address`.
 
+    If its kubelet has a counter for it, also the `seconds` used, and their `time`.
     A kubelet updates its counters every 10 to 20 s, so this waits for ones that were taken `after` that time.
 
     Raises:
@@ -29,15 +31,18 @@ def cpu_times(release: Release, after: float, timeout: float) -> dict[str, dict[
     limited = {name_of(pod): pod for pod in pods if _cores(pod) and pod["status"].get("phase") == "Running"}
     nodes = sorted({pod["spec"]["nodeName"] for pod in limited.values()})
 
-    def read() -> dict[str, dict[str, float]]:
+    def read() -> dict[str, dict[str, Any]]:
         text = "".join(release.read(f"/api/v1/nodes/{node}/proxy/metrics/resource").decode() for node in nodes)
-        return {
-            name: {"cores": _cores(limited[name]), "seconds": float(seconds), "time": int(milliseconds) / 1000}
+        counters = {
+            name: {"seconds": float(seconds), "time": int(milliseconds) / 1000}
             for name, seconds, milliseconds in _COUNTER.findall(text)
-            if name in limited
+        }
+        return {
+            name: {"cores": _cores(pod), "node_address": pod["status"].get("hostIP"), **counters.get(name, {})}
+            for name, pod in limited.items()
         }
 
-    return poll(read, lambda found: all(one["time"] >= after for one in found.values()), timeout, 2)
+    return poll(read, lambda found: all(one.get("time", after) >= after for one in found.values()), timeout, 2)
 
 
 def _cores(pod: Object) -> float:

@@ -47,6 +47,7 @@ _NUMBER = re.compile(r"\d+\.\d+(?:E-?\d+)?")
 # The Spotify workload has a warm-up phase of its own before the first of these lines
 _WORKLOAD_START = re.compile(r"Executing randomly-generated workload .* for duration (\d+) ms")
 _WORKLOAD_END = re.compile(r"Randomly-generated workload ended after|Finished randomly-generated workload in")
+_TRIAL_END = re.compile(r"Benchmark completed in (\d+)ms")
 _RECORDED_PROPERTIES = (
     "serverless.",
     "metadatacache.",
@@ -92,6 +93,7 @@ class Dialogue:
         self.measured_until: float | None = None
         self.workload_from: float | None = None
         self.workload_until = math.inf
+        self._trials: list[tuple[float, float]] = []
         self._entries = [*warmup, [str(number), *answers]]
         self._answers: list[str] = []
         self._done = done
@@ -129,6 +131,12 @@ class Dialogue:
             self._problem("the leader ended before the benchmark was over")
         elif self._done:
             self._problem(f"the leader printed no {self._done!r}, expected a result")
+
+    def periods(self) -> list[tuple[float, float]]:
+        """When this VM generated measured load: each trial without the pauses between them, or the workload."""
+        if self.workload_from and self.measured_until:
+            return [(self.workload_from, self.measured_until)]
+        return self._trials
 
     def _next_entry(self) -> str:
         choice, *self._answers = self._entries.pop(0)
@@ -189,6 +197,9 @@ class Dialogue:
             self.workload_until = self.workload_from + int(start[1]) / 1000
         elif _WORKLOAD_END.search(text):
             self.measured_until = min(monotonic(), self.workload_until)
+        elif trial := _TRIAL_END.search(text):
+            end = monotonic()
+            self._trials.append((end - int(trial[1]) / 1000, end))
         self._read_throughput(text)
 
     def _read_throughput(self, text: str) -> None:
@@ -222,13 +233,12 @@ def read_tables() -> list[str]:
     return [file.read_text(encoding="ascii") for file in files if file.exists()]
 
 
-def latencies(texts: Iterable[str]) -> dict[str, float]:
+def latencies(found: Mapping[float, int]) -> dict[str, float]:
     """Number, mean and percentiles of latencies, in milliseconds; empty when there are none.
 
     Args:
-        texts: a number each.
+        found: how often each occurred.
     """
-    found = Counter(round(float(text), 3) for text in texts if _NUMBER.fullmatch(text.strip()))
     count = sum(found.values())
     if not count:
         return {}
@@ -241,18 +251,23 @@ def latencies(texts: Iterable[str]) -> dict[str, float]:
     return told
 
 
-def read_latencies(directory: Path, name: str) -> dict[str, float]:
-    """The `latencies` of the files that the utility wrote under this name. They are large, so they are removed."""
+def count_latencies(texts: Iterable[str]) -> Counter[float]:
+    """How often each latency occurs in lines that have one each."""
+    return Counter(round(float(text), 3) for text in texts if _NUMBER.fullmatch(text.strip()))
+
+
+def read_latencies(directory: Path, name: str) -> Counter[float]:
+    """Count the latencies in the files that the utility wrote under this name. They are large, so they are removed."""
     files = sorted(directory.glob(f"{name}*.dat"))
     # Its branch for HopsFS writes one file, that for λFS also one for each connection type
     merged = [file for file in files if file.stem in (name, f"{name}-merged")]
-    told: dict[str, float] = {}
+    found: Counter[float] = Counter()
     if merged:
         with merged[0].open(encoding="ascii") as lines:
-            told = latencies(lines)
+            found = count_latencies(lines)
     for file in files:
         file.unlink()
-    return told
+    return found
 
 
 def _read_properties(hdfs_site: str) -> dict[str, str]:
@@ -424,16 +439,26 @@ def run(plan: Mapping[str, Any], outcome: Outcome) -> int:
         dialogue.problems.append(f"the leader ended with exit code {exit_code}, expected 0")
     kills, kill_problems = killer.finish() if killer else ([], [])
     measured = dialogue.measured_from, dialogue.measured_until
+    samples = read_latencies(Path(plan["directory"]) / "latencies", saving[-1]) if saving else Counter()
+    if plan["done"]:
+        namenodes.await_expiry(dialogue.measured_until)
     counts, thrashing = namenodes.turnover(*measured, killer.victims() if killer else ())
-    dialogue.problems += kill_problems + thrashing
+    # Thrashing may explain why a preparation failed, but does not spoil its files
+    dialogue.problems += kill_problems + (thrashing if plan["done"] or dialogue.problems else [])
+    live, offset = namenodes.finish(*measured), time() - monotonic()
+    peak = max((count for count in live if count is not None), default=None)
     outcome.write(
         "ended",
         exit_code=exit_code,
         ended_by_force=forced,
         throughput=dialogue.throughput,
-        latency_ms=read_latencies(Path(plan["directory"]) / "latencies", saving[-1]) if saving else {},
-        measured=[round(time() - monotonic() + moment, 3) for moment in measured if moment is not None],
-        live_namenodes=namenodes.finish(*measured),
+        latency_ms=latencies(samples),
+        latency_counts=samples,
+        measured=[round(offset + moment, 3) for moment in measured if moment is not None],
+        periods=[[round(offset + moment, 3) for moment in period] for period in dialogue.periods()],
+        live_namenodes=live,
+        peak_namenodes=peak,
+        scaled_out=namenodes.scaled_out(*measured) if peak else None,
         **counts,
         kills=kills,
         problems=dialogue.problems,

@@ -19,6 +19,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from itertools import combinations
 from time import monotonic
 from typing import Any
 
@@ -27,6 +28,8 @@ _ZOOKEEPER_SECONDS = 10.0
 _REQUEST_SECONDS = 10.0
 # The znode of a dead NameNode stays until its session expires: 10 s, plus a tick of ZooKeeper and a sample
 _EXPIRY_SECONDS = 13.0
+# NameNodes thrash if, on average, each deployment has to replace one this often
+_THRASHING_SECONDS = 600
 # Also covers the pod's last requests and its grace period of 30 s
 _CONFIRM_SECONDS = 60.0
 _POLL_SECONDS = 0.1
@@ -44,8 +47,10 @@ class Change:
     has_joined: bool
 
 
-def turnover(changes: Iterable[Change], deployments: int, killed: Collection[str]) -> tuple[dict[str, int], list[str]]:
-    """The `cold_starts` and `evictions`, and a problem if the NameNodes thrashed.
+def turnover(
+    changes: Iterable[Change], deployments: int, seconds: float, killed: Collection[str]
+) -> tuple[dict[str, int], list[str]]:
+    """The `cold_starts` and `evictions` in so many seconds, and a problem if the NameNodes thrashed.
 
     An eviction is any exit that the benchmark has not caused. It is normal for idle NameNodes to make room for those of
     another deployment, so only those count as thrashing whose deployment also had to start one.
@@ -56,10 +61,10 @@ def turnover(changes: Iterable[Change], deployments: int, killed: Collection[str
         if change.has_joined or change.namenode not in killed:
             (joined if change.has_joined else left)[change.deployment] += 1
     counts = {"cold_starts": sum(joined.values()), "evictions": sum(left.values())}
-    replaced, limit = sum((joined & left).values()), max(deployments // 2, 2)
+    replaced, limit = sum((joined & left).values()), max(math.ceil(deployments * seconds / _THRASHING_SECONDS), 2)
     problem = (
-        f"the NameNodes thrashed: {replaced} were evicted or crashed and had to be replaced, expected fewer than"
-        f" {limit}; leave eks_openwhisk_namenode_concurrency at 0 or raise it, or add invoker nodes, and run site.yml"
+        f"the NameNodes thrashed: in {seconds:.0f} s, {replaced} were evicted or crashed and had to be replaced,"
+        f" expected fewer than {limit}; add invoker nodes and run site.yml, or see Thrashing in docs/openwhisk.md"
     )
     return counts, [problem] if replaced >= limit else []
 
@@ -71,6 +76,7 @@ class NameNodeCounter:
         self.members: Sequence[frozenset[str]] = ()
         self._samples: list[tuple[float, int | None]] = []
         self._changes: list[Change] = []
+        self._since = monotonic()
         self._stop = threading.Event()
         hosts, deployments = properties.get("serverless.zookeepers.hosts"), properties.get("serverless.deployments.max")
         if hosts and deployments:
@@ -86,12 +92,39 @@ class NameNodeCounter:
         moments = (min(start + second + 1, end) for second in range(max(math.ceil(round(end - start, 3)), 1)))
         return [samples[index - 1][1] if (index := bisect_right(times, moment)) else None for moment in moments]
 
+    def await_expiry(self, end: float | None) -> None:
+        """Keep watching until the NameNodes that had exited by this monotonic time have left ZooKeeper."""
+        if self.members and end is not None:
+            self._stop.wait(end + _EXPIRY_SECONDS - monotonic())
+
     def turnover(
         self, start: float | None, end: float | None, killed: Collection[str] = ()
     ) -> tuple[dict[str, int], list[str]]:
-        """The `turnover` between two monotonic times; nothing if ZooKeeper never answered."""
-        changes = (one for one in list(self._changes) if (start or 0) <= one.time <= (end or math.inf))
-        return turnover(changes, len(self.members), killed) if self.members else ({}, [])
+        """The `turnover` between two monotonic times, by default so far; nothing if ZooKeeper never answered."""
+        start, end = start or self._since, end or monotonic()
+        changes = (
+            one
+            for one in list(self._changes)
+            if start <= one.time <= end + (_SAMPLE_SECONDS if one.has_joined else _EXPIRY_SECONDS)
+        )
+        return turnover(changes, len(self.members), end - start, killed) if self.members else ({}, [])
+
+    def scaled_out(self, start: float | None, end: float | None) -> bool | None:
+        """Whether a deployment had two live NameNodes at once between two monotonic times; None if that is unknown."""
+        if not self.members or start is None or end is None:
+            return None
+        changes = list(self._changes)
+        joined = {(one.deployment, one.namenode): one.time for one in changes if one.has_joined}
+        # A znode outlives its NameNode, which must not count beside its replacement
+        exited = {(one.deployment, one.namenode): one.time - _EXPIRY_SECONDS for one in changes if not one.has_joined}
+        remaining = {(number, name) for number, names in enumerate(self.members) for name in names}
+        lives = [
+            (key[0], max(joined.get(key, 0), start), min(exited.get(key, end), end)) for key in {*exited, *remaining}
+        ]
+        return any(
+            first[0] == second[0] and max(first[1], second[1]) <= min(first[2], second[2])
+            for first, second in combinations(lives, 2)
+        )
 
     def _note(self, members: Sequence[frozenset[str]]) -> None:
         for deployment, before in enumerate(self.members):

@@ -4,10 +4,10 @@
   lambdafs.cluster._benchmark_cpu:
     state: "{{ __benchmark_cpu_state }}"
     seconds: "{{ benchmark_timeout }}"
-    period: "{{ __benchmark_period }}"
+    periods: "{{ __benchmark_periods }}"
   vars:
     ansible_ssh_retries: 0
-  loop: "{{ __benchmark_cpu_tiers | lambdafs.cluster._sampled_vms }}"
+  loop: "{{ __benchmark_cpu_tiers.values() | flatten | unique }}"
   delegate_to: "{{ item }}"
   become: true
   register: __benchmark_cpu_samples
@@ -19,7 +19,7 @@
     kubeconfig: "{{ __lambdafs_kubeconfig }}"
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     release: "{{ lambdafs_openwhisk_release }}"
-    after: "{{ __benchmark_period | last | default(0) }}"
+    after: "{{ __benchmark_periods | flatten | last | default(0) }}"
     timeout: 30
   register: __benchmark_cpu_times
   failed_when: false # a measurement is valid without its CPU use, which then stays empty

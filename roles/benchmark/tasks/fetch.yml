@@ -60,12 +60,14 @@
   ansible.builtin.include_tasks: cpu.yml
   vars:
     __benchmark_cpu_state: stopped
-    __benchmark_period: "{{ __benchmark_leader_outcome.measured | default([]) }}"
+    __benchmark_periods: "{{ __benchmark_leader_outcome.periods | default([]) }}"
   when: __benchmark_plan.done | length > 0
 
 - name: Write the manifest
   ansible.builtin.copy:
-    content: "{{ __benchmark_facts | lambdafs.cluster.benchmark_manifest(hostvars) | to_nice_json }}\n"
+    content: |
+      {{ __benchmark_facts | combine(__benchmark_cpu_facts if __benchmark_plan.done else {'cpu_percent': {}})
+         | lambdafs.cluster.benchmark_manifest(hostvars) | to_nice_json }}
     dest: "{{ __benchmark_results }}/manifest.json"
     mode: "0644"
   connection: local
@@ -79,7 +81,6 @@
       cluster: "{{ lambdafs_cluster_name }}"
       region: "{{ lambdafs_region }}"
       outcome: "{{ __benchmark_outcome }}"
-      cpu_percent: "{{ __benchmark_cpu_use if __benchmark_plan.done else {} }}"
       unit: "{{ (__benchmark_end | default({})).unit | default({}) }}"
       <<: *inputs
       versions:

@@ -56,7 +56,7 @@
   ansible.builtin.include_tasks: cpu.yml
   vars:
     __benchmark_cpu_state: started
-    __benchmark_period: []
+    __benchmark_periods: []
   when: __benchmark_plan.done | length > 0
 
 - name: Remember the CPU time of λFS's NameNodes

@@ -158,11 +158,11 @@ __benchmark_cpu_tiers:
   namenodes: "{{ __benchmark_tiers.namenode_hopsfs if benchmark_system == 'hopsfs' else [] }}"
   ndb: "{{ __benchmark_tiers.ndb_datanode }}"
   zookeeper: "{{ __benchmark_tiers.zookeeper if benchmark_system == 'lambdafs' else [] }}"
-__benchmark_cpu_use: >-
+__benchmark_cpu_facts: >-
   {{ __benchmark_cpu_tiers
-     | lambdafs.cluster._cpu_use(__benchmark_cpu_samples.results,
-                                 [__benchmark_cpu_before | default(none), __benchmark_cpu_times.pods | default(none)],
-                                 __benchmark_results, __benchmark_plan.warmup_trials) }}
+     | lambdafs.cluster._cpu_facts(__benchmark_cpu_samples.results,
+                                   [__benchmark_cpu_before | default(none), __benchmark_cpu_times.pods | default(none)],
+                                   __benchmark_leader_outcome.periods | default([]), hostvars) }}
 __benchmark_tiers:
   zookeeper: "{{ groups['zookeeper'] | default([]) }}"
   ndb_mgmd: "{{ groups['ndb_mgmd'] | default([]) }}"

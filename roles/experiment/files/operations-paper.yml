@@ -2,7 +2,7 @@
 # Each operation alone, for lambdafs_size=paper
 paper_figure: 11
 systems: [lambdafs, hopsfs, hopsfs_cache]
-clients: 8
+clients: 7
 repetitions: 3
 warmups: 0
 # With as many processors as λFS's NameNodes have on 8 invoker nodes

@@ -51,7 +51,8 @@
 - name: Report where the results are
   ansible.builtin.debug:
     msg: >-
-      {{ __experiment_report.runs }} runs are in {{ __experiment_report.files | join(', ') }}{{ __experiment_no_figure }}
+      {{ __experiment_report.runs }} runs are in {{ __experiment.folder }}:
+      {{ __experiment_report.files | map('relpath', __experiment.folder) | join(', ') }}{{ __experiment_no_figure }}
   when: __experiment_end.plan.done > 0
 
 - name: Keep the results of a job of AWX

@@ -73,6 +73,7 @@ def test_latencies_are_requested_and_reported_as_percentiles(tmp_path: Path) -> 
     code, found = run(tmp_path, saving=["-12", "all"], directory=str(tmp_path))
     assert (code, found["problems"], len(found["throughput"])) == (0, [], 3)
     assert found["latency_ms"] == {"count": 100, "mean": 50.5, "p50": 50.0, "p95": 95.0, "p99": 99.0}
+    assert found["latency_counts"] == {f"{value}.0": 1 for value in range(1, 101)}
     assert list((tmp_path / "latencies").iterdir()) == []
 
 
@@ -80,7 +81,7 @@ def test_latencies_are_requested_and_reported_as_percentiles(tmp_path: Path) -> 
 @settings(deadline=None, max_examples=100)
 @given(st.lists(st.integers(0, 10**6), min_size=1))
 def test_percentiles_are_values_that_occurred(values: list[int]) -> None:
-    told = leader.latencies([f"{value}.0\n" for value in values] + ["NaN\n", ""])
+    told = leader.latencies(leader.count_latencies([f"{value}.0\n" for value in values] + ["NaN\n", ""]))
     ordered = sorted(values)
     assert told["count"] == len(values)
     assert [told[name] for name in ("p50", "p95", "p99")] == [
@@ -193,6 +194,15 @@ def test_a_workload_that_hangs_is_measured_for_its_duration_only(monkeypatch: py
     monkeypatch.setattr(leader, "monotonic", iter([100, 172]).__next__)
     dialogue.feed("Executing randomly-generated workload 1f-2e for duration 35000 ms.\nWhat would you like to do?\n> ")
     assert (dialogue.measured_from, dialogue.measured_until) == (100, 135)
+
+
+def test_the_periods_of_load_are_the_measured_trials(monkeypatch: pytest.MonkeyPatch) -> None:
+    dialogue = leader.Dialogue(20, [], "", warmup=[["20"]])
+    dialogue.choose()
+    monkeypatch.setattr(leader, "monotonic", iter([100, 101, 107]).__next__)
+    trial = "12:00:00.000 [main] INFO  c.g.b.d.Commands - Benchmark completed in 500ms. Joining the 8 threads now...\n"
+    dialogue.feed(f"{trial}What would you like to do?\n> \n{trial}{trial}")
+    assert dialogue.periods() == [(100.5, 101), (106.5, 107)]
 
 
 def test_output_may_arrive_in_any_chunks() -> None:

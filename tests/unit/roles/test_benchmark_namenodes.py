@@ -43,6 +43,46 @@ def test_a_run_is_invalid_only_if_evicted_namenodes_had_to_be_replaced():
     assert counted("a b", "c d", killed="ab") == (2, 0, 0)
 
 
+def watched(monkeypatch, deployments, events):
+    """A counter that saw one NameNode in each deployment, and then these changes: second, deployment, its members."""
+    counter, members = namenodes.NameNodeCounter({}), [frozenset({f"first-{one}"}) for one in range(deployments)]
+    for second, deployment, names in [(-1, 0, members[0]), *events]:
+        monkeypatch.setattr(namenodes, "monotonic", lambda second=second: 100 + second)
+        members[deployment] = frozenset(names)
+        counter._note(list(members))
+    return counter
+
+
+@pytest.mark.parametrize(
+    ("replaced", "deployments", "seconds", "is_valid"),
+    [(9, 20, 60, False), (2, 4, 3600, True), (1, 4, 20, True), (24, 4, 3600, False)],
+)
+def test_thrashing_is_a_rate(monkeypatch, replaced, deployments, seconds, is_valid):
+    events = [(12 + number, number % deployments, [f"new-{number}"]) for number in range(replaced)]
+    counts, problems = watched(monkeypatch, deployments, events).turnover(100, 100 + seconds)
+    assert (counts["evictions"], not problems) == (replaced, is_valid)
+
+
+def test_an_exit_in_the_last_seconds_counts_when_its_session_has_expired(monkeypatch):
+    events = [(57, 0, ["first-0", "a"]), (58, 1, ["first-1", "b"]), (65, 0, "a"), (66, 1, "b"), (90, 2, "")]
+    counts, problems = watched(monkeypatch, 4, events).turnover(100, 160)
+    assert (counts, len(problems)) == ({"cold_starts": 2, "evictions": 2}, 1)
+
+
+@pytest.mark.parametrize(
+    ("events", "scaled_out"),
+    [
+        ([], False),
+        ([(5, 0, ["first-0", "a"])], True),
+        ([(-0.5, 0, ["first-0", "a"]), (40, 0, "a")], True),
+        ([(5, 0, ["first-0", "a"]), (14, 0, "a")], False),  # a replacement, beside the znode of a dead NameNode
+        ([(70, 0, ["first-0", "a"])], False),
+    ],
+)
+def test_lambdafs_scaled_out_if_two_namenodes_of_a_deployment_were_alive(monkeypatch, events, scaled_out):
+    assert watched(monkeypatch, 2, events).scaled_out(100, 160) is scaled_out
+
+
 def kill(members, effect, attempts):
     """Run the killer until it has sent a number of requests; returns what it reports."""
     sent = []

@@ -65,7 +65,7 @@ def test_a_second_report_changes_nothing_and_check_mode_writes_nothing(tmp_path:
     assert "usd_per_million_ops" in reported["diff"][0]["after"]
     assert run(experiment_report, arguments)["changed"]
     names = {"results.csv", "manifest.json", "figure.svg", "figure.png", "ratios.txt", "ratios.csv"}
-    assert {file.name for file in (tmp_path / "report").iterdir()} == names
+    assert {file.name for file in (tmp_path / "report").iterdir()} == {*names, "figure-caption.txt", "panels"}
     again = run(experiment_report, arguments)
     assert not again["changed"]
     assert again["ratios"] == (tmp_path / "report/ratios.txt").read_text(encoding="utf-8")
@@ -85,10 +85,23 @@ def test_results_of_the_former_mix_move_to_an_unused_directory(tmp_path: Path) -
     arguments = {"folder": str(tmp_path), "deployment": DEPLOYMENT}
     found = run(experiment_info, arguments | {"file": str(ROOT / "roles/experiment/files/mixed-trial.yml")})
     assert (found["earlier_format"], found["earlier_folder"]) == (True, str(tmp_path / "mixed-trial-earlier-2"))
-    # Naming a figure changes no run
-    (tmp_path / "mixed-trial.yml").write_text(f"{former}paper_figure: 8", encoding="utf-8")
-    found = run(experiment_info, arguments | {"file": str(tmp_path / "mixed-trial.yml")})
-    assert (found["earlier_format"], found["plan"]["left"]) == (False, 0)
+
+
+@pytest.mark.parametrize(("stored", "is_earlier"), [("", True), ("paper_figure: 8", False)])
+def test_results_with_other_bursts_than_the_named_figure_move(tmp_path: Path, stored: str, is_earlier: bool) -> None:
+    text = "clients: 1\noperations: random_workload\n"
+    measured(tmp_path / "one", text + stored)
+    (tmp_path / "one.yml").write_text(f"{text}paper_figure: 8", encoding="utf-8")
+    found = run(experiment_info, {"file": str(tmp_path / "one.yml"), "folder": str(tmp_path), "deployment": DEPLOYMENT})
+    assert (found["earlier_format"], found["plan"]["left"] > 0) == (is_earlier, is_earlier)
+
+
+def test_only_its_own_outdated_panels_are_removed(tmp_path: Path) -> None:
+    report, text = tmp_path / "report", "clients: [0, 1]\nrepetitions: 1\nsystems: lambdafs\noperations: "
+    run(experiment_report, {"folders": [str(measured(tmp_path / "one", text + "write"))], "path": str(report)})
+    (report / "panels/mine.pdf").touch()
+    run(experiment_report, {"folders": [str(measured(tmp_path / "two", text + "stat"))], "path": str(report)})
+    assert {file.stem.partition("-")[0] for file in report.glob("panels/*")} == {"mine", "stat"}
 
 
 def test_the_logs_of_a_run_are_checked_against_the_given_limit(tmp_path: Path) -> None:

@@ -5,52 +5,87 @@ import sys
 from time import time
 from types import SimpleNamespace
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_sampler import PROGRAM, busy_percent
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import cpu_use, sampled_vms
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_sampler import PROGRAM, cpu_use_in
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import cpu_facts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._pod_cpu import cpu_times
 
-TIERS = {"clients": ["driver", "client"], "namenodes": [], "ndb": ["data"], "zookeeper": ["lost"]}
+# Three trials of 0.5 s
+TRIALS = [[start, start + 0.5] for start in (10.75, 16.25, 21.75)]
+
+
+def facts(tiers, percents, pods=(None, None), periods=TRIALS, seconds=1.2):
+    samples = [{"item": host, "percent": one, "sampled_seconds": seconds, "vcpus": 4} for host, one in percents.items()]
+    hostvars = {host: {"private_ip_address": f"address of {host}"} for hosts in tiers.values() for host in hosts}
+    return cpu_facts({"namenodes": [], **tiers}, [*samples, {"item": "lost"}], pods, periods, hostvars)
 
 
 def test_the_sampler_runs_as_a_program():
     began = time()
-    text = subprocess.check_output([sys.executable, "-I", "-S", "-c", PROGRAM, "2"], text=True)
-    (percent,) = busy_percent(text, [began, time()])
-    assert 0 <= percent <= 100
+    text = subprocess.check_output([sys.executable, "-I", "-S", "-c", PROGRAM, "1"], text=True)
+    assert len(text.splitlines()) == 10
+    assert 0 <= cpu_use_in(text, [[began, time()]])["percent"] <= 100
 
 
-def test_only_the_seconds_of_the_measurement_count():
-    ticks = [(0, 0), (100, 0), (125, 75), (215, 85), (215, 185)]
-    text = "".join(f"{second}.0 {user} 0 0 {idle} 0 0 0 0\n" for second, (user, idle) in enumerate(ticks)) + "5.0 3"
-    assert busy_percent(text, [1.5, 2.5]) == [25, 90]
-    assert busy_percent(text, [1.5]) == []
+def test_a_vm_that_is_busy_only_during_short_trials_is_at_100_percent():
+    def busy_ticks(moment):
+        return round(100 * sum(min(max(moment - start, 0), end - start) for start, end in TRIALS))
 
-
-def test_a_tier_has_the_use_of_its_busiest_member_while_the_trials_ran(tmp_path):
-    rows = "".join(f"10.0 1 1 0.5 1.0 1.0 1.0 {seconds}\n" for seconds in (8.0, 1.0, 1.0))
-    (tmp_path / "leader.log").write_text(f"throughput (ops/sec), cache hits\n{rows}", encoding="utf-8")
-    percents = {"driver": [90, 0, 0, 100], "client": [50, 50, 50, 50], "data": [10, 2, 2, 30]}
-    samples = [{"item": host, "percent": percent} for host, percent in percents.items()] + [{"item": "lost"}]
-    before, after = (
-        {"warm": {"seconds": 100}},
-        {"warm": {"seconds": 112, "cores": 3}, "new": {"seconds": 3, "cores": 3}},
+    lines = (
+        f"{tick / 100} {busy_ticks(tick / 100)} 0 0 {tick - busy_ticks(tick / 100)} 0 0 0 0\n"
+        for tick in range(0, 3000, 10)
     )
-    assert cpu_use(TIERS, samples, [before, after], str(tmp_path), 1) == {"clients": 95, "namenodes": 40, "ndb": 20}
-    assert "namenodes" not in cpu_use(TIERS, samples, [None, after], str(tmp_path), 1)
+    text = "".join(lines) + "30.0 3"
+    assert cpu_use_in(text, TRIALS) == {"percent": 100, "sampled_seconds": 1.2}
+    assert cpu_use_in(text, [[10.75, 10.85]]) == {"percent": None, "sampled_seconds": 0}
 
 
-def test_the_number_of_sampled_vms_does_not_grow_with_a_tier():
-    assert sampled_vms({"clients": [*"abcdefgh"], "ndb": [*"az"]}) == [*"abcz"]
+def test_a_tier_has_the_use_of_its_busiest_member():
+    percents = dict.fromkeys("abc", 20) | {"d": 95}
+    assert facts({"namenodes": [*"abcd"], "ndb": ["a"]}, percents)["cpu_percent"] == {"namenodes": 95, "ndb": 20}
+
+
+def test_a_member_without_samples_leaves_only_saturation_certain():
+    found = facts({"clients": ["a", "lost"], "ndb": ["b", "lost"]}, {"a": 90, "b": 20})
+    assert found["cpu_percent"] == {"clients": 90}
+    brief = facts({"clients": ["a"]}, {"a": 90}, seconds=0.4)
+    assert (brief["cpu_percent"], brief["cpu_sampled_seconds"]) == ({}, {"clients": 0.4})
+
+
+def pod(seconds, moment):
+    return {"cores": 2, "seconds": 2 * seconds, "time": moment}
+
+
+@pytest.mark.parametrize(
+    ("periods", "after", "percent"),
+    [
+        (TRIALS, {"a": pod(1.92, 30)}, None),  # 30% in the trials, and a little around them
+        ([[5, 305]], {"a": pod(90, 320)}, 30),
+        ([[5, 305]], {"a": pod(305, 320)}, 95),
+        ([[5, 305]], {"a": pod(260, 320)}, None),  # between 80% and 87%
+        ([[5, 305]], {"a": pod(90, 290)}, None),  # an outdated counter
+        ([[5, 305]], {"a": pod(90, 320), "b": {"cores": 2}}, None),  # a pod without one
+        ([[5, 305]], {"b": pod(90, 320)}, None),  # a pod has ended
+        ([], {"a": pod(90, 320)}, None),
+    ],
+)
+def test_pods_have_a_value_only_if_it_holds_whatever_they_did_around_the_trials(periods, after, percent):
+    assert facts({}, {}, ({"a": pod(0, 0)}, after), periods)["cpu_percent"].get("namenodes") == percent
+
+
+def test_the_vcpus_of_hopsfs_and_the_tiers_that_share_a_host_are_recorded():
+    hopsfs = facts({"clients": ["a"], "namenodes": ["b", "c"], "ndb": ["b", "c"]}, dict.fromkeys("abc", 1))
+    assert (hopsfs["namenode_vcpus"], hopsfs["shared_hosts"]) == (8, [["namenodes", "ndb"]])
+    lambdafs = facts({"clients": ["a"], "ndb": ["b"]}, {}, (None, {"pod": {"node_address": "address of a"}}))
+    assert (lambdafs["namenode_vcpus"], lambdafs["shared_hosts"]) == (None, [["clients", "namenodes"]])
 
 
 def test_the_cpu_time_of_a_pod_is_awaited_until_it_covers_the_run():
-    container = {"resources": {"limits": {"cpu": "550m"}}}
-    pod = {
-        "metadata": {"name": "wsk-0"},
-        "spec": {"nodeName": "node", "containers": [container]},
-        "status": {"phase": "Running"},
-    }
+    spec = {"nodeName": "node", "containers": [{"resources": {"limits": {"cpu": "550m"}}}]}
+    status = {"phase": "Running", "hostIP": "10.0.0.1"}
+    pods = [{"metadata": {"name": name}, "spec": spec, "status": status} for name in ("wsk-0", "wsk-1")]
     line = 'container_cpu_usage_seconds_total{container="user-action",namespace="openwhisk",pod="wsk-0"} %s\n'
     answers = iter([line % "1.5 99000", line % "2.5e+01 101000"])
-    release = SimpleNamespace(name="owdev", select=lambda *_: [pod], read=lambda _path: next(answers).encode())
-    assert cpu_times(release, 100, 10) == {"wsk-0": {"cores": 0.55, "seconds": 25, "time": 101}}
+    release = SimpleNamespace(name="owdev", select=lambda *_: pods, read=lambda _path: next(answers).encode())
+    known = {"cores": 0.55, "node_address": "10.0.0.1"}
+    assert cpu_times(release, 100, 10) == {"wsk-0": {**known, "seconds": 25, "time": 101}, "wsk-1": known}

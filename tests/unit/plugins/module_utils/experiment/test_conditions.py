@@ -55,7 +55,7 @@ def test_a_root_that_hdfs_would_expand_is_rejected(root):
 def test_each_repetition_has_one_seed_for_all_systems():
     seeds = {
         (run["labels"]["repetition"], run["settings"]["workload_extra"]["benchmark.random.seed"])
-        for run in all_measurements(included("mixed-paper"))
+        for run in all_measurements(definition(b"clients: 1\noperations: random_workload"))
     }
     assert len(seeds) == len({seed for _repetition, seed in seeds}) == 3
 
@@ -123,5 +123,5 @@ def test_the_table_records_the_conditions_and_the_figure_states_them(tmp_path):
     found = [(row.zones, row.write_only_deployments, row.cache_hit_rate) for row in rows]
     assert found == [("a b", 2, 0.75), ("a", None, None)]
     caption = " ".join(texts(figure_of(rows)).split())
-    for note in ("7 to 8 inodes", "Availability Zones", "write-only deployments (2)", "ZIPF", "two for each create"):
+    for note in ("7 to 8 inodes", "Availability Zones", "write-only deployments (2)", "ZIPF", "whole milliseconds"):
         assert note in caption

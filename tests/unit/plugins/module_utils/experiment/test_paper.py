@@ -5,14 +5,9 @@ from __future__ import annotations
 import json
 
 import pytest
-import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import condition_notes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import paper_notes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import (
-    PAPER_MIX,
-    UNRECORDED_DEFAULTS,
-    mix_name,
-)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import PAPER_MIX, mix_name
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import images_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import read_experiment
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
@@ -65,6 +60,7 @@ def test_the_scale_is_that_of_the_stored_runs(tmp_path):
         manifest = json.loads(file.read_text(encoding="utf-8"))
         manifest["node_groups"]["invoker"] = {"count": 8, "instance_type": "r5.4xlarge"}
         manifest["settings"] = {"eks_openwhisk_idle_container": "15 minutes"}
+        del manifest["labels"]["tuning"]
         file.write_text(json.dumps(manifest), encoding="utf-8")
     assert "vCPUs for λFS's NameNodes: 128 (512)" in notes(folder)
     assert "idle timeout" not in notes(folder)
@@ -85,8 +81,3 @@ def test_a_file_without_a_figure_or_a_mix_keeps_the_former_mix_beside_the_new_on
 
 def test_a_mix_with_other_reads_is_not_the_papers():
     assert "68.22% read" in mix_name(PAPER_MIX | {"read": 68.22, "ls_files": 1.69})
-
-
-def test_the_defaults_that_runs_do_not_record_have_not_changed():
-    defaults = yaml.safe_load((ROOT / "roles/eks_openwhisk/defaults/main.yml").read_text(encoding="utf-8"))
-    assert {name: defaults[name] for name in UNRECORDED_DEFAULTS} == UNRECORDED_DEFAULTS

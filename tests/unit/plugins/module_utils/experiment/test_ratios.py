@@ -13,6 +13,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import LATENCY, THROUGHPUT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio_table import ratio_tables
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratios import ratio_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import INVOKER_VCPUS, THREADS, Setup
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, report_of
 
 from tests.unit.plugins.module_utils.experiment.test_paper import included
@@ -65,7 +66,7 @@ def test_a_ratio_without_an_interval_says_why(ours, note, advice):
 
 
 def test_the_table_names_the_saturated_tier_and_runs_that_measured_only_the_clients():
-    idle = {f"cpu_{tier}_percent": 20 for tier in ("clients", "namenodes", "ndb")}
+    idle = {f"cpu_{tier}_percent": 20 for tier in ("clients", "namenodes", "ndb", "zookeeper")}
     ours, theirs = runs(200, **idle | {"cpu_clients_percent": 97}), runs(100, system="hopsfs", **idle)
     assert [(line["saturated"], line["baseline_saturated"]) for line in table(ours + theirs)] == [("clients", "none")]
     text = " ".join(ratio_tables(ours + theirs)["txt"].split())
@@ -74,6 +75,14 @@ def test_the_table_names_the_saturated_tier_and_runs_that_measured_only_the_clie
     unknown = runs(200, cpu_ndb_percent=20) + runs(100, system="hopsfs")
     assert [(line["saturated"], line["baseline_saturated"]) for line in table(unknown)] == [("", "")]
     assert "aturated" not in ratio_tables(unknown)["txt"]
+
+
+def test_a_tier_without_samples_in_one_run_allows_no_verdict():
+    idle = {f"cpu_{tier}_percent": 20 for tier in ("clients", "ndb", "zookeeper")}
+    rows = runs(200, cpu_namenodes_percent=20, **idle) + runs(200, **idle) + runs(100, system="hopsfs")
+    assert table(rows)[0]["saturated"] == ""
+    busy = runs(200, **idle | {"cpu_clients_percent": 97}) + runs(100, system="hopsfs")
+    assert (table(busy)[0]["saturated"], "only the clients" in ratio_tables(busy)["txt"]) == ("clients", False)
 
 
 def test_without_scipy_the_ratios_remain(monkeypatch):
@@ -91,10 +100,11 @@ def test_a_missing_value_is_not_0(latency):
 
 def test_builds_are_compared_with_the_baseline_build_and_the_baseline_system():
     rows = runs(300, build="b", build_label="modified") + runs(200, build_label="baseline") + runs(100, system="hopsfs")
+    rows = [replace(row, setup=Setup({THREADS: 16})) for row in rows]
     assert [(line["series"], line["baseline"], line["ratio"], line["paper_ratio"]) for line in table(rows)] == [
-        ("λFS, modified", "HopsFS", "3", "28.91"),
+        ("λFS, modified", "HopsFS", "3", "21.3"),
         ("λFS, modified", "λFS, baseline", "1.5", ""),
-        ("λFS, baseline", "HopsFS", "2", "28.91"),
+        ("λFS, baseline", "HopsFS", "2", "21.3"),
     ]
 
 
@@ -107,15 +117,18 @@ def test_runs_under_different_loads_are_not_compared(tmp_path):
 
 
 def test_the_papers_ratios_come_with_the_difference_in_scale(tmp_path):
-    rows, _ = report_of([included(tmp_path, "mixed-trial")])
+    rows, _ = report_of([included(tmp_path, "mixed-paper")])
+    rows = [replace(row, latency_mean_ms=1) for row in rows]
     assert [line["paper_ratio"] for line in table(rows) + table(rows, LATENCY)] == ["1.20", "1.20", "0.0964", "0.316"]
     assert "vCPUs for HopsFS's NameNodes: 4 (512)" in table(rows)[0]["paper_differences"]
-    assert "client threads 48 1,024" in " ".join(ratio_tables(rows)["txt"].split())
+    assert "GB of a λFS NameNode 12 6" in " ".join(ratio_tables(rows)["txt"].split())
 
 
 def test_a_single_series_is_compared_with_its_lowest_value(tmp_path):
     rows, _ = report_of([included(tmp_path, "autoscaling-paper")])
     reads = [replace(row, namenodes=20) for row in rows if row.operation == "reads_v2"]
+    assert {line["paper_ratio"] for line in table(reads)} == {""}
+    reads = [replace(row, setup=Setup(scale={INVOKER_VCPUS: 512})) for row in reads]
     assert [(line["axis_value"], line["baseline_axis_value"], line["paper_ratio"]) for line in table(reads)] == [
         ("30", "20", ""),
         ("40", "20", "3.53 to 3.80"),

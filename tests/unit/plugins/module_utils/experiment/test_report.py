@@ -53,7 +53,7 @@ def measured(folder: Path, text: str, **outcome: Any) -> Path:
 
 
 TEXT = "clients: [0, 1]\nrepetitions: 2\noperations: [write, stat]\nsettings: {threads: 4}\n"
-LATENCY = {"count": 9, "mean": 3.0, "p50": 3.034, "p95": 5.414, "p99": 9.0}
+LATENCY = {"count": 100, "mean": 3.0, "p50": 3.034, "p95": 5.414, "p99": 9.0}
 
 
 def test_the_table_has_a_row_for_each_run(tmp_path: Path) -> None:
@@ -67,7 +67,7 @@ def test_the_table_has_a_row_for_each_run(tmp_path: Path) -> None:
         "write",
         "0",
     )
-    assert (first["threads"], first["throughput_ops_per_s"], first["latency_p99_ms"]) == ("4", "100.0", "9.0")
+    assert (first["threads"], first["throughput_ops_per_s"], first["latency_mean_ms"]) == ("4", "100.0", "40.0")
     # ZooKeeper, the manager, a node and the control plane; the clients are the load
     assert float(first["servers_usd_per_hour"]) == 2.6
     assert float(first["usd_per_million_ops"]) == pytest.approx(2.6 / 360_000 * 1e6, abs=1e-5)
@@ -121,9 +121,7 @@ def test_the_figure_has_both_systems_and_is_the_same_for_the_same_results(tmp_pa
     images = experiment_figure.images_of(rows)
     columns: tuple[str, ...] = (
         "throughput_ops_per_s",
-        "latency_p50_ms",
-        "latency_p95_ms",
-        "latency_p99_ms",
+        "latency_mean_ms",
         "usd_per_million_ops",
     )
     columns += ("lifetime_usd_per_million_ops", "use_usd_per_million_ops")
@@ -132,7 +130,7 @@ def test_the_figure_has_both_systems_and_is_the_same_for_the_same_results(tmp_pa
     assert experiment_figure.images_of(rows) == images
 
 
-def test_several_experiments_share_a_figure_and_the_mean_replaces_missing_percentiles(tmp_path: Path) -> None:
+def test_several_experiments_share_a_figure(tmp_path: Path) -> None:
     one = measured(tmp_path / "one", TEXT)
     other = measured(tmp_path / "a-$b$", "operations: write\nclients: 5\nsystems: hopsfs\nname: other\n")
     rows, _ = report_of([one, other])
@@ -166,6 +164,26 @@ def test_labels_do_not_overlap(tmp_path: Path, text: str) -> None:
         boxes = [label.get_window_extent() for label in axes.get_xticklabels()]
         assert len(boxes) >= 3
         assert all(left.x1 < right.x0 for left, right in pairwise(boxes))
+
+
+def test_each_panel_with_data_is_a_pdf_of_one_column_without_a_caption(tmp_path: Path) -> None:
+    directory = measured(tmp_path / "one", TEXT)
+    change_manifests(directory, tiers={}, node_groups={}, caveat="a fake")  # as on own machines: no prices
+    rows, _ = report_of([directory])
+    files = experiment_figure.files_of(rows)
+    panels = {name: content for name, content in files.items() if name.endswith(".pdf")}
+    assert list(panels) == [
+        f"panels/{one}-{kind}.pdf" for one in ("write", "stat") for kind in ("throughput", "latency")
+    ]
+    assert [len(axes.containers) for axes in experiment_figure.figure_of(rows).axes] == [2] * 4
+    for content in panels.values():
+        assert b"/MediaBox [ 0 0 237.6 " in content
+        assert (b"/FontFile2" in content, b"/Type3" in content) == (True, False)
+    assert files["figure-caption.txt"].decode().splitlines()[:2] == [
+        "Not representative of λFS or HopsFS: a fake",
+        "one: means of up to 2 runs, with minimum and maximum",
+    ]
+    assert experiment_figure.files_of(rows) == files
 
 
 def texts(figure: Any) -> str:
@@ -250,7 +268,7 @@ def test_stored_results_of_hopsfs_get_the_label_of_what_was_measured(
 
 def test_the_columns_of_load_are_empty_for_runs_that_did_not_record_them(tmp_path: Path) -> None:
     old, new = measured(tmp_path / "old", ONE_RUN), measured(tmp_path / "new", ONE_RUN, cold_starts=3, evictions=0)
-    change_manifests(new, cpu_percent={"ndb": 0}, experiment={"namenode_concurrency": 22})
+    change_manifests(new, cpu_percent={"ndb": 0}, cpu_sampled_seconds={}, experiment={"namenode_concurrency": 22})
     lines = [
         line for line in csv.DictReader(io.StringIO(table_of(report_of([old, new])[0]))) if line["system"] == "lambdafs"
     ]

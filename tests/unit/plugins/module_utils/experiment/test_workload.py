@@ -76,8 +76,8 @@ def test_the_timeline_adds_up_all_vms_and_accumulates_each_cost(tmp_path: Path) 
     assert [(one.throughput_ops_per_s, one.live_namenodes) for one in lambdafs.timeline] == [(150, 2), (2000, 4)]
     last = lambdafs.timeline[-1]
     assert last.lifetime_usd == pytest.approx(6 * NAMENODE_SECOND, abs=1e-8)
-    # At 3 ms, 0.45 requests are in flight in the first second and 6 in the next
-    assert last.use_usd == pytest.approx((0.45 + 4) * NAMENODE_SECOND, abs=1e-8)
+    # At 8 ms, 1.2 requests are in flight in the first second and 16 in the next
+    assert last.use_usd == pytest.approx((1.2 + 4) * NAMENODE_SECOND, abs=1e-8)
     assert last.servers_usd == pytest.approx(2 * 2.6 / 3600, abs=1e-8)
     assert hopsfs.timeline[-1].lifetime_usd == hopsfs.timeline[-1].use_usd == round(2 * 2 * VM_PRICE / 3600, 8)
 
@@ -90,6 +90,7 @@ def test_tables_and_figures_have_both_systems(tmp_path: Path) -> None:
     images = workload_images(runs)
     assert drawn({"svg": images["latency.svg"]}) == {"lambdafs-stat", "lambdafs-create request", "hopsfs-stat"}
     assert {"lambdafs-live_namenodes", "hopsfs-lifetime_usd"} <= drawn({"svg": images["timeline.svg"]})
+    assert {"panels/distribution-stat.pdf", "panels/timeline-namenodes.pdf", "timeline-caption.txt"} <= images.keys()
 
 
 def test_only_confirmed_kills_are_in_the_timeline(tmp_path: Path) -> None:
