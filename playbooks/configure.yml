@@ -154,6 +154,22 @@
         _driver_vm_state_is_current: "{{ _driver_vm_complete }}"
       tags: [install]
 
+# On AWS, preflight has checked their images
+- name: Check new clients and NameNodes on your own machines before anything is installed
+  hosts: client_lambdafs:client_hopsfs:namenode_hopsfs:!left_out
+  tags: [configure, driver]
+  <<: *on_vms
+  tasks:
+    - name: End the play if the deployment is on AWS or has no new host
+      ansible.builtin.meta: end_play
+      when: __lambdafs_on_aws or _own_hosts_plan.undeployed | length == 0
+      tags: [always]
+    - name: Check the hosts
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.driver_vm
+        tasks_from: preflight.yml
+      tags: [preflight, install, service, health]
+
 # Before the installation, so that teardown.yml removes a partial one
 - name: Record your own machines
   hosts: localhost:all

@@ -9,7 +9,6 @@ import uuid
 from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Protocol
-from urllib.parse import urlsplit
 
 from lab.hadoop import behavior, inodes
 from lab.hadoop.configuration import Configuration
@@ -69,14 +68,21 @@ class FileSystem:
         self._caller.close()
 
 
-def own_address(destination: str) -> str:
-    """This machine's source address for connections to a host."""
+def announced_address() -> str:
+    """What λFS's client announces: the source address of a route to the internet, or 0.0.0.0. Nothing is sent."""
+    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
+        probe.connect_ex(("8.8.8.8", 10002))
+        return str(probe.getsockname()[0])
+
+
+def is_own_address(address: str) -> bool:
+    """Whether this machine has the address."""
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
         try:
-            probe.connect((destination, 9))
-        except OSError as error:
-            raise HadoopError(CONNECT, f"no route to {destination}: {error}") from error
-        return str(probe.getsockname()[0])
+            probe.bind((address, 0))
+        except OSError:
+            return False
+        return True
 
 
 class LambdaCaller:
@@ -90,10 +96,10 @@ class LambdaCaller:
         self.name = f"lambdafs-client-{uuid.uuid4()}"
         self._configuration = configuration
         self._web = Web(configuration)
-        self._address = own_address(urlsplit(configuration.text("serverless.endpoint")).hostname or "")
+        self._address = announced_address()
         named, _ = configuration.file_system
-        if named != self._address:
-            raise HadoopError(ILLEGAL, f"fs.default.name names {named}, expected this VM's own address {self._address}")
+        if not is_own_address(named):
+            raise HadoopError(ILLEGAL, f"fs.default.name names {named}, expected this VM's own address")
         self._server = (
             TcpServer(configuration.number("serverless.tcp.port", 6000))
             if configuration.flag("serverless.tcp.enabled", True)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import json
+import os
 import sys
 import time
 import uuid
@@ -16,6 +17,8 @@ from lab.hadoop import benchmark_net, benchmark_work, log
 from lab.hadoop.benchmark_menu import MAX_DEPTH, MAX_OPERATIONS, MAX_THREADS, MAX_TRIALS, Plan, number
 from lab.hadoop.benchmark_work import Job, Result
 
+KEY = "/home/ubuntu/.ssh/id_rsa"
+"""A leader with followers loads it, whoever the user is."""
 _ENTRIES = {
     -12: "Print latency statistics to a file",
     -4: "Clear metric data",
@@ -56,7 +59,7 @@ def parser() -> argparse.ArgumentParser:
     options.add_argument("-l", "--leader_ip", default="127.0.0.1")
     options.add_argument("-p", "--leader_port", type=int, default=8000)
     options.add_argument("-n", "--nondistributed", action="store_true", help="have no followers")
-    options.add_argument("-f", "--num_followers", type=int, default=-1, help="followers at most")
+    options.add_argument("-f", "--num_followers", type=int, default=-1, help="followers to log in to, not to use")
     options.add_argument("-j", "--scp_jars", action="store_true", help="not in the stand-in")
     options.add_argument("-c", "--scp_config", action="store_true", help="not in the stand-in")
     options.add_argument("-m", "--manually_launch_followers", action="store_true", help="the stand-in starts none")
@@ -90,11 +93,10 @@ def prompt(question: str) -> str:
 class Commander:
     """Runs benchmarks, itself and with its followers."""
 
-    def __init__(self, config: dict[str, str], leader: benchmark_net.Leader | None, max_followers: int) -> None:
+    def __init__(self, config: dict[str, str], leader: benchmark_net.Leader | None) -> None:
         self._site = config["hdfsConfigFile"]
         self._runs_jobs = config.get("commanderExecutesToo", "true").lower() == "true"
         self._leader = leader
-        self._max_followers = max_followers
         self._trial = 0
         self._latencies: list[float] = []
 
@@ -223,8 +225,6 @@ class Commander:
             workload: the fields of `Job` for the Spotify workload, which the leader always runs too.
         """
         followers = self._leader.followers if self._leader and not alone else []
-        if self._max_followers >= 0:
-            followers = followers[: self._max_followers]
         self._trial += 1
         marks = [f"{uuid.uuid4().hex[:8]}-{self._trial}-{client}" for client in range(len(followers) + 1)]
         jobs = [Job(self._site, plan(mark), **workload) for mark in marks]
@@ -271,8 +271,11 @@ def run_leader(options: argparse.Namespace) -> int:
     except OSError as error:
         print(f"ERROR: {options.yaml_path}: {error.strerror}, expected the utility's configuration")
         return 1
+    if not (options.nondistributed or os.access(KEY, os.R_OK)):
+        print(f"com.jcraft.jsch.JSchException: java.io.FileNotFoundException: {KEY}", file=sys.stderr)
+        return 1
     leader = None if options.nondistributed else benchmark_net.Leader("", options.leader_port)
-    commander = Commander(config, leader, options.num_followers)
+    commander = Commander(config, leader)
     print("A stand-in for the benchmarking utility: it runs small versions, and its numbers mean nothing.")
     try:
         while True:

@@ -15,6 +15,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import cpu_facts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._failure import failure_message
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._results_dir import results_dir_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._build_parts import build_parts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import (
     memory_verdict,
@@ -36,4 +37,5 @@ class FilterModule:
             "_memory_verdict": memory_verdict,
             "_missing_hosts": missing_hosts,
             "_peak_instances": peak_instances,
+            "_results_dir_problem": results_dir_problem,
         }

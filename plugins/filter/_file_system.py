@@ -18,12 +18,16 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._conf
     configuration_files,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._driver_plan import driver_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._driver_ssh import driver_ssh_files
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._driver_ssh import (
+    driver_ssh_config,
+    driver_ssh_files,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._role_checks import (
     driver_problems,
     format_problems,
     namenode_problems,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._upstream_home import can_replace_home
 
 
 class FilterModule:
@@ -31,8 +35,10 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {
+            "_can_replace_home": can_replace_home,
             "_driver_plan": driver_plan,
             "_driver_problems": driver_problems,
+            "_driver_ssh_config": driver_ssh_config,
             "_driver_ssh_files": driver_ssh_files,
             "_format_problems": format_problems,
             "_hadoop_drift": configuration_drift,

@@ -54,7 +54,7 @@ def run_logged(
     secrets: Sequence[str] = (),
     held_files: Sequence[int] = (),
 ) -> Ran:
-    """Run a program and wait for it to exit.
+    """Run a program in the root directory, and wait for it to exit.
 
     Args:
         arguments: the program and its arguments.
@@ -80,6 +80,7 @@ def run_logged(
                 encoding="utf-8",
                 errors="replace",
                 env={**os.environ, **(environment or {})},
+                cwd="/",  # not the login user's home, where a module starts
                 start_new_session=True,
                 pass_fds=tuple(held_files),
             )

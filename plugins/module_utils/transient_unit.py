@@ -32,6 +32,7 @@ ARGUMENTS: dict[str, Any] = {
     "directory": {"type": "path", "default": "/"},
     "environment": {"type": "dict", "default": {}},
     "output": {"type": "path", "default": "/dev/null"},
+    "properties": {"type": "dict", "default": {}},
     "seconds": {"type": "int", "default": 3600},
     "timeout": {"type": "int", "default": 3600},
 }
@@ -51,6 +52,7 @@ class Program:
     output: str
     seconds: int
     environment: Mapping[str, str] = field(default_factory=dict)
+    properties: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -81,6 +83,7 @@ def start_command(name: str, program: Program) -> list[str]:
         "RuntimeMaxSec": str(program.seconds),
         "TimeoutStopSec": "30",
         "LimitNOFILE": "65536",
+        **program.properties,
     }
     return [
         "systemd-run",
@@ -195,6 +198,7 @@ def program_of(values: Mapping[str, Any]) -> Program:
         output=values["output"],
         seconds=values["seconds"],
         environment={key: str(value) for key, value in values["environment"].items()},
+        properties={key: str(value) for key, value in values.get("properties", {}).items()},
     )
 
 

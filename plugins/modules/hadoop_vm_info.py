@@ -32,13 +32,13 @@ options:
   jdk:
     description:
       - Installation method for Java.
-      - V(auto) uses the archive if O(jdk_archive_home) is set, otherwise an existing installation, and otherwise a
+      - V(auto) uses the archive if O(jdk_archive_home) is set, otherwise an installed Java 8, and otherwise a
         package.
     type: str
     choices: [auto, archive, package, preinstalled]
     default: auto
   jdk_preinstalled_home:
-    description: Location of Java in the VM's image. If empty, the Java on C(PATH) is used.
+    description: Location of an installed Java. If empty, Java 8 is searched on C(PATH) and in C(/usr/lib/jvm).
     type: str
     default: ''
   jdk_archive_home:
@@ -64,6 +64,11 @@ options:
     elements: str
     default: []
     version_added: 0.2.0
+  client_address:
+    description: If set, the module warns if λFS's client would announce another address to NameNodes.
+    type: str
+    default: ''
+    version_added: 0.7.0
   units: {}
 extends_documentation_fragment:
   - lambdafs.cluster.vm.units
@@ -113,6 +118,21 @@ java_installed:
   description: Whether Java is installed.
   returned: success
   type: bool
+java_offered:
+  description: Whether APT can install O(jdk_package). V(null) if it is not needed, or APT has no package lists.
+  returned: success
+  type: bool
+  version_added: 0.7.0
+announced_address:
+  description: The address that λFS's client announces to NameNodes.
+  returned: success
+  type: str
+  version_added: 0.7.0
+routed_address:
+  description: The address that the routing rule of the role C(driver_vm) is written for. Empty if there is no rule.
+  returned: success
+  type: str
+  version_added: 0.7.0
 unlinked:
   description: The entries of O(links) that do not point to their target.
   returned: success
@@ -157,6 +177,12 @@ apt:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._announced_address import (
+    announced_address,
+    mismatch,
+    routed_address,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._java import NEEDED, major_version
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import (
     JDK_METHODS,
     METHODS,
@@ -182,6 +208,7 @@ def main() -> None:
             "links": {"type": "dict", "default": {}},
             "files": {"type": "dict", "default": {}},
             "packages": {"type": "list", "elements": "str", "default": []},
+            "client_address": {"type": "str", "default": ""},
             "units": {"type": "dict", "default": {}},
         },
         supports_check_mode=True,
@@ -206,6 +233,14 @@ def main() -> None:
     for unit in found["units"].values():
         for line in unit["drift"]:
             module.warn(line)
+    if found["java_installed"] and (version := major_version(Path(found["java_home"]))) not in (0, NEEDED):
+        module.warn(
+            f"{found['java_home']} is Java {version}, expected Java {NEEDED}, which upstream's Hadoop needs: correct "
+            "the software bundle or the driver_vm_jdk settings, unless your build supports this version"
+        )
+    announced = announced_address()
+    if values["client_address"] and (warning := mismatch(announced, values["client_address"])):
+        module.warn(warning)
     packages, listing = values["packages"], ""
     if packages and found["apt"]:
         query = ["dpkg-query", "--show", "--showformat=${Package} ${db:Status-Abbrev}\\n"]
@@ -213,6 +248,8 @@ def main() -> None:
     module.exit_json(
         **found,
         asked=values,
+        announced_address=announced,
+        routed_address=routed_address(),
         configured_home=configured_home(),
         outdated_files=outdated(values["files"], module.sha256),
         missing_packages=missing_packages(packages, listing),

@@ -33,6 +33,12 @@ options:
     description: Path of the C(java) executable.
     type: path
     required: true
+  private_config:
+    description:
+      - Path below C(/home) at which the test expects C(hdfs-site.xml).
+      - If set, the test runs in a mount namespace whose C(/home) has only a link from there to the file in O(conf_dir).
+    type: path
+    version_added: 0.7.0
   main_class:
     description: Class of the test.
     type: str
@@ -103,6 +109,7 @@ def main() -> None:
             "hadoop_home": {"type": "path", "required": True},
             "conf_dir": {"type": "path", "required": True},
             "java": {"type": "path", "required": True},
+            "private_config": {"type": "path"},
             "main_class": {"type": "str", "default": MAIN_CLASS},
             "files": {"type": "int", "default": 10},
             "environment": {"type": "dict", "default": {}},

@@ -22,7 +22,10 @@ requirements:
 options:
   conf_dir: {}
   address:
-    description: The driver's address that NameNodes connect to.
+    description:
+      - The driver's address in the cluster.
+      - As with λFS's client, NameNodes connect to the source address of the route to 8.8.8.8, UDP port 10002, where
+        nothing is sent. If they cannot, and the two addresses differ, the error says so.
     type: str
     required: true
   deployments:

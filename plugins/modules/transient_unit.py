@@ -51,6 +51,11 @@ options:
     description: File to which standard output and standard error are appended.
     type: path
     default: /dev/null
+  properties:
+    description: Additional properties of the unit, by name.
+    type: dict
+    default: {}
+    version_added: 0.7.0
   seconds:
     description: Seconds after which the program is stopped.
     type: int

@@ -52,7 +52,7 @@ def collect_vm(log_dir: Path, super_password_file: Path, max_bytes: int, seconds
     evidence, root, deadline = Evidence(), Path("/"), monotonic() + seconds
     paths = evidence.gather({"files": lambda: list(find_files(root, log_dir))}, deadline - seconds / 2).get("files", [])
     journals = {f"journal/{unit.stem}.log": f"{_JOURNAL} --unit={shlex.quote(unit.name)}" for unit in _units(root)}
-    stores = [super_password_file, *root.glob("home/*/.wskprops"), *(p for p in paths if p.suffix == ".properties")]
+    stores = [super_password_file, *(p for p in paths if p.suffix == ".properties")]
     secrets = evidence.gather({str(path): partial(_secrets, path) for path in stores if path.is_file()}, deadline)
     evidence.secrets = [secret for found in secrets.values() for secret in found]
     jobs: dict[str, Callable[[], str]] = {
@@ -88,7 +88,7 @@ def _newest(directory: Path, patterns: Sequence[str]) -> Iterator[Path]:
 
 def _secrets(path: Path) -> list[str]:
     text = path.read_text(encoding="utf-8", errors="replace")
-    return named_secrets(parse(text, "properties")) if path.name.endswith((".properties", ".wskprops")) else [text]
+    return named_secrets(parse(text, "properties")) if path.suffix == ".properties" else [text]
 
 
 def _end_of(path: Path, limit: int) -> str:

@@ -92,8 +92,14 @@ def _problems(settings: Mapping[str, Any], found: Mapping[str, Any]) -> list[str
             "is empty, expected an image that has Hadoop, or an archive: set lambdafs_software"
         )
     if found["jdk"] == "preinstalled" and not found["java_installed"]:
-        where = f"in {settings['jdk_home']}" if settings["jdk_home"] else "on PATH"
-        problems.append(f"no Java found {where}, expected one: set driver_vm_jdk_home, or choose another driver_vm_jdk")
+        where = f"found in {settings['jdk_home']}" if settings["jdk_home"] else "8 found on PATH or in /usr/lib/jvm"
+        problems.append(f"no Java {where}, expected one: set driver_vm_jdk_home, or choose another driver_vm_jdk")
+    if found.get("java_offered") is False:
+        problems.append(
+            f"no Java 8 found, and APT does not offer {found['asked']['jdk_package']}; expected Java 8, because "
+            "Hadoop runs on no later version: add jdk.tar.gz to the software bundle, set driver_vm_jdk_archive, or "
+            "install Java 8 and set driver_vm_jdk_home"
+        )
     if found["jdk"] == "package" and not found["java_installed"] and not found["apt"]:
         problems.append("no Java and no apt-get found, expected Debian or Ubuntu, or driver_vm_jdk_archive")
     return problems

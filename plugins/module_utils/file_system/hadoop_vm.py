@@ -14,6 +14,7 @@ from pathlib import Path
 from shutil import which
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._java import find_java_8, is_offered
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import (
     describe_unit,
     is_running,
@@ -42,7 +43,7 @@ class Wanted:
     """The requested installation methods and locations.
 
     Archive homes are symbolic links. `jdk_archive_home` is None if no archive is given, and `jdk_preinstalled_home` is
-    None to search for Java. `jdk_package` is the name of a Debian package.
+    None to search for Java 8. `jdk_package` is the name of a Debian package.
     """
 
     method: str
@@ -186,10 +187,13 @@ def describe(
         container: whether the VM is a container.
     """
     java = find_java(wanted.jdk_preinstalled_home, which("java"))
+    if wanted.jdk_preinstalled_home is None and choose_jdk(wanted, java) != "archive":
+        java = find_java_8(java)
     jdk = choose_jdk(wanted, java)
     homes = {"archive": wanted.jdk_archive_home, "package": packaged_java(wanted.jdk_package), "preinstalled": java}
     java_home = homes[jdk]
     home = hadoop_home(wanted)
+    has_apt = which("apt-get") is not None
     return {
         "method": choose_method(wanted),
         "hadoop_home": str(home),
@@ -197,11 +201,12 @@ def describe(
         "jdk": jdk,
         "java_home": str(java_home or ""),
         "java_installed": bool(java_home and (java_home / "bin/java").exists()),
+        "java_offered": is_offered(wanted.jdk_package) if jdk == "package" and has_apt and not java_home else None,
         "unlinked": unlinked(links),
         "own_clock": may_set_clock(read_text(Path("/proc/1/status")) or "", container),
         "time_service": time_service(show_unit),
         "units": {
             name: describe_unit(name, [Path(file) for file in files], show_unit) for name, files in units.items()
         },
-        "apt": which("apt-get") is not None,
+        "apt": has_apt,
     }

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._hadoop_build import own_jars
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._upstream_home import with_link
 from ansible_collections.lambdafs.cluster.plugins.module_utils.logged_program import CannotStart, Ran, run_logged
 
 if TYPE_CHECKING:
@@ -76,6 +77,7 @@ def class_path(program: str, environment: Mapping[str, str]) -> str:
             errors="replace",
             env={**os.environ, **environment},
             stdin=subprocess.DEVNULL,
+            cwd="/",
             timeout=CLASS_PATH_TIMEOUT,
             check=False,
         )
@@ -107,8 +109,11 @@ def run_module(module: AnsibleModule) -> dict[str, Any]:
     deployed = map(str, own_jars(Path(values["hadoop_home"])))
     path = os.pathsep.join([values["conf_dir"], *deployed, values["jar"], class_path(hdfs, environment)])
     log = Path(values["log_dir"]) / time.strftime("basic-test-%Y%m%dT%H%M%SZ.log", time.gmtime())
+    command = [values["java"], "-cp", path, values["main_class"]]
+    if link := values.get("private_config"):
+        command = with_link(link, f"{values['conf_dir']}/hdfs-site.xml", command)
     ran = run_logged(
-        [values["java"], "-cp", path, values["main_class"]],
+        command,
         log,
         values["timeout"],
         environment,

@@ -11,12 +11,16 @@ import uuid
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from http import HTTPStatus
 from pathlib import Path
 from typing import TypeVar
 from urllib.parse import urlsplit
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._announced_address import (
+    announced_address,
+    mismatch,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_client_config import (
     ClientConfig,
     DatabaseConfig,
@@ -304,12 +308,13 @@ def listening(config: ClientConfig) -> Iterator[Listener | None]:
 
 
 def probe_namenodes(config: ClientConfig, wanted: Wanted) -> Seen:
-    """Test the web action of every NameNode, and its connection back to the driver."""
+    """Test the web action of every NameNode, and its connection back to the address that the client announces."""
+    announced = announced_address()
     try:
         with listening(config) as listener:
             port = listener.port if listener else 0
-            problems = probe_actions(config, wanted, Caller(wanted.address, port))
-            callback_address = f"{wanted.address}:{port}"
+            problems = probe_actions(config, wanted, Caller(announced, port))
+            callback_address = f"{announced}:{port}"
             # A NameNode that cannot connect back may report that in its response
             lost = {name for name, problem in problems.items() if listener and callback_address in problem}
             answered = sum(not problem or name in lost for name, problem in problems.items())
@@ -321,7 +326,10 @@ def probe_namenodes(config: ClientConfig, wanted: Wanted) -> Seen:
             [Fault("driver → OpenWhisk", str(error), "the URL of an action without its number", CONFIGURE)], 0, 0
         )
     faults = action_faults({name: problem for name, problem in problems.items() if name not in lost})
-    faults += callback_fault(wanted.address, port, connected, answered, wanted.timeout)
+    faults += [
+        replace(fault, advice=mismatch(announced, wanted.address) or fault.advice)
+        for fault in callback_fault(announced, port, connected, answered, wanted.timeout)
+    ]
     return Seen(faults, port, connected if listener else 0)
 
 

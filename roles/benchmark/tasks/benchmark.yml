@@ -19,6 +19,7 @@
         directory: "{{ __benchmark_run_dir }}"
         environment: "{{ __benchmark_environment }}"
         output: "{{ __benchmark_run_dir }}/leader.log"
+        properties: "{{ __benchmark_private_home if __benchmark_has_private_home and benchmark_followers else {} }}"
         seconds: "{{ benchmark_timeout }}"
       vars:
         ansible_ssh_retries: 0 # a second start could run the benchmark twice

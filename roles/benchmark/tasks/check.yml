@@ -14,6 +14,15 @@
     quiet: true
   when: benchmark_paths_file is truthy
 
+- name: Check that the control node can store the results
+  ansible.builtin.assert:
+    that: __benchmark_store_problem | length == 0
+    fail_msg: "{{ __benchmark_store_problem }}"
+    quiet: true
+  vars:
+    __benchmark_store_problem: >-
+      {{ benchmark_results_dir | lambdafs.cluster._local_path | lambdafs.cluster._results_dir_problem }}
+
 - name: Check that the results can be written and fetched
   lambdafs.cluster._vm_check:
   loop: "{{ __benchmark_hosts }}"

@@ -5,6 +5,8 @@
 - name: Compare the benchmark utility's files with the settings
   lambdafs.cluster.hadoop_config_info:
     files: "{{ [{'path': __benchmark_jar, 'state': 'file'}, {'path': __benchmark_key, 'state': 'file'}] + __benchmark_setup }}"
+  become: true
+  become_user: "{{ lambdafs_ssh_user }}" # the home may deny root
   register: __benchmark_compared
 
 - name: Set up the benchmark utility if its files differ

@@ -11,11 +11,12 @@
     files: "{{ __benchmark_setup }}"
   when: __benchmark_installed
 
-# The leader loads this file when it has followers, and exits without it. The key is not authorized anywhere
+# The key is not authorized anywhere
 - name: Generate the SSH key that the utility loads
   ansible.builtin.command:
     argv: [ssh-keygen, -q, -t, rsa, -b, "3072", -m, PEM, -N, "", -C, "benchmark utility", -f, "{{ __benchmark_key }}"]
     creates: "{{ __benchmark_key }}"
   become: true
   become_user: "{{ lambdafs_ssh_user }}"
+  throttle: 1 # the drivers may share the home
   when: __benchmark_installed

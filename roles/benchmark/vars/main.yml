@@ -6,7 +6,20 @@ __benchmark_address: "{{ private_ip_address | default(ansible_host) }}"
 __benchmark_jar: "{{ benchmark_dir }}/{{ benchmark_jar }}"
 __benchmark_installed: "{{ benchmark_jar | basename not in __benchmark_compared.differing | map('basename') }}"
 __benchmark_paths_file: "{{ benchmark_paths_file | lambdafs.cluster._local_path }}"
-__benchmark_key: "{{ __lambdafs_ssh_home }}/.ssh/id_rsa"
+# A leader with followers loads this file, and exits without it. On the user's own machines, it gets a /home of its own
+__benchmark_loaded_key: /home/ubuntu/.ssh/id_rsa
+__benchmark_has_private_home: >-
+  {{ not __lambdafs_on_aws
+     and __benchmark_loaded_key | lambdafs.cluster._can_replace_home(
+       [benchmark_dir, benchmark_hadoop_home, benchmark_conf_dir, benchmark_java_home]
+       + (benchmark_environment.values() | map('string') | join(':')).split(':')) }}
+__benchmark_key: >-
+  {{ benchmark_dir ~ '/output/.leader_key' if __benchmark_has_private_home else __lambdafs_ssh_home ~ '/.ssh/id_rsa' }}
+# The user namespace lets a container mount it
+__benchmark_private_home:
+  PrivateUsers: "yes"
+  TemporaryFileSystem: /home
+  BindReadOnlyPaths: "{{ __benchmark_key }}:{{ __benchmark_loaded_key }}"
 # λFS's clients ignore the address; HopsFS's have that of a NameNode
 __benchmark_namenode: >-
   {{ __lambdafs_scaled.namenode_hopsfs | sort | map('extract', hostvars, 'private_ip_address')
@@ -114,10 +127,11 @@ __benchmark_program: >-
 __benchmark_environment: >-
   {{ {'JAVA_HOME': benchmark_java_home, 'HADOOP_HOME': benchmark_hadoop_home,
       'HADOOP_CONF_DIR': benchmark_conf_dir} | combine(benchmark_environment) }}
-# Followers are started by the playbook, so -m keeps the leader from doing it: it would kill every Java process on them
+# Followers are started by the playbook, so -m keeps the leader from doing it: it would kill every Java process on them.
+# Without -f 0, HopsFS's branch would still try to log in to each, always on port 22
 __benchmark_leader_argv: >-
   {{ __benchmark_program + ['-y', benchmark_dir ~ '/config.yaml']
-     + (['-m'] if benchmark_followers else ['-n']) }}
+     + (['-f', '0', '-m'] if benchmark_followers else ['-n']) }}
 __benchmark_plan: >-
   {{ benchmark_name | lambdafs.cluster._or_empty | lambdafs.cluster.benchmark_plan(benchmark_system, __benchmark_settings)
      | combine({'argv': __benchmark_leader_argv, 'directory': benchmark_dir, 'port': benchmark_port | int,

@@ -64,6 +64,9 @@ driver_vm_helm: ""
 driver_vm_helm_checksum: ""
 driver_vm_kubeconfig: false
 
+# The network on which NameNodes connect to λFS's clients
+driver_vm_announce_private_ip: false
+
 # Time synchronization
 driver_vm_time_sync: true
 driver_vm_time_servers: [169.254.169.123]

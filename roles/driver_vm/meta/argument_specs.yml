@@ -200,12 +200,12 @@ argument_specs:
         default: auto
         description:
           - Whether Java is installed from an archive, installed from a package, or is already in the machine image.
-          - V(auto) uses O(driver_vm_jdk_archive) if it is set, then the preinstalled Java, then the package.
+          - V(auto) uses O(driver_vm_jdk_archive) if it is set, then an installed Java 8, then the package.
       driver_vm_jdk_home:
         type: str
         default: ''
         description:
-          - Home directory of the preinstalled Java. If empty, the Java on C(PATH) is used.
+          - Home directory of the preinstalled Java. If empty, Java 8 is searched on C(PATH) and in C(/usr/lib/jvm).
       driver_vm_jdk_archive:
         type: str
         default: ''
@@ -220,7 +220,7 @@ argument_specs:
         type: str
         default: openjdk-8-jdk-headless
         description:
-          - Package that provides Java. On Debian 12, V(default-jdk-headless) is Java 17.
+          - Package that provides Java 8. Debian 12 and newer have none. The host's default Java stays.
       driver_vm_basic_test_jar:
         type: path
         default: "/home/{{ lambdafs_ssh_user }}/BasicTest.jar"
@@ -286,6 +286,12 @@ argument_specs:
         description:
           - Whether λFS drivers get C(kubectl) and a kubeconfig with read-only access to OpenWhisk's namespace. It holds the
             token of a service account, so the VM needs no AWS credentials.
+      driver_vm_announce_private_ip:
+        type: bool
+        default: false
+        description:
+          - Whether λFS drivers and clients get a routing rule with which λFS's client announces C(private_ip_address) to the
+            NameNodes, instead of the address of the default route. It matches only UDP port 10002 of 8.8.8.8.
       driver_vm_time_sync:
         type: bool
         default: true
@@ -378,6 +384,13 @@ argument_specs:
       - Runs on drivers and clients, after the entry point C(run).
     author: *author
     version_added: 0.1.0
+    options: {driver_vm_ssh_key: *ssh_key}
+  remove:
+    short_description: Remove what the deployment wrote outside its own directories
+    description:
+      - Runs on drivers, clients and HopsFS NameNodes among your own machines, before the state directory is deleted.
+    author: *author
+    version_added: 0.7.0
     options: {driver_vm_ssh_key: *ssh_key}
   leave_steady:
     short_description: Alias of the entry point skip_unchanged

@@ -1,9 +1,11 @@
 ---
 - name: Revoke the old SSH key
-  ansible.posix.authorized_key:
-    user: "{{ lambdafs_ssh_user }}"
-    key: "{{ __driver_vm_old_key }}"
-    state: absent
+  lambdafs.cluster._home_ssh:
+    home: "~{{ lambdafs_ssh_user }}"
+    revoke: ["{{ __driver_vm_old_key }}"]
+  become: true
+  become_user: "{{ lambdafs_ssh_user }}"
+  throttle: "{{ 0 if __lambdafs_on_aws else 1 }}" # the hosts may share the home
   when: _driver_vm_key_renewing
 
 - name: Remove the old private key from the drivers

@@ -3,6 +3,7 @@
 - name: Check that Hadoop runs
   ansible.builtin.command:
     argv: ["{{ driver_vm_hadoop_home }}/bin/hdfs", version]
+    chdir: /
   environment: "{{ _driver_vm_environment }}"
   register: __driver_vm_version
   changed_when: false
@@ -11,6 +12,7 @@
 - name: Check that Java runs
   ansible.builtin.command:
     argv: ["{{ driver_vm_java_home }}/bin/java", -version]
+    chdir: /
   register: __driver_vm_java_version
   changed_when: false
   when: not ansible_check_mode and __driver_vm_java_version is not defined and not __driver_vm_is_unchanged

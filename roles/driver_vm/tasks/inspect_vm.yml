@@ -14,5 +14,6 @@
     links: "{{ __driver_vm_query.links }}"
     files: "{{ __driver_vm_query.files }}"
     packages: "{{ __driver_vm_query.packages }}"
+    client_address: "{{ __driver_vm_query.client_address }}"
     units: "{{ __driver_vm_query.units }}"
   register: _driver_vm_found

@@ -22,6 +22,12 @@
     loop_var: __driver_vm_item
     label: "{{ __driver_vm_item.source | basename }}"
 
+- name: Create the missing directories of the basic test and kubectl
+  lambdafs.cluster.vm_files:
+    files:
+      - {path: "{{ item }}", state: directory, mode: "0755", force: false}
+  loop: "{{ _driver_vm_plan.missing_files | map(attribute='path') | map('dirname') }}"
+
 - name: Install the basic test and kubectl if they are missing
   ansible.builtin.include_role:
     name: lambdafs.cluster.software_archive
@@ -47,17 +53,27 @@
     force: "{{ ansible_check_mode }}"
   loop: "{{ _driver_vm_plan.missing_links | dict2items }}"
 
-- name: Install Java
-  ansible.builtin.apt:
-    name: "{{ driver_vm_jdk_package }}"
-    install_recommends: false
-    update_cache: true
-    lock_timeout: 300
-  register: __driver_vm_java_package
-  retries: 3
-  delay: 10
-  until: __driver_vm_java_package is succeeded
+- name: Install Java beside the host's default Java
   when: _driver_vm_found.jdk == 'package' and not _driver_vm_found.java_installed
+  block:
+    - name: Hold the host's default Java
+      lambdafs.cluster._java_default:
+      register: __driver_vm_java_default
+
+    - name: Install Java
+      ansible.builtin.apt:
+        name: "{{ driver_vm_jdk_package }}"
+        install_recommends: false
+        update_cache: true
+        lock_timeout: 300
+      register: __driver_vm_java_package
+      retries: 3
+      delay: 10
+      until: __driver_vm_java_package is succeeded
+
+    - name: Release the host's default Java unless it would change
+      lambdafs.cluster._java_default:
+        release: "{{ __driver_vm_java_default.held }}"
 
 - name: Install chrony and the Python clients for ZooKeeper and MySQL
   ansible.builtin.apt:

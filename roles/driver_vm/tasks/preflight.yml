@@ -5,6 +5,15 @@
 - name: Inspect the installed software
   ansible.builtin.import_tasks: inspect.yml
 
+- name: Search the current package lists for Java
+  ansible.builtin.include_tasks:
+    file: _package_lists.yml
+    apply:
+      tags: [always]
+  when:
+    - _driver_vm_found.jdk == 'package' and _driver_vm_found.apt
+    - not (_driver_vm_found.java_installed or _driver_vm_found.java_offered)
+
 - name: Check that Hadoop and Java are installed or can be installed
   ansible.builtin.assert:
     that: _driver_vm_plan.problems | length == 0

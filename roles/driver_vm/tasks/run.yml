@@ -49,11 +49,20 @@
       when: __driver_vm_steps.ssh
       block:
         - name: Authorize the deployment's SSH key
-          ansible.posix.authorized_key:
-            user: "{{ lambdafs_ssh_user }}"
-            key: "{{ __driver_vm_public_key.stdout }}"
-            comment: "lambdafs {{ lambdafs_cluster_name }}"
+          lambdafs.cluster._home_ssh:
+            home: "~{{ lambdafs_ssh_user }}"
+            authorize: "{{ __driver_vm_key_line.line }}"
+            remove_login: "{{ [] if __lambdafs_on_aws else [__driver_vm_key_line.line] + __driver_vm_public_keys }}"
+          become: true
+          become_user: "{{ lambdafs_ssh_user }}"
+          throttle: "{{ 0 if __lambdafs_on_aws else 1 }}" # the hosts may share the home
           when: __driver_vm_public_key.stdout is defined
+
+        # After the login of earlier releases has left the home, so that an interrupted run repeats both
+        - name: Write the SSH client configuration for the other hosts
+          lambdafs.cluster.vm_files:
+            files: ["{{ __driver_vm_ssh_client.none }}"]
+          when: __driver_vm_is_driver and not __lambdafs_on_aws
 
         - name: Configure the SSH client for the other hosts
           ansible.builtin.blockinfile:
@@ -65,7 +74,7 @@
             owner: "{{ lambdafs_ssh_user }}"
             group: "{{ __lambdafs_ssh_group }}"
             mode: "{{ __driver_vm_ssh_config.mode }}"
-          when: __driver_vm_is_driver
+          when: __driver_vm_is_driver and __lambdafs_on_aws
 
         # As upstream does. Anyone with access to the driver then has access to everything that this key opens
         - name: Copy the operator's private SSH key to the driver
@@ -81,6 +90,10 @@
     - name: Configure kubectl on the driver
       ansible.builtin.include_tasks: kubeconfig.yml
       when: __driver_vm_steps.kubeconfig
+
+    - name: Select the address that λFS's client announces
+      ansible.builtin.include_tasks: "{{ '_route.yml' if __driver_vm_routed else '_remove_route.yml' }}"
+      when: __driver_vm_steps.route
 
 - name: Configure time synchronization
   when: __driver_vm_steps.time

@@ -24,7 +24,9 @@
       - --max-procs=8
       - sh
       - -c
-      - ssh -n -o BatchMode=yes -o ConnectTimeout=10 "$0" true || ! echo "cannot log in to $0 over SSH; run site.yml" >&2
+      - >-
+        ssh {{ '' if __lambdafs_on_aws else '-F ' ~ __driver_vm_ssh_config.path }} -n -o BatchMode=yes -o ConnectTimeout=10
+        "$0" true || ! echo "cannot log in to $0 over SSH; run site.yml" >&2
     stdin: "{{ __driver_vm_peer_addresses | join(' ') }}"
     expand_argument_vars: false
   become: true

@@ -11,12 +11,17 @@ driver_vm_benchmark_dir: >-
      else driver_vm_preinstalled_benchmark_dirs[driver_vm_system] }}
 driver_vm_database: "{{ driver_vm_databases[driver_vm_system] }}"
 driver_vm_home: "{{ __lambdafs_ssh_home }}"
-driver_vm_ssh_identity: "{{ driver_vm_home }}/.ssh/id_lambdafs"
+# On the user's own machines, the home may be shared by all hosts, and its SSH configuration is the user's
+__driver_vm_ssh_dir: "{{ driver_vm_home ~ '/.ssh' if __lambdafs_on_aws else '/etc/lambdafs/ssh' }}"
+driver_vm_ssh_identity: "{{ __driver_vm_ssh_dir }}/id_lambdafs"
 __driver_vm_old_identity: "{{ driver_vm_ssh_identity }}.earlier"
 # The old public key, which hosts still accept during a rotation
 __driver_vm_old_key_file: "{{ __driver_vm_ssh_key }}.earlier"
 __driver_vm_old_key: >-
   {{ lookup('ansible.builtin.file', __driver_vm_old_key_file) if __driver_vm_old_key_file is file else '' }}
+__driver_vm_public_keys: >-
+  {{ query('ansible.builtin.file', *[__driver_vm_ssh_key ~ '.pub', __driver_vm_old_key_file] | select('file'))
+     | select('match', 'ssh-') }}
 _driver_vm_key_renewing: >-
   {{ __driver_vm_old_key is match('ssh-') and (__driver_vm_ssh_key ~ '.pub') is file
      and __driver_vm_old_key.split()[1] not in lookup('ansible.builtin.file', __driver_vm_ssh_key ~ '.pub') }}
@@ -81,7 +86,8 @@ __driver_vm_installation:
   jdk_home: "{{ driver_vm_jdk_home | lambdafs.cluster._or_empty }}"
   keep: "{{ __driver_vm_keep }}"
 # The modules' clients for ZooKeeper and MySQL. Debian and Ubuntu use the same package names
-__driver_vm_packages: "{{ ['python3-kazoo', 'python3-pymysql'] if __driver_vm_is_driver else [] }}"
+__driver_vm_packages: >-
+  {{ (['python3-kazoo', 'python3-pymysql'] if __driver_vm_is_driver else []) + (['iproute2'] if __driver_vm_routed else []) }}
 __driver_vm_missing_packages: >-
   {{ _driver_vm_found.missing_packages
      + (['chrony'] if __driver_vm_syncs_time and _driver_vm_found.time_service | length == 0 else []) }}
@@ -96,6 +102,7 @@ __driver_vm_query:
   links: "{{ _driver_vm_plan.links }}"
   files: "{{ _driver_vm_plan.checksums }}"
   packages: "{{ __driver_vm_packages }}"
+  client_address: "{{ private_ip_address | default('') if driver_vm_system == 'lambdafs' and not __driver_vm_routed else '' }}"
   units: "{{ {'chrony.service': []} if driver_vm_time_sync | bool else {} }}"
 # Whether there is nothing to install
 _driver_vm_complete: >-
@@ -104,12 +111,15 @@ _driver_vm_complete: >-
 # The paths that inspect_files.yml has found to differ. Until it has compared them, every step is pending
 __driver_vm_drift: "{{ (__driver_vm_inspected | default({})).differing | default(none) }}"
 # By their names, since the module has expanded ~ in the path of authorized_keys
-__driver_vm_ssh_drift: "{{ (__driver_vm_drift or []) | select('search', '/[.]ssh/(authorized_keys|config)$') }}"
+__driver_vm_ssh_drift: "{{ (__driver_vm_drift or []) | select('search', '/[.]?ssh/(authorized_keys|config)$') }}"
 __driver_vm_steps:
   hadoop: >-
     {{ __driver_vm_drift is none or __driver_vm_drift is not subset(__driver_vm_ssh_drift + [__driver_vm_time_file.path]) }}
   ssh: "{{ __driver_vm_drift is none or __driver_vm_ssh_drift | length > 0 }}"
   time: "{{ __driver_vm_drift is none or __driver_vm_time_file.path in __driver_vm_drift }}"
+  route: >-
+    {{ _driver_vm_found.routed_address != __driver_vm_routed
+       or __driver_vm_routed not in ['', _driver_vm_found.announced_address] }}
   kubeconfig: "{{ driver_vm_kubeconfig | bool and __driver_vm_is_operator_host }}"
 # Whether this run has neither installed software on the host nor changed Hadoop's configuration
 __driver_vm_is_unchanged: >-
@@ -193,7 +203,7 @@ __driver_vm_own_environment:
 __driver_vm_peers: "{{ (driver_vm_drivers + driver_vm_clients) | unique | sort | reject('eq', inventory_hostname) }}"
 __driver_vm_peer_addresses: "{{ __driver_vm_peers | map('extract', hostvars, 'private_ip_address') }}"
 __driver_vm_ssh_config:
-  path: "{{ driver_vm_home }}/.ssh/config"
+  path: "{{ __driver_vm_ssh_dir }}/config"
   text: "{{ lookup('ansible.builtin.template', 'ssh_config.j2') }}"
   marker: "# {mark} lambdafs.cluster"
   mode: "0600"
@@ -201,7 +211,7 @@ __driver_vm_known_hosts_file: "{{ __lambdafs_state_dir }}/known_hosts"
 __driver_vm_ssh:
   user: "{{ lambdafs_ssh_user }}"
   group: "{{ __lambdafs_ssh_group }}"
-  home: "{{ driver_vm_home }}"
+  directory: "{{ __driver_vm_ssh_dir }}"
   identity: "{{ driver_vm_ssh_identity }}"
   private_key: >-
     {{ lookup('ansible.builtin.file', __driver_vm_ssh_key, rstrip=false) if __driver_vm_ssh_key is exists else none }}
@@ -209,11 +219,16 @@ __driver_vm_ssh:
     {{ lookup('ansible.builtin.file', __driver_vm_known_hosts_file) if __driver_vm_known_hosts_file is exists else '' }}
   ids: "{{ __driver_vm_peers | map('extract', hostvars, 'instance_id') }}"
   addresses: "{{ __driver_vm_peer_addresses }}"
+  hosts: "{{ __driver_vm_peers | map('extract', hostvars, '__lambdafs_host') | map('default', {}) }}"
 # A dict rather than an `if`: Ansible evaluates every variable that a template names, so each client would list all hosts
 __driver_vm_own_ssh_files: "{{ __driver_vm_ssh_files['driver' if __driver_vm_is_driver else 'client'] }}"
 __driver_vm_ssh_files:
   client: []
   driver: "{{ __driver_vm_ssh | lambdafs.cluster._driver_ssh_files }}"
+
+# The address that a routing rule makes λFS's client announce; empty for no rule
+__driver_vm_routed: "{{ private_ip_address if driver_vm_announce_private_ip | bool and driver_vm_system == 'lambdafs' else '' }}"
+__driver_vm_route_unit: lambdafs-client-route.service
 
 # Time synchronization: a time service that is already running is left unchanged
 __driver_vm_syncs_time: "{{ driver_vm_time_sync | bool and _driver_vm_found.own_clock }}"
@@ -235,7 +250,13 @@ __driver_vm_all_files: >-
      + ([__driver_vm_java_line, __driver_vm_profile] + ([__driver_vm_time_file] if __driver_vm_runs_chrony else []))
        | map('combine', {'owner': 'root', 'group': 'root'})
      + [__driver_vm_log_line, __driver_vm_key_line]
-     + __driver_vm_own_ssh_files + ([__driver_vm_ssh_block] if __driver_vm_is_driver else []) }}
+     + __driver_vm_own_ssh_files + ([__driver_vm_ssh_client[lambdafs_cloud]] if __driver_vm_is_driver else []) }}
+__driver_vm_ssh_client:
+  aws: "{{ __driver_vm_ssh_block }}"
+  none:
+    path: "{{ __driver_vm_ssh_config.path }}"
+    content: "{{ __driver_vm_ssh | lambdafs.cluster._driver_ssh_config }}"
+    mode: "0644"
 __driver_vm_ssh_block:
   path: "{{ __driver_vm_ssh_config.path }}"
   block: |

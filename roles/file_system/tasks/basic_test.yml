@@ -30,6 +30,7 @@
     jar: "{{ driver_vm_basic_test_jar }}"
     hadoop_home: "{{ driver_vm_hadoop_home }}"
     conf_dir: "{{ driver_vm_conf_dir }}"
+    private_config: "{{ file_system_basic_test_config | lambdafs.cluster._or_empty if __file_system_has_private_home else omit }}"
     java: "{{ driver_vm_java_home }}/bin/java"
     files: "{{ file_system_basic_test_files }}"
     environment: "{{ _driver_vm_environment }}"

@@ -41,4 +41,5 @@
     - driver_vm_system == 'lambdafs' and __file_system_is_first
     - file_system_basic_test != 'never' and file_system_basic_test_config is truthy
     - file_system_basic_test_config != driver_vm_conf_dir ~ '/hdfs-site.xml'
+    - not __file_system_has_private_home
   tags: [driver, configure]

@@ -27,6 +27,7 @@
 - name: Set the permissions of the unpacked directories
   ansible.builtin.command:
     argv: [find, "{{ __software_archive_staging }}", -type, d, -exec, chmod, go+rx, "{}", +]
+    chdir: / # find returns to its working directory, and the home may deny root
   changed_when: true
 
 - name: Move the unpacked archive to the installation directory

@@ -9,17 +9,28 @@
     name: lambdafs.cluster.settings
     tasks_from: needrestart.yml
 
-- name: Install missing packages for ZooKeeper
-  ansible.builtin.apt:
-    name: "{{ __zookeeper_missing_packages }}"
-    install_recommends: false
-    update_cache: true
-    lock_timeout: 300
-  register: __zookeeper_packages
-  retries: 3
-  delay: 10
-  until: __zookeeper_packages is succeeded
+# ZooKeeper's package depends on the distribution's Java
+- name: Install packages without changing the host's default Java
   when: __zookeeper_missing_packages | length > 0
+  block:
+    - name: Hold the host's default Java
+      lambdafs.cluster._java_default:
+      register: __zookeeper_java_default
+
+    - name: Install missing packages for ZooKeeper
+      ansible.builtin.apt:
+        name: "{{ __zookeeper_missing_packages }}"
+        install_recommends: false
+        update_cache: true
+        lock_timeout: 300
+      register: __zookeeper_packages
+      retries: 3
+      delay: 10
+      until: __zookeeper_packages is succeeded
+
+    - name: Release the host's default Java unless it would change
+      lambdafs.cluster._java_default:
+        release: "{{ __zookeeper_java_default.held }}"
 
 - name: Create the ZooKeeper group
   ansible.builtin.group:

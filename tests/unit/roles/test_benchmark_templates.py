@@ -18,6 +18,7 @@ AROUND = {
     "inventory_hostname": "lambda-fs-client-driver",
     "private_ip_address": "10.0.0.1",
     "lambdafs_ssh_user": "ubuntu",
+    "__lambdafs_on_aws": True,
     "__lambdafs_ssh_group": "ubuntu",
     "__lambdafs_ssh_home": "/home/ubuntu",
     "__lambdafs_scaled": {"client_lambdafs": ["i-2", "i-1"], "client_hopsfs": [], "namenode_hopsfs": ["i-9"]},
@@ -85,7 +86,7 @@ def test_workload_is_yaml_and_java_properties_alike() -> None:
     assert (properties["interleaved.read.files.percentage"], properties["benchmark.random.seed"]) == ("71.84", "7")
 
 
-@pytest.mark.parametrize(("changes", "option", "heap"), [({}, "-m", 7), ({"benchmark_followers": []}, "-n", 2)])
+@pytest.mark.parametrize(("changes", "option", "heap"), [({}, "-f 0 -m", 7), ({"benchmark_followers": []}, "-n", 2)])
 def test_the_leader_never_starts_followers_itself(changes: dict[str, Any], option: str, heap: int) -> None:
     builds = {"results": [{"class_path": ["/hdfs.jar", "/common.jar"]}]}
     variables = templar("lambdafs", benchmark_name="prewarm", __benchmark_builds=builds, **changes)
@@ -119,3 +120,15 @@ def test_too_many_failed_operations_are_a_problem_of_the_outcome() -> None:
     variables = templar("lambdafs", __benchmark_outcome_file={"content": content}, __benchmark_logs=logs)
     outcome = variables.template(trust_as_template("{{ __benchmark_outcome }}"))
     assert (outcome["problems"], outcome["operations"]["failed"]) == (["first", "second"], 8)
+
+
+@pytest.mark.parametrize(
+    ("changes", "key"),
+    [
+        ({}, "/home/ubuntu/.ssh/id_rsa"),
+        ({"__lambdafs_on_aws": False}, "/opt/lambdafs-benchmark/output/.leader_key"),
+        ({"__lambdafs_on_aws": False, "benchmark_dir": "/home/ubuntu/utility"}, "/home/ubuntu/.ssh/id_rsa"),
+    ],
+)
+def test_on_own_machines_the_leaders_key_is_not_in_the_home(changes: dict[str, Any], key: str) -> None:
+    assert templar("lambdafs", **changes).template(trust_as_template("{{ __benchmark_key }}")) == key

@@ -33,6 +33,8 @@ FOUND = {
     "outdated_files": [],
     "own_clock": True,
     "time_service": "",
+    "announced_address": "10.0.1.7",
+    "routed_address": "",
 }
 
 
@@ -307,3 +309,31 @@ def test_settings_that_benchmarks_depend_on_reach_hdfs_site(
 ) -> None:
     properties = roles(system=system, **given).value("__driver_vm_hadoop_files")[0]["properties"]
     assert {name: properties[name] for name in expected} == expected
+
+
+def test_on_own_machines_only_authorized_keys_is_in_the_home() -> None:
+    key = {"stdout": "ssh-ed25519 AAAA"}
+    made = roles(lambdafs_cloud="none", __driver_vm_public_key=key, __lambdafs_host={"home": "/users/alice"})
+    paths = made.value("__driver_vm_all_files | map(attribute='path')")
+    assert made.value("driver_vm_ssh_identity") == "/etc/lambdafs/ssh/id_lambdafs"
+    assert [path for path in paths if not path.startswith(("/etc/", "/opt/"))] == ["~ubuntu/.ssh/authorized_keys"]
+
+
+@pytest.mark.parametrize(
+    ("system", "wanted", "routed", "announced", "pending"),
+    [
+        ("lambdafs", False, "", "198.18.0.7", False),
+        ("lambdafs", True, "", "10.0.1.7", True),
+        ("lambdafs", True, "10.0.1.7", "10.0.1.7", False),
+        ("lambdafs", True, "10.0.1.7", "198.18.0.7", True),
+        ("lambdafs", False, "10.0.1.7", "10.0.1.7", True),
+        ("hopsfs", True, "", "198.18.0.7", False),
+    ],
+)
+def test_the_routing_rule_follows_its_setting(
+    system: str, wanted: bool, routed: str, announced: str, pending: bool
+) -> None:
+    found = FOUND | {"routed_address": routed, "announced_address": announced}
+    made = roles(system=system, driver_vm_announce_private_ip=wanted, _driver_vm_found=found)
+    assert made.value("__driver_vm_steps.route") is pending
+    assert made.value("__driver_vm_query.client_address") == ("10.0.1.7" if system == "lambdafs" and not wanted else "")

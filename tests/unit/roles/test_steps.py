@@ -206,6 +206,7 @@ def test_sql_nodes_that_need_a_restart_are_listed_in_play_order() -> None:
 )
 def test_drivers_and_clients(inspected: dict[str, Any], steps: list[str]) -> None:
     host = {"inventory_hostname": "a", "driver_vm_drivers": [], "driver_vm_system": "hopsfs"}
+    host |= {"_driver_vm_found": {"routed_address": "", "announced_address": "10.0.0.1"}}
     roles = Roles("settings", "driver_vm", __driver_vm_inspected=inspected, **host)
     assert list(pending(roles, "__driver_vm_steps")) == steps
 

@@ -61,7 +61,7 @@ def test_openwhisk_errors_are_distinguished_from_namenode_responses(openwhisk: S
 def test_a_client_needs_its_own_address(tmp_path: Path) -> None:
     site = {"serverless.endpoint": f"http://{HOST}:9/namenode"}
     loaded = configuration.load(write_configuration(tmp_path, site=site, file_system=("10.9.8.7", 9000)))
-    with pytest.raises(HadoopError, match=r"names 10\.9\.8\.7, expected this VM's own address 127\.0\.0\.1"):
+    with pytest.raises(HadoopError, match=r"names 10\.9\.8\.7, expected this VM's own address"):
         clients.LambdaCaller(loaded)
 
 

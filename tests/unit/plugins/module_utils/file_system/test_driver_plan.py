@@ -76,7 +76,7 @@ def test_only_what_the_host_lacks_is_missing():
     [
         ({}, {"method": "preinstalled", "installed": False}, "no bin/hdfs found in /opt/hadoop, expected one"),
         ({"software": SOFTWARE | {"hadoop": ABSENT}}, {}, "/image/hadoop and driver_vm_lambdafs_archive is empty"),
-        ({}, {"jdk": "preinstalled", "java_installed": False}, "no Java found on PATH"),
+        ({}, {"jdk": "preinstalled", "java_installed": False}, "no Java 8 found on PATH"),
         ({"jdk_home": "/jdk"}, {"jdk": "preinstalled", "java_installed": False}, "no Java found in /jdk"),
         ({}, {"java_installed": False, "apt": False}, "no Java and no apt-get found"),
     ],
@@ -97,3 +97,9 @@ def test_software_that_can_be_installed_is_not_a_problem():
 def test_a_host_returns_to_the_images_hadoop_only_if_a_setting_says_so(keep, configured, count):
     found = FOUND | {"method": "preinstalled", "hadoop_home": "/image/hadoop", "configured_home": configured}
     assert len(driver_plan(SETTINGS | {"keep": keep}, found)["problems"]) == count
+
+
+@pytest.mark.parametrize(("offered", "problems"), [(True, 0), (None, 0), (False, 1)])
+def test_a_host_that_cannot_get_java_8_is_rejected(offered, problems):
+    found = FOUND | {"java_installed": False, "java_offered": offered, "asked": {"jdk_package": "openjdk-8-jdk"}}
+    assert ["driver_vm_jdk_archive" in one for one in driver_plan(SETTINGS, found)["problems"]] == [True] * problems

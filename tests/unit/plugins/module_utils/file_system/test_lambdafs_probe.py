@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._announced_address import announced_address
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_client_config import ClientConfig
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_probe import (
     Listener,
@@ -132,8 +133,21 @@ def test_a_namenode_that_has_not_responded_is_retried(first: tuple[int, Any]) ->
 def test_namenodes_that_do_not_connect_back_are_reported() -> None:
     with openwhisk(lambda _action, value: good(value)) as endpoint:
         (line,) = lines(endpoint)
-    assert "link 'NameNode → driver 127.0.0.1:" in line
+    assert f"link 'NameNode → driver {announced_address()}:" in line
     assert "found 0 connections from 3 NameNodes within 0.5 s" in line
+
+
+def test_namenodes_get_the_address_that_the_client_would_announce() -> None:
+    sent = set()
+
+    def answer(_action: str, value: dict[str, Any]) -> tuple[int, Any]:
+        sent.add(value["clientInternalIp"])
+        return good(value)
+
+    with openwhisk(answer) as endpoint:
+        (line,) = lines(endpoint)
+    assert sent == {announced_address()} != {ADDRESS}
+    assert "driver_vm_announce_private_ip" in line
 
 
 def test_a_failed_callback_is_not_blamed_on_the_action() -> None:

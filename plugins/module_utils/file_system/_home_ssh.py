@@ -1,0 +1,56 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The deployment's entries in the login user's `.ssh`. Everything else there stays, byte for byte."""
+
+from __future__ import annotations
+
+import base64
+import binascii
+import re
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import Edit, content_of, rewritten
+
+_BLOCK = re.compile(rb"^# BEGIN lambdafs\.cluster\n.*?^# END lambdafs\.cluster\n", re.MULTILINE | re.DOTALL)
+# The key comes last, because it proves whose the others are
+_LOGIN_FILES = ("known_hosts_lambdafs", "id_lambdafs.earlier", "id_lambdafs")
+
+
+def authorization_edits(home: Path, authorize: str, revoke: Sequence[str]) -> Iterator[Edit]:
+    """Add a line to authorized_keys, unless it is empty, and remove the lines of the revoked public keys."""
+    path = home / ".ssh/authorized_keys"
+    before = content_of(path)
+    wanted = f"{authorize}\n".encode() if authorize else b""
+    bodies = {_body(key) for key in (authorize, *revoke) if key}
+    lines = before.splitlines(keepends=True)
+    kept = [line for line in lines if line == wanted or line.lstrip().startswith(b"#") or not bodies & {*line.split()}]
+    after = b"".join(kept)
+    if wanted not in kept:
+        # An unterminated last line stays the last
+        after = after + wanted if after.endswith(b"\n") else wanted + after
+    yield from rewritten(path, before, after)
+
+
+def login_edits(home: Path, keys: Sequence[str]) -> Iterator[Edit]:
+    """Remove the block in `config` and the files that it names, unless their key is none of these public keys."""
+    directory = home / ".ssh"
+    private = content_of(directory / _LOGIN_FILES[-1])
+    if not keys or (private and not any(is_pair(private, key) for key in keys)):
+        return
+    config = content_of(directory / "config")
+    yield from rewritten(directory / "config", config, _BLOCK.sub(b"", config))
+    yield from (Edit(directory / name) for name in _LOGIN_FILES if (directory / name).exists())
+
+
+def is_pair(private: bytes, public: str) -> bool:
+    """Whether a private key file belongs to a public key. Every format has the end of the public key in clear."""
+    armored = b"".join(line for line in private.splitlines() if not line.startswith(b"-----"))
+    try:
+        return base64.b64decode(_body(public))[-32:] in base64.b64decode(armored)
+    except (binascii.Error, IndexError):
+        return False
+
+
+def _body(key: str) -> bytes:
+    return key.split()[1].encode()

@@ -1,0 +1,102 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What drivers, clients and HopsFS NameNodes have outside the deployment's directories, and the proof of each."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import pwd
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._home_ssh import is_pair
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import Edit, content_of
+
+_BENCHMARK_KEY_COMMENT = "benchmark utility"
+_NAMED_FILES = ("etc/profile.d/lambdafs.sh", "etc/chrony/sources.d/lambdafs.sources")
+
+
+def home_leftovers(home: Path, checksums: Sequence[str], api_key_id: str) -> Iterator[Edit]:
+    """The files in the login user's home, apart from the SSH entries of `_home_ssh`.
+
+    Args:
+        home: its path.
+        checksums: those of the deployment's software, as `sha256:` and the hex digest.
+        api_key_id: the part of OpenWhisk's system key before the colon; empty if there is none.
+    """
+    yield from _benchmark_key(home / ".ssh")
+    properties = content_of(home / ".wskprops").decode(errors="replace")
+    if api_key_id and re.search(rf"^AUTH={re.escape(api_key_id)}:", properties, re.MULTILINE):
+        yield Edit(home / ".wskprops")
+    jar = home / "BasicTest.jar"
+    with suppress(FileNotFoundError):
+        if jar.lstat().st_uid == 0 and _checksum(jar) in checksums:
+            yield Edit(jar)
+    yield from _logs(home / ".hadoop/logs")
+
+
+def host_leftovers(root: Path, links: Mapping[str, str], files: Mapping[str, str], test_link: str) -> Iterator[Edit]:
+    """The files that root wrote.
+
+    Args:
+        root: the root directory.
+        links: the target that each symbolic link has if it is ours.
+        files: the checksum that each file has if it is ours.
+        test_link: the one of `links` for which directories were created.
+    """
+    yield from (Edit(root / name) for name in _NAMED_FILES if (root / name).is_file())
+    yield from (Edit(Path(path)) for path, checksum in files.items() if _checksum(Path(path)) == checksum)
+    for link, target in links.items():
+        if _target_of(link) == target:
+            yield Edit(Path(link))
+            if link == test_link:
+                yield from _emptied_parents(Path(link), root / "home")
+
+
+def _benchmark_key(directory: Path) -> Iterator[Edit]:
+    """The generated key stays if the user has since replaced it, or has authorized it."""
+    private, public = directory / "id_rsa", directory / "id_rsa.pub"
+    text = content_of(public).decode(errors="replace").strip()
+    if text.split(None, 2)[2:] != [_BENCHMARK_KEY_COMMENT]:
+        return
+    if text.split()[1].encode() in content_of(directory / "authorized_keys"):
+        return
+    if is_pair(content_of(private), text):
+        yield Edit(private)
+    yield Edit(public)
+
+
+def _logs(directory: Path) -> Iterator[Edit]:
+    """Hadoop's log directory stays if anything was logged there."""
+    with suppress(FileNotFoundError, NotADirectoryError):
+        files = sorted(directory.iterdir())
+        if all(file.is_file() and not file.stat().st_size for file in files):
+            is_alone = [*directory.parent.iterdir()] == [directory]
+            yield from map(Edit, [*files, directory, *([directory.parent] if is_alone else [])])
+
+
+def _emptied_parents(path: Path, top: Path) -> Iterator[Edit]:
+    """The directories below `top` that belong to root, hold nothing but the path, and are nobody's home."""
+    homes = {user.pw_dir for user in pwd.getpwall()}
+    for parent in path.parents:
+        if top not in parent.parents or str(parent) in homes or parent.is_symlink() or os.path.ismount(parent):
+            return
+        if parent.stat().st_uid != os.geteuid() or [*parent.iterdir()] != [path]:
+            return
+        yield Edit(parent)
+        path = parent
+
+
+def _checksum(path: Path) -> str:
+    return f"sha256:{hashlib.sha256(content_of(path)).hexdigest()}"
+
+
+def _target_of(link: str) -> str:
+    """Empty for anything but a link that root can read."""
+    try:
+        return os.readlink(link)  # noqa: PTH115 # Path.readlink came with Python 3.9
+    except OSError:
+        return ""

@@ -1,0 +1,89 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _driver_leftovers
+short_description: Delete the files of a driver, client or NameNode outside the deployment's directories (internal)
+version_added: 0.7.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - With O(home), it deletes the files there, and must run as that user. Otherwise it deletes those that root wrote.
+options:
+  home:
+    description: The login user's home directory.
+    type: path
+  checksums:
+    description: Checksums of the deployment's software, which identify C(BasicTest.jar) in O(home).
+    type: list
+    elements: str
+    default: []
+  api_key_id:
+    description: The public part of OpenWhisk's system key, which identifies C(.wskprops) in O(home).
+    type: str
+    default: ''
+  links:
+    description: Maps each symbolic link to the target that it must have to be deleted.
+    type: dict
+    default: {}
+  files:
+    description: Maps each file to the checksum that it must have to be deleted.
+    type: dict
+    default: {}
+  test_link:
+    description: The entry of O(links) whose directories below C(/home) are deleted too, if they hold nothing else.
+    type: str
+    default: ''
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes
+"""
+
+EXAMPLES = r"""
+- name: Delete the shell profile and the link to helm
+  lambdafs.cluster._driver_leftovers:
+    links: {/usr/local/bin/helm: /opt/helm-lambdafs/helm}
+"""
+
+RETURN = r"""
+paths:
+  description: The deleted files and directories.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from pathlib import Path
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._leftovers import (
+    home_leftovers,
+    host_leftovers,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import apply_and_exit
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(
+        argument_spec={
+            "home": {"type": "path"},
+            "checksums": {"type": "list", "elements": "str", "default": []},
+            "api_key_id": {"type": "str", "default": "", "no_log": False},
+            "links": {"type": "dict", "default": {}},
+            "files": {"type": "dict", "default": {}},
+            "test_link": {"type": "str", "default": ""},
+        },
+        supports_check_mode=True,
+    )
+    given = module.params
+    if given["home"]:
+        apply_and_exit(module, home_leftovers(Path(given["home"]), given["checksums"], given["api_key_id"]))
+    apply_and_exit(module, host_leftovers(Path("/"), given["links"], given["files"], given["test_link"]))
+
+
+if __name__ == "__main__":
+    main()

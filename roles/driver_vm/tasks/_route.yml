@@ -1,0 +1,26 @@
+---
+- name: Write the unit of the routing rule
+  lambdafs.cluster.vm_files:
+    files:
+      - path: /etc/systemd/system/{{ __driver_vm_route_unit }}
+        content: "{{ lookup('ansible.builtin.template', __driver_vm_route_unit ~ '.j2') }}"
+        mode: "0644"
+
+- name: Add the routing rule, now and at boot
+  ansible.builtin.systemd_service:
+    name: "{{ __driver_vm_route_unit }}"
+    daemon_reload: true
+    enabled: true
+    state: restarted
+  when: not ansible_check_mode or _driver_vm_found.routed_address | length > 0
+
+- name: Read the address that λFS's client announces
+  ansible.builtin.import_tasks: inspect_vm.yml
+
+- name: Check that λFS's client announces the private IP address
+  ansible.builtin.assert:
+    that: ansible_check_mode or _driver_vm_found.announced_address == __driver_vm_routed
+    fail_msg: >-
+      {{ inventory_hostname }}: λFS's client announces {{ _driver_vm_found.announced_address }} despite the routing rule,
+      expected {{ __driver_vm_routed }}: find the rule that precedes it with ip rule, or remove driver_vm_announce_private_ip
+    quiet: true

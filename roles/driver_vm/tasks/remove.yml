@@ -1,0 +1,54 @@
+---
+# The proof of what is ours is in the state directory, so this runs before that is deleted
+- name: Remove the deployment's entries from the home
+  become: true
+  become_user: "{{ lambdafs_ssh_user }}"
+  throttle: 1 # the hosts may share the home
+  block:
+    - name: Revoke the deployment's SSH keys, and remove the driver's login
+      lambdafs.cluster._home_ssh:
+        home: "~{{ lambdafs_ssh_user }}"
+        revoke: "{{ __driver_vm_public_keys }}"
+        remove_login: "{{ __driver_vm_public_keys }}"
+
+    - name: Delete the deployment's files in the home
+      lambdafs.cluster._driver_leftovers:
+        home: "~{{ lambdafs_ssh_user }}"
+        checksums: "{{ (__lambdafs_software_tags | default({})).values() | map('split') | map('first') }}"
+        api_key_id: "{{ (__driver_vm_api_keys.system | default('')).partition(':')[0] }}"
+      vars:
+        __driver_vm_api_keys_file: "{{ __lambdafs_state_dir }}/openwhisk/keys.json"
+        __driver_vm_api_keys: >-
+          {{ lookup('ansible.builtin.file', __driver_vm_api_keys_file) | from_json if __driver_vm_api_keys_file is file else {} }}
+
+- name: Remove what root wrote outside the deployment's directories
+  become: true
+  block:
+    - name: Check for the unit of the routing rule
+      ansible.builtin.stat:
+        path: /etc/systemd/system/{{ __driver_vm_route_unit }}
+        get_checksum: false
+      register: __driver_vm_route_file
+
+    - name: Remove the routing rule and its unit
+      ansible.builtin.import_tasks: _remove_route.yml
+      when: __driver_vm_route_file.stat.exists
+
+    - name: Delete the shell profile, the admin tools and the basic test's link
+      lambdafs.cluster._driver_leftovers:
+        links: >-
+          {{ {'/usr/local/bin/helm': driver_vm_archive_dir ~ '/helm-lambdafs/helm',
+              __driver_vm_test_link: driver_vm_archive_dir ~ '/hadoop-lambdafs/etc/hadoop/hdfs-site.xml'} }}
+        files:
+          /usr/local/bin/kubectl: "{{ driver_vm_kubectl_checksum | lambdafs.cluster._or_empty }}"
+        test_link: "{{ __driver_vm_test_link }}"
+      vars:
+        __driver_vm_test_link: >-
+          {{ file_system_basic_test_config
+             | default('/home/ubuntu/repos/LambdaFS/hadoop-dist/target/hadoop-3.2.0.3-SNAPSHOT/etc/hadoop/hdfs-site.xml')
+             | lambdafs.cluster._or_empty }}
+
+    - name: Delete the run directory of an interrupted benchmark
+      ansible.builtin.file:
+        path: /var/tmp/lambdafs-benchmark
+        state: absent
