@@ -41,11 +41,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys impo
 )
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._operator_settings import OperatorSettings
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._variable_files import variables_in
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import (
     COLLECTION,
     encrypted_names,
     files_of_some_hosts,
-    variables_in,
 )
 
 _TEXTS = ("organization", "name", "project_url", "image", "access_key", "secret_key", "private_file", "public_file")
