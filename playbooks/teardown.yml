@@ -19,5 +19,29 @@
   strategy: ansible.builtin.linear
   gather_facts: false
   tags: [teardown]
+  pre_tasks:
+    - name: End the play if the deployment is on your own machines
+      ansible.builtin.meta: end_play
+      when: _own_hosts_plan is defined
   roles:
     - role: lambdafs.cluster.teardown
+
+- name: Tear down the deployment on your own machines
+  hosts: localhost:all
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
+  gather_facts: false
+  any_errors_fatal: true
+  tags: [teardown]
+  tasks:
+    - name: End the play if the deployment is on AWS
+      ansible.builtin.meta: end_play
+      when: _own_hosts_plan is not defined
+    - name: Remove the deployment from your own machines
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.teardown
+        tasks_from: _own.yml
+        apply:
+          tags: [teardown]
+      when: _own_hosts_plan is defined # a condition on the import of this playbook can skip end_play

@@ -25,6 +25,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_text imp
 from ansible_collections.lambdafs.cluster.plugins.module_utils._upgrade_plan import upgrade_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_tags import HIDDEN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connections import firewall_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._plan import teardown_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.control_node import missing_requirements
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import software_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import in_file
@@ -98,6 +99,7 @@ class FilterModule:
             "_failure_text": failure_text,
             "_firewall_problems": firewall_problems,
             "_missing_requirements": missing_requirements,
+            "_own_teardown_plan": teardown_plan,
             "_playbook_command": _playbook_command,
             "_public_settings": partial(public_settings, placeholder=HIDDEN),
             "_recorded_software": lambda file: software_tags(in_file(file).tags),

@@ -63,9 +63,5 @@
     tasks_from: forget.yml
   when: lambdafs_state_store != 'folder'
 
-- name: Delete the local state files
-  ansible.builtin.file:
-    path: "{{ __lambdafs_state_dir }}/{{ item }}"
-    state: absent
-  loop: "{{ teardown_state_files }}"
-  when: (__lambdafs_state_dir ~ '/' ~ item) | lambdafs.cluster._output_problems('lambdafs_state_dir') | length == 0
+- name: Delete the state on the control node
+  ansible.builtin.import_tasks: _state_files.yml

@@ -28,20 +28,10 @@
     required: false
   when: __teardown_found.plan | length == 0
 
-- name: Check that confirm_teardown matches the cluster name
-  ansible.builtin.assert:
-    that: teardown_confirm == lambdafs_cluster_name
-    fail_msg: >-
-      Nothing was removed: found confirm_teardown='{{ teardown_confirm }}', expected the name of the cluster.
-      To remove the {{ __teardown_found.plan | length }} resources listed above,
-      add -e confirm_teardown={{ lambdafs_cluster_name }}
-    quiet: true
-  when: not ansible_check_mode
-
-- name: Record that the teardown was confirmed
-  lambdafs.cluster.guard:
-    name: teardown is confirmed
-    state: passed
+- name: Require the confirmation
+  ansible.builtin.import_tasks: _confirm.yml
+  vars:
+    __teardown_listed: the {{ __teardown_found.plan | length }} resources listed above
 
 # Included, so that --start-at-task cannot bypass its guard
 - name: Remove the deployment

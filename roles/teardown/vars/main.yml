@@ -12,3 +12,10 @@ __teardown_reasons: >-
   }}
 __teardown_result_format: >-
   {{ lookup('ansible.builtin.config', 'result_format', plugin_type='callback', plugin_name='default') }}
+
+# On the user's own machines
+__teardown_reached: "{{ _own_hosts_plan.listing.instances | selectattr('state', '==', 'running') | map(attribute='name') }}"
+# monitoring.yml has written this file
+__teardown_has_monitoring: >-
+  {{ (deployment_metrics_dir | default(__lambdafs_state_dir ~ '/monitoring') | lambdafs.cluster._local_path(playbook_dir)
+      ~ '/prometheus.yml') is file }}

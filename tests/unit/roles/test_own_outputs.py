@@ -182,7 +182,7 @@ def test_roles_keep_the_files_and_the_mode_of_a_directory_of_the_user(tmp_path):
     def rejected(task):
         return {"block": [task], "rescue": [{"ansible.builtin.meta": "noop"}]}
 
-    deletion = yaml.safe_load((ROOT / "roles/teardown/tasks/destroy.yml").read_text(encoding="utf-8"))[-1]
+    deletion = yaml.safe_load((ROOT / "roles/teardown/tasks/_state_files.yml").read_text(encoding="utf-8"))[-1]
     tasks = [
         role("ndb_mgmd", "save_config"),
         rejected(role("deployment_metrics", "files")),

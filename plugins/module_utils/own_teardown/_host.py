@@ -1,0 +1,61 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Reads the files, their ages and the mounts of one of the user's own machines."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+
+@dataclass(frozen=True)
+class Host:
+    """`run` returns the standard output of a command, and fails with it."""
+
+    run: Callable[[Sequence[str]], str]
+    root: Path = Path("/")
+
+    def path(self, name: str) -> Path:
+        """A path that is the same on every host."""
+        return self.root / name.lstrip("/")
+
+    def is_newer(self, path: Path, moment: float) -> bool:
+        """Whether a path was provably created at that moment or later."""
+        return self._birth(path) >= moment
+
+    def is_older(self, path: Path, moment: float) -> bool:
+        """Whether it was provably created before. Neither holds on a file system that does not record it."""
+        return 0 < self._birth(path) < moment
+
+    def mount_points(self) -> list[Path]:
+        """Those of bind mounts too."""
+        return [table_path(line.split()[1]) for line in text_of(self.path("/proc/self/mounts")).splitlines()]
+
+    def _birth(self, path: Path) -> float:
+        if not is_there(path):
+            return 0
+        # Python cannot read it on Linux
+        found = re.match(r"(\d+)\D(\d+)", self.run(["stat", "--format=%.9W", "--", str(path)]))
+        return float(".".join(found.groups())) if found else 0
+
+
+def is_there(path: Path) -> bool:
+    """True for a dangling link too."""
+    return path.is_symlink() or path.exists()
+
+
+def entries(directory: Path) -> list[Path]:
+    """What a directory holds, if it exists, apart from the file system's own lost+found."""
+    return sorted(path for path in directory.iterdir() if path.name != "lost+found") if directory.is_dir() else []
+
+
+def text_of(path: Path) -> str:
+    """Empty for anything but a file. Writing it back with the same error handler preserves any encoding."""
+    return path.read_text(encoding="utf-8", errors="surrogateescape") if path.is_file() else ""
+
+
+def table_path(field: str) -> Path:
+    """A path in fstab or in the list of mounts, which write a blank as an octal number."""
+    return Path(re.sub(r"\\([0-7]{3})", lambda found: chr(int(found[1], 8)), field))

@@ -1,0 +1,108 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _own_teardown
+short_description: Remove a deployment from one of the user's own machines (internal)
+version_added: 0.7.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Changes only a host that has the deployment's mark, and deletes only what provably belongs to the deployment.
+options:
+  mark:
+    description: The content of the deployment's mark.
+    type: str
+    required: true
+  state:
+    description: V(stopped) stops and disables the services. V(absent) also deletes the files, and the mark last.
+    type: str
+    choices: [stopped, absent]
+    required: true
+  groups:
+    description: The groups of the host.
+    type: list
+    elements: str
+    default: []
+  hadoop_home:
+    description: What an earlier call has returned, if the shell profile that names it was deleted since.
+    type: str
+    default: ""
+  has_monitoring:
+    description: Whether C(monitoring.yml) has run.
+    type: bool
+    default: false
+  settings:
+    description: The host's settings that name directories and archives. The action plugin sets it.
+    type: dict
+    default: {}
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes
+"""
+
+EXAMPLES = r"""
+- name: Remove the deployment from the host
+  lambdafs.cluster._own_teardown:
+    mark: lambdafs 0123456789abcdef0123456789abcdef
+    state: absent
+"""
+
+RETURN = r"""
+owner:
+  description: The host's mark before the call, or an empty string.
+  returned: success
+  type: str
+is_ours:
+  description: Whether that is O(mark).
+  returned: success
+  type: bool
+hadoop_home:
+  description: The Hadoop that the host was configured to use, or an empty string.
+  returned: if the host is the deployment's
+  type: str
+removed:
+  description: The services and paths that were removed.
+  returned: success
+  type: list
+  elements: str
+remaining:
+  description: What stays, and why.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._teardown import tear_down
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(
+        argument_spec={
+            "mark": {"type": "str", "required": True},
+            "state": {"type": "str", "choices": ["stopped", "absent"], "required": True},
+            "groups": {"type": "list", "elements": "str", "default": []},
+            "hadoop_home": {"type": "str", "default": ""},
+            "has_monitoring": {"type": "bool", "default": False},
+            "settings": {"type": "dict", "default": {}},
+        },
+        supports_check_mode=True,
+    )
+    host = Host(
+        lambda command: module.run_command(list(command), check_rc=True, expand_user_and_vars=False, cwd="/")[1]
+    )
+    try:
+        result = tear_down(host, module.params, module.check_mode)
+    except OSError as error:
+        module.fail_json(msg=f"{error}; expected root to read and delete it: correct that, and run teardown.yml again")
+    module.exit_json(**result, diff={"before": "".join(f"{line}\n" for line in result["removed"]), "after": ""})
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,46 @@
+---
+# Runs on localhost:all, for the user's own machines
+- name: Find what the deployment has on the host
+  lambdafs.cluster._own_teardown:
+    mark: "{{ _own_hosts_plan.mark.content }}"
+    state: absent
+    groups: "{{ group_names }}"
+    has_monitoring: "{{ __teardown_has_monitoring }}"
+  become: true
+  check_mode: true
+  diff: false
+  changed_when: false # a plan changes nothing
+  register: __teardown_inspected
+  # Not ignore_unreachable, with which any_errors_fatal ends the play as a success
+  when: inventory_hostname in __teardown_reached and inventory_hostname not in _own_hosts_plan.unmarked
+
+- name: Plan the teardown
+  ansible.builtin.set_fact:
+    __teardown_own: >-
+      {{ __lambdafs_hosts | lambdafs.cluster._host_variables(hostvars, {'found': '__teardown_inspected'})
+         | lambdafs.cluster._own_teardown_plan(_own_hosts_plan, lambdafs_eks | bool, groups, __lambdafs_state_dir) }}
+  run_once: true
+
+- name: Check that the hosts belong to the deployment of this state directory
+  ansible.builtin.assert:
+    that: __teardown_own.problems | length == 0
+    fail_msg: "{{ __teardown_own.problems | join('\n') }}"
+    quiet: true
+  run_once: true
+
+- name: Print what is deleted and what stays
+  ansible.builtin.debug:
+    msg:
+      Deleted: "{{ __teardown_own.to_delete }}"
+      Stays: "{{ __teardown_own.staying }}"
+  run_once: true
+
+- name: Require the confirmation
+  ansible.builtin.import_tasks: _confirm.yml
+  vars:
+    __teardown_listed: what is listed above
+  run_once: true
+
+# Included, so that --start-at-task cannot bypass its guard
+- name: Remove the deployment from Kubernetes and the hosts
+  ansible.builtin.include_tasks: _own_destroy.yml
