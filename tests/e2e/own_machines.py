@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import select
+import shlex
 import shutil
 import socket
 import sys
@@ -31,12 +31,15 @@ from tests.repository import ROOT
 
 PAGE = (ROOT / "docs/own_machines.md").read_text(encoding="utf-8")
 HOSTS = ("node1", "node2", "node3", "node4")
+INVENTORY = "inventory/own"
+SQL_PORT = 3307
+"""MariaDB has the default."""
 _FORCED_BY_ONE_MACHINE = ("zookeeper_", "ndb_sql_", "ndb_mgmd_", "benchmark_", "experiment_")
 
 
 @dataclass(frozen=True)
 class Researcher:
-    """A checkout with `hosts.yml`, and a home directory with the bundle and the kubeconfig."""
+    """A checkout with an inventory, and a home directory with the bundle and the kubeconfig."""
 
     machines: own_machines.Machines
     checkout: Path
@@ -48,14 +51,12 @@ class Researcher:
         return self.home / ".local/state/lambdafs/lambdafs"
 
     def shell(self, command: str, *arguments: str) -> Result:
-        """Run a command after the page's `export`."""
-        (export,) = re.findall(r"^export [^#\n]*", PAGE, re.MULTILINE)
-        *bash, line = as_typed(command, (), arguments)
-        return run([*bash, f"{export}; {line}"], self.checkout, self.environment)
+        """Run a command of the page in the checkout."""
+        return run(as_typed(command, (), arguments), self.checkout, self.environment)
 
     def play(self, arguments: str) -> Result:
         """The same for a playbook and its options that the page does not show."""
-        return self.shell(f"ansible-playbook {arguments}")
+        return self.shell(f"ansible-playbook -i {INVENTORY} {arguments}")
 
     def kubectl(self, *arguments: str) -> dict:
         """The JSON output of a command in OpenWhisk's namespace."""
@@ -66,10 +67,14 @@ class Researcher:
         """The output of a script that root runs on a machine."""
         return podman.podman("exec", self.machines.container(host), "bash", "-c", script)
 
+    def logged_in(self, host: str, script: str) -> str:
+        """The same for the user's login shell. Only it can access the home."""
+        return self.on(host, shlex.join(["runuser", "--login", own_machines.USER, "--command", script]))
+
     @contextmanager
     def edited_inventory(self) -> Iterator[dict]:
         """Yields the inventory to change."""
-        file = self.checkout / "hosts.yml"
+        file = self.checkout / INVENTORY / "hosts.yml"
         inventory = yaml.safe_load(file.read_text(encoding="utf-8"))
         yield inventory
         file.write_text(yaml.safe_dump(inventory, sort_keys=False), encoding="utf-8")
@@ -100,6 +105,7 @@ def researcher(root: Path, nodes: str = "emulated") -> Iterator[Researcher]:
                 ),
                 "ANSIBLE_CONFIG": str(checkout / "ansible.cfg"),
                 "ANSIBLE_STDOUT_CALLBACK": "default",
+                "ANSIBLE_BECOME_PASSWORD_FILE": str(home / "password"),  # in place of -K, which needs a terminal
                 # ssh finds ~/.ssh/config through /etc/passwd, and the path of a socket is short
                 "ANSIBLE_SSH_COMMON_ARGS": f"-F {machines.ssh_config}",
                 "ANSIBLE_SSH_CONTROL_PATH_DIR": sockets,
@@ -119,14 +125,20 @@ def _move_in(machines: own_machines.Machines, checkout: Path, home: Path) -> Non
     (home / ".kube").mkdir(parents=True)
     shutil.copy(machines.kubeconfig, home / ".kube/config")
     (home / "lambdafs-bundle").symlink_to(machines.bundle)
-    shutil.copy(checkout / "examples/own_machines.yml", checkout / "hosts.yml")
+    shutil.copy(checkout / "examples/own_machines.yml", checkout / INVENTORY / "hosts.yml")
+    (home / "password").write_text(own_machines.PASSWORD, encoding="ascii")
     overrides = yaml.safe_load((ROOT / "inventory/lab/group_vars/all/lab.yml").read_text(encoding="utf-8"))
     archive = ndb_archive.ensure(lambda *_line, **_detail: None)
     settings = {name: value for name, value in overrides.items() if name.startswith(_FORCED_BY_ONE_MACHINE)} | {
+        "ansible_port": own_machines.SSH_PORT,
+        "lambdafs_subnet": machines.lab.subnet,
+        "driver_vm_announce_private_ip": True,
+        "ndb_sql_port": SQL_PORT,
         "ndb_common_archive": str(archive),
         "ndb_common_archive_checksum": Path(f"{archive}.sha256").read_text(encoding="ascii").strip(),
         "eks_openwhisk_chart_git": str(files.chart_repository),
         "eks_openwhisk_chart_git_version": files.chart_commit.read_text(encoding="ascii").strip(),
         "eks_openwhisk_image_check": False,
     }
-    (checkout / "group_vars/all/settings.yml").write_text(yaml.safe_dump(settings), encoding="utf-8")
+    (checkout / INVENTORY / "group_vars").mkdir()
+    (checkout / INVENTORY / "group_vars/all.yml").write_text(yaml.safe_dump(settings), encoding="utf-8")

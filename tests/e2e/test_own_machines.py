@@ -1,4 +1,4 @@
-"""docs/own_machines.md as it is typed, and the other playbooks that it promises. No AWS API runs.
+"""docs/own_machines.md as it is typed, and the other playbooks that it promises, on hosts like a testbed's.
 
 The tests of this module share one deployment, and run in the order in which they stand.
 """
@@ -10,19 +10,29 @@ import json
 import re
 import shlex
 import tarfile
+from functools import partial
 from pathlib import Path
 
 import pytest
 
-from lab.own_machines import USER
+from lab import podman
+from lab.own_machines import JAVA_8, SSH_PORT, control_network
 from tests.e2e.experiments import SHORT_BENCHMARK
-from tests.e2e.own_machines import HOSTS, PAGE, researcher
+from tests.e2e.journals import failing
+from tests.e2e.own_machines import HOSTS, PAGE, SQL_PORT, researcher
 from tests.e2e.result import Task
+from tests.e2e.snapshots import STAYING, differences, snapshot
 
 pytestmark = pytest.mark.e2e
 
 # ZooKeeper's ports, and those of NDB's management server, data nodes and SQL node
-CLUSTER_PORTS = {2181, 2888, 3888, 1186, 2202, 3306}
+CLUSTER_PORTS = {2181, 2888, 3888, 1186, 2202, SQL_PORT}
+TEARDOWN = "playbooks/teardown.yml -e confirm_teardown=lambdafs"
+# What belongs to the owner of node1: a parent directory, MariaDB's process and units, and the default Java
+OF_THE_OWNER = (
+    "stat -c '%U:%G %a' /scratch; systemctl show -p MainPID -p LoadState mariadb mysql; mariadb -Ne 'SELECT @@port'; "
+    "readlink -f /usr/bin/java"
+)
 
 
 @pytest.fixture(scope="module")
@@ -30,13 +40,38 @@ def fresh(tmp_path_factory):
     with researcher(tmp_path_factory.mktemp("own")) as user:
         with user.edited_inventory() as inventory:
             inventory["all"]["hosts"]["unrelated"] = {"ansible_host": "127.0.0.1", "ansible_port": 9}
+            inventory["all"]["vars"]["ndb_sql_data_dir"] = "/scratch/sql"
+        user.on("node1", "install -d -m 1777 /scratch")
+        user.on("node3", "mkdir -p /data/ndb")
+        user.logged_in("node1", "echo 'ServerAliveInterval 30' > .ssh/config")
         yield user
+
+
+@pytest.fixture(scope="module", autouse=True)
+def before(fresh):
+    return {host: snapshot(partial(fresh.on, host)) for host in HOSTS}
+
+
+@pytest.fixture(scope="module", autouse=True)
+def owners_view(fresh):
+    return view_of_the_owner(fresh)
+
+
+def view_of_the_owner(user):
+    """With the options of the user's own SSH to a client."""
+    return user.on("node1", OF_THE_OWNER) + user.logged_in("node1", f"ssh -G {user.machines.addresses['node4']}")
+
+
+def changes(user, since, allowed=()):
+    """By host, for those that have any."""
+    found = {host: differences(since[host], partial(user.on, host), allowed) for host in since}
+    return {host: changed for host, changed in found.items() if changed}
 
 
 @pytest.mark.parametrize(
     ("arguments", "names"),
     [
-        ("playbooks/teardown.yml -e confirm_teardown=lambdafs", ["teardown.yml", "lambdafs_cloud"]),
+        ("playbooks/stop.yml", ["stop.yml", "lambdafs_cloud"]),
         ("site.yml --tags provision", ["provision"]),
         ("site.yml -e lambdafs_stop_after=8h -e lambdafs_client_count=3", ["lambdafs_stop_after", "client_lambdafs"]),
         ("site.yml -e eks_openwhisk_persistence=true", ["eks_openwhisk_storage_class"]),
@@ -49,27 +84,36 @@ def test_what_cannot_work_is_rejected_by_name(fresh, arguments, names):
 
 
 def test_everything_in_the_way_is_reported_before_a_host_changes(fresh):
-    fresh.on("node1", "systemd-run --unit=foreign systemd-socket-activate -l 3306 true")
-    fresh.on("node3", "mkdir -p /data/ndb && touch /data/ndb/thesis")
+    fresh.on("node3", "touch /data/ndb/thesis")
     fresh.on("node4", "mkdir /etc/lambdafs && echo lambdafs 0123 > /etc/lambdafs/deployment")
-    result = fresh.play("site.yml").failed("3306", "/data/ndb", "/etc/lambdafs/deployment")
+    result = fresh.play("site.yml -e ndb_sql_port=3306").failed("3306", "/data/ndb", "/etc/lambdafs/deployment")
     assert result.changed_hosts.keys() <= {"localhost"}
-    fresh.on("node1", "systemctl stop foreign")
     fresh.on("node3", "rm /data/ndb/thesis")
     fresh.on("node4", "rm -r /etc/lambdafs")
 
 
-def test_a_dry_run_changes_no_host(fresh):
-    result = fresh.shell("ansible-playbook site.yml --check --diff").succeeded()
+def test_public_addresses_are_not_used_beside_a_lan_unless_a_setting_says_so(fresh):
+    assert fresh.play("site.yml -e lambdafs_subnet=").failed("lambdafs_subnet").changed_hosts.keys() <= {"localhost"}
+
+
+def test_a_firewall_is_reported_before_the_installation(fresh):
+    nft = partial(podman.in_network_of, fresh.machines.container("node2"), "nft")
+    admitted = f"iif lo accept; ct state established accept; tcp dport {SSH_PORT} accept"
+    nft(f"table inet site {{ chain input {{ type filter hook input priority 0; policy drop; {admitted}; }}; }}")
+    result = fresh.play("site.yml")
+    nft("delete table inet site")
+    assert result.failed("firewall", "node2", "2181", "2202").changed_hosts.keys() <= {"localhost"}
+
+
+def test_a_dry_run_changes_no_host(fresh, before):
+    result = fresh.shell("ansible-playbook -i inventory/own site.yml --check --diff").succeeded()
     assert result.changed_hosts.keys() >= set(HOSTS)
-    assert [fresh.on(host, "ls -A /opt; find /etc -maxdepth 1 -name 'lambdafs*'") for host in HOSTS] == [""] * len(
-        HOSTS
-    )
+    assert changes(fresh, before, ["*/.ansible*"]) == {}
 
 
 @pytest.fixture(scope="module")
 def first_run(fresh):
-    return fresh.shell("ansible-playbook site.yml").succeeded()
+    return fresh.shell("ansible-playbook -i inventory/own site.yml").succeeded()
 
 
 @pytest.fixture(scope="module")
@@ -78,7 +122,7 @@ def user(fresh, first_run):
 
 
 def hdfs(user, host, arguments):
-    return user.on(host, f"runuser --login {USER} --command 'hdfs dfs {arguments}'")
+    return user.logged_in(host, f"hdfs dfs {arguments}")
 
 
 def root_entries(user, host):
@@ -94,12 +138,21 @@ def test_both_file_systems_respond(user, first_run):
     assert "/serverful" in root_entries(user, "node2")
 
 
-def test_a_driver_logs_in_to_its_client(user):
-    command = f"ssh -o BatchMode=yes {user.machines.addresses['node4']} hostname"
-    assert user.on("node1", f"runuser --login {USER} --command '{command}'").strip() == "node4"
+@pytest.mark.parametrize(("driver", "client"), [("node1", "node4"), ("node2", "node3")])
+def test_each_driver_logs_in_to_its_client_although_they_share_the_home(user, driver, client):
+    command = f"ssh -F /etc/lambdafs/ssh/config -o BatchMode=yes {user.machines.addresses[client]} hostname"
+    assert user.logged_in(driver, command).strip() == client
 
 
-def test_zookeeper_and_ndb_listen_only_on_the_address_of_the_cluster(user):
+def test_hadoop_gets_java_8(user):
+    assert {user.logged_in(host, "echo $JAVA_HOME").strip() for host in HOSTS} == {JAVA_8}
+
+
+def test_the_owner_keeps_directories_mariadb_java_and_ssh(user, owners_view):
+    assert view_of_the_owner(user) == owners_view
+
+
+def test_zookeeper_and_ndb_listen_only_on_the_lan(user):
     ports = set()
     for host, address in user.machines.addresses.items():
         sockets = [line.split()[3].rpartition(":") for line in user.on(host, "ss -Hltn").splitlines()]
@@ -118,7 +171,7 @@ def test_a_second_run_with_a_reordered_inventory_changes_nothing(user):
     with user.edited_inventory() as inventory:
         for group in ("all", "zookeeper", "ndb_datanode", "namenode_hopsfs"):
             inventory[group]["hosts"] = dict(reversed(inventory[group]["hosts"].items()))
-    user.shell("ansible-playbook site.yml").unchanged()
+    user.shell("ansible-playbook -i inventory/own site.yml").unchanged()
 
 
 def test_a_tier_is_checked_alone_with_a_limit(user):
@@ -126,11 +179,22 @@ def test_a_tier_is_checked_alone_with_a_limit(user):
 
 
 def test_another_state_directory_does_not_take_the_deployment_over(user):
-    user.play("site.yml -e lambdafs_state_dir=~/second").rejected("lambdafs_openwhisk_namespace")
+    second = "-e lambdafs_state_dir=~/second -e lambdafs_eks=false"
+    for playbook in ("site.yml", TEARDOWN):
+        result = user.play(f"{playbook} {second}").failed("/etc/lambdafs/deployment", *HOSTS)
+        assert result.changed_hosts.keys() <= {"localhost"}
+
+
+def test_the_servers_do_not_move_to_another_network(user):
+    user.play(f"site.yml -e lambdafs_subnet={control_network(user.machines.lab)}").rejected("node2")
 
 
 def test_the_status_page_lists_the_hosts_and_no_cost(user):
-    page = user.shell("ansible-playbook playbooks/status.yml").unchanged().of_task(Task("Print the deployment status"))
+    page = (
+        user.shell("ansible-playbook -i inventory/own playbooks/status.yml")
+        .unchanged()
+        .of_task(Task("Print the deployment status"))
+    )
     assert [text for text in (*user.machines.addresses.values(), ":31001") if text not in page] == []
     assert "$" not in page
 
@@ -138,7 +202,7 @@ def test_the_status_page_lists_the_hosts_and_no_cost(user):
 def test_an_experiment_uses_the_first_hosts_and_has_no_prices_of_aws(user):
     (definition,) = re.findall(r"```yaml\n(.*?)```", PAGE, re.DOTALL)
     (user.checkout / "small.yml").write_text(definition, encoding="utf-8")
-    user.shell("ansible-playbook playbooks/experiment.yml -e experiment_file=small.yml").succeeded()
+    user.shell("ansible-playbook -i inventory/own playbooks/experiment.yml -e experiment_file=small.yml").succeeded()
     results = user.state_dir / "experiments/small"
     rows = list(csv.DictReader((results / "results.csv").read_text(encoding="utf-8").splitlines()))
     assert sorted((row["system"], row["clients"], row["servers_usd_per_hour"]) for row in rows) == [
@@ -155,9 +219,9 @@ def test_an_experiment_uses_the_first_hosts_and_has_no_prices_of_aws(user):
 
 
 def test_a_backup_is_restored(user):
-    user.shell("ansible-playbook playbooks/backup.yml").succeeded()
+    user.shell("ansible-playbook -i inventory/own playbooks/backup.yml").succeeded()
     hdfs(user, "node1", "-mkdir /later")
-    user.shell("ansible-playbook playbooks/restore.yml -e confirm_restore=lambdafs").succeeded()
+    user.shell("ansible-playbook -i inventory/own playbooks/restore.yml -e confirm_restore=lambdafs").succeeded()
     assert root_entries(user, "node1") & {"/serverless", "/later"} == {"/serverless"}
     assert "/serverful" in root_entries(user, "node2")
 
@@ -167,7 +231,7 @@ def test_a_load_balancer_with_an_ip_address_replaces_the_node_port(user):
         inventory["all"]["vars"]["eks_openwhisk_ingress_type"] = "LoadBalancer"
     user.play("site.yml --tags openwhisk,driver").succeeded()
     (balancer,) = user.kubectl("get", "service", "owdev-nginx")["status"]["loadBalancer"]["ingress"]
-    assert f"{balancer['ip']}\n" in user.on("node1", f"cat /users/{USER}/.wskprops")
+    assert f"{balancer['ip']}\n" in user.logged_in("node1", "cat .wskprops")
 
 
 @pytest.mark.parametrize(
@@ -186,6 +250,17 @@ def test_a_playbook_works(user, arguments):
     user.play(arguments).succeeded()
 
 
+def test_a_teardown_without_confirmation_or_in_check_mode_changes_nothing(user):
+    deployed = {"node1": snapshot(partial(user.on, "node1"))}
+    user.play("playbooks/teardown.yml").rejected("confirm_teardown")
+    result = user.play("playbooks/teardown.yml --check --diff").succeeded()
+    assert [path for path in ("/scratch/sql", "/data/zookeeper", "ndb-datanode") if path not in result.output] == []
+    # Running servers write to their data directories
+    assert changes(user, deployed, ["/data/*", "/disk2/*", "/scratch/sql/*", "/var/lib/*", "/tmp/*"]) == {}
+    assert user.kubectl("get", "pods")["items"]
+    assert (user.state_dir / "ndb_password").exists()
+
+
 def test_a_support_bundle_names_a_host_that_is_down(user):
     user.on("node4", "systemctl stop ssh; pkill sshd; ! systemctl is-active ssh")
     user.play("playbooks/support_bundle.yml").unchanged()
@@ -193,3 +268,26 @@ def test_a_support_bundle_names_a_host_that_is_down(user):
     with tarfile.open(path) as archive:
         (status,) = (json.load(archive.extractfile(one)) for one in archive if one.name.endswith("status.json"))
     assert ["node4" in problem for problem in status["problems"]] == [True]
+
+
+@failing("ndb-datanode")  # one that is stopped with its peer starts again, and waits for it
+def test_a_teardown_names_a_host_that_is_down_and_keeps_the_state(user):
+    user.play(TEARDOWN).failed("node4")
+    assert [host for host in HOSTS if user.on(host, "find /etc -maxdepth 1 -name lambdafs")] == ["node4"]
+    assert (user.state_dir / "hosts.json").exists()
+
+
+def test_the_next_teardown_leaves_only_what_the_page_lists(user, before, owners_view):
+    user.on("node4", "systemctl start ssh")
+    user.shell("ansible-playbook -i inventory/own playbooks/teardown.yml -e confirm_teardown=lambdafs").succeeded()
+    # The directory that existed before keeps NDB's user as its owner
+    assert changes(user, before, STAYING) == {"node3": {"/data/ndb": ("d root:root 755 ", "d mysql:mysql 750 ")}}
+    assert view_of_the_owner(user) == owners_view
+    assert "openwhisk" not in {one["metadata"]["name"] for one in user.kubectl("get", "namespaces")["items"]}
+    kept = {"backup_passphrase", "benchmarks", "experiments", "lock", "monitoring", "support"}
+    assert {path.name for path in user.state_dir.iterdir()} == kept
+    assert any((user.home / "lambdafs-backups").iterdir())
+
+
+def test_a_further_teardown_changes_nothing(user):
+    user.play(TEARDOWN).unchanged()
