@@ -21,6 +21,7 @@
       ansible.builtin.apt:
         name: "{{ __zookeeper_missing_packages }}"
         install_recommends: false
+        fail_on_autoremove: true
         update_cache: true
         lock_timeout: 300
       register: __zookeeper_packages

@@ -20,8 +20,8 @@ def test_the_lists_are_updated_before_each_installation():
     assert stale == []
 
 
-def test_no_installation_of_ndb_removes_a_package():
-    files = ROOT.glob("roles/ndb_*/tasks/*.yml")
+def test_no_installation_of_ndb_or_zookeeper_removes_a_package():
+    files = [file for role in ("ndb_*", "zookeeper") for file in ROOT.glob(f"roles/{role}/tasks/*.yml")]
     tasks = [task.content for file in files for task in static_tasks(file) if task.file == file]
     installing = {task["name"]: task[APT] for task in tasks if "name" in task.get(APT, {})}
     assert installing
