@@ -250,7 +250,8 @@ __driver_vm_all_files: >-
      + ([__driver_vm_java_line, __driver_vm_profile] + ([__driver_vm_time_file] if __driver_vm_runs_chrony else []))
        | map('combine', {'owner': 'root', 'group': 'root'})
      + [__driver_vm_log_line, __driver_vm_key_line]
-     + __driver_vm_own_ssh_files + ([__driver_vm_ssh_client[lambdafs_cloud]] if __driver_vm_is_driver else []) }}
+     + __driver_vm_own_ssh_files
+     + ([__driver_vm_ssh_client['aws' if __lambdafs_on_aws else 'none']] if __driver_vm_is_driver else []) }}
 __driver_vm_ssh_client:
   aws: "{{ __driver_vm_ssh_block }}"
   none:
