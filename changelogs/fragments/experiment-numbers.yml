@@ -17,9 +17,9 @@ bugfixes:
     ``operations-paper`` has the paper's 1,024 client threads instead of 1,152, so it is measured again.
   - experiment - **the column of the paper's ratios changes**. It has the ratio of figure 11 at the same number of client threads,
     and is empty where the paper has no such point. It had the same value in every row.
-  - experiment - runs with a different NameNode concurrency, OpenWhisk pool, HopsFS heap or other tuning are separate series, also
-    among stored results, and a change repeats the runs of its system. They were averaged.
-  - benchmark - **CPU use changes**. Every VM is sampled ten times a second, and only samples inside the trials count. A tier whose
+  - experiment - runs with a different NameNode concurrency, OpenWhisk pool, HopsFS heap or other tuning are separate series,
+    also among stored results, and a change repeats the runs of its system. They were averaged.
+  - benchmark - **CPU use changes**. Every VM is sampled ten times a second, and only samples in the trials count. A tier whose
     samples allow no verdict has no value. Stored results lose the values of trials shorter than 10 s, of λFS's NameNodes, and of
     unsaturated tiers with more than three VMs.
   - benchmark - thrashing is judged by the rate of replaced NameNodes, and includes those that exit in the last seconds. A

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+import shutil
 
 import pytest
 import yaml
@@ -71,6 +72,16 @@ def test_the_baseline_is_measured_in_one_zone(site):
     } == {1}
     invokers = site.client("eks").describe_nodegroup(clusterName="lambda-fs-eks-cluster", nodegroupName="invoker-nodes")
     assert len(invokers["nodegroup"]["subnets"]) == 1
+
+
+def test_the_baseline_is_compared_with_a_second_measurement_of_itself(site):
+    shutil.copy(site.checkout / "compare.yml", site.checkout / "again.yml")
+    site.shell(
+        "ansible-playbook playbooks/experiment.yml -e experiment_file=again.yml -e experiment_build=baseline"
+        " -e experiment_beside=compare"
+    ).succeeded()
+    pairs = {(line["series"], line["baseline"]) for line in table(site, "again", "ratios.csv")}
+    assert pairs == {("λFS, compare, baseline", "λFS, again, baseline")}
 
 
 def test_a_new_label_without_a_new_build_is_rejected(site):

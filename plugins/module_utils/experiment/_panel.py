@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 Columns = Mapping[str, tuple[Any, Any, str]]
 
 COLUMN_INCHES = 3.3
-_PLOT_INCHES = 2.0
+_PLOT_INCHES = 2.2
 _LABEL_GAP = 2  # pixels
 _LEGEND_CHARACTERS = 48
 _PDF_STYLE: dict[Any, Any] = {
@@ -79,7 +79,10 @@ def panel_files(panels: Sequence[Panel], style: Mapping[Any, Any]) -> dict[str, 
 def panel_figure(panel: Panel) -> Figure:
     """The panel alone, below its legend and without a title or caption."""
     figure = Figure(figsize=(COLUMN_INCHES, _PLOT_INCHES), layout="constrained")
-    panel.draw(figure.add_subplot())
+    axes = figure.add_subplot()
+    panel.draw(axes)
+    if "\n" in axes.get_ylabel():
+        axes.yaxis.label.set_fontsize(7)  # such a label would be longer than its axis
     handles = [*panel.series, *(style_handles(panel.columns, panel.marker) if len(panel.columns) > 1 else [])]
     labels = [textwrap.fill(str(handle.get_label()), _LEGEND_CHARACTERS) for handle in handles]
     for columns in (3, 2, 1):
@@ -90,6 +93,8 @@ def panel_figure(panel: Panel) -> Figure:
         if box.width <= figure.bbox.width * 0.98 or columns == 1:
             break
         legend.remove()
+    for line in legend.get_lines():
+        line.set(markersize=mpl.rcParams["lines.markersize"], linewidth=mpl.rcParams["lines.linewidth"])
     figure.set_figheight(_PLOT_INCHES + box.height / figure.dpi)
     rotate_crowded_labels(figure)
     return figure

@@ -51,11 +51,11 @@ UNLABELED: Mapping[str, Mapping[str, Any]] = {
 }
 
 
-def deployment_tuning(variables: Mapping[str, Any]) -> dict[str, Any]:
-    """The value of each setting, from the control node's variables. The concurrency is the one in effect."""
+def deployment_tuning(variables: Mapping[str, Any], concurrency: int | None = None) -> dict[str, Any]:
+    """The value of each setting, from the control node's variables and the `concurrency` in effect."""
     names = sorted({name for own in UNLABELED.values() for name in own})
     values = {name: _value(variables, name) for name in names}
-    return values | {CONCURRENCY: variables.get("_eks_openwhisk_capacity", {}).get("concurrency", values[CONCURRENCY])}
+    return values | {CONCURRENCY: concurrency or values[CONCURRENCY]}
 
 
 def _value(variables: Mapping[str, Any], name: str) -> Any:

@@ -323,7 +323,7 @@ def finish(axes: Axes, values: Sequence[float], operations: Sequence[str]) -> No
     elif min(values) > 0 and max(values) / min(values) > FACTOR_OF_LOGARITHM:
         axes.set_yscale("log")
         axes.yaxis.set_major_locator(LogLocator(subs=(1, 2, 5)))
-        axes.yaxis.set_major_formatter("{x:g}")
+        axes.yaxis.set_major_formatter("{x:,.10g}")
         axes.yaxis.set_minor_locator(NullLocator())
     else:
         axes.set_ylim(0, axes.dataLim.y1 * 1.05)

@@ -422,7 +422,7 @@ def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[li
         rows += own
         wanted = {row.run for row in own}
         # A definition up to release 0.6.0 has no tuning, so its runs count with any
-        ignored = {} if TUNING in definition["deployment"] else {TUNING: {}}
+        ignored: dict[str, Any] = {} if TUNING in definition["deployment"] else {TUNING: {}}
         done = {key_of({**result.manifest["labels"], **ignored}) for result in results if result.folder.name in wanted}
         versions = {key_of(result.manifest.get("versions", {})) for result in results if result.folder.name in wanted}
         experiments.append(

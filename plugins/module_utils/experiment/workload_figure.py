@@ -66,7 +66,7 @@ _SUMMARIES = {
 _PANELS_IN_A_ROW = 4
 # Column of the timeline: the ID, the line style and the label of its marks
 _EVENTS: dict[str, tuple[str, Any, str]] = {
-    "killed_namenodes": ("kill", "dotted", "a NameNode is told to exit"),
+    "killed_namenodes": ("kill", "dashed", "a NameNode is told to exit"),
     "departed_namenodes": ("left", "dashdot", "it has left ZooKeeper"),
 }
 

@@ -20,7 +20,9 @@ __experiment_sizing:
   straggler_mitigation: "{{ lambdafs_straggler_mitigation | bool }}"
   hopsfs_handlers: "{{ lambdafs_hopsfs_handlers | int }}"
   # The control node's, because an axis changes the driver's
-  tuning: "{{ hostvars['localhost'] | lambdafs.cluster._deployment_tuning }}"
+  tuning: >-
+    {{ hostvars['localhost']
+       | lambdafs.cluster._deployment_tuning(hostvars['localhost']._eks_openwhisk_capacity.concurrency | default(none)) }}
   scheduler: >-
     {{ hostvars['localhost'].eks_openwhisk_values.scheduler.enabled
        | default(hostvars['localhost'].eks_openwhisk_scheduler | default(false)) | bool }}

@@ -9,8 +9,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tunin
 )
 
 
-def label(platform, axis="", **variables):
-    return tuning_label(deployment_tuning(variables), platform, axis)
+def label(platform, axis="", concurrency=None, **variables):
+    return tuning_label(deployment_tuning(variables, concurrency), platform, axis)
 
 
 def test_the_defaults_of_the_roles_are_values_that_need_no_templating():
@@ -24,6 +24,6 @@ def test_a_default_is_the_same_however_it_is_typed():
 
 
 def test_the_concurrency_is_the_one_in_effect_unless_it_is_the_axis():
-    capacity = {"_eks_openwhisk_capacity": {"concurrency": 22}}
+    capacity = {"concurrency": 22, CONCURRENCY: 0}
     assert label("lambdafs", **capacity)[CONCURRENCY] == "22"
     assert CONCURRENCY not in label("lambdafs", CONCURRENCY, **capacity) | label("hopsfs", **capacity)
