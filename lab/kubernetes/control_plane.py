@@ -17,7 +17,7 @@ from lab import process
 from lab.errors import LabError
 from lab.files import write_atomically
 from lab.kubernetes import addresses, pki
-from lab.kubernetes.api import Api
+from lab.kubernetes.api import Api, path_of
 
 API_PORT = 443
 READY_SECONDS = 180.0
@@ -109,6 +109,9 @@ class ControlPlane:
         if self.scheduler:
             self._run("kube-scheduler")
         self._await(stopped, api.is_populated)
+        # Without an address, so that kube-proxy leaves the name server of real nodes alone
+        dns = {"metadata": {"name": "kube-dns"}, "spec": {"clusterIP": "None", "ports": [{"port": 53}]}}
+        api.create(path_of("api/v1/services", "kube-system"), dns)
 
     def _await(self, stopped: Callable[[float], bool], condition: Callable[[], bool]) -> None:
         """Wait for a condition while the processes run."""

@@ -1,4 +1,4 @@
-"""The kubelets' HTTPS API, from which the API server gets the logs of containers and the files in /var/log."""
+"""The kubelets' HTTPS API: the logs of containers, the files in /var/log, and port forwarding."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from http.server import BaseHTTPRequestHandler
 from socketserver import ThreadingTCPServer
 from urllib.parse import parse_qsl, unquote, urlsplit
 
-from lab.kubernetes import addresses, node_logs
+from lab.kubernetes import addresses, node_logs, port_forwarding
 from lab.kubernetes.api import Api, path_of
-from lab.kubernetes.control_plane import ControlPlane
+from lab.kubernetes.control_plane import ControlPlane, loopback
 from lab.kubernetes.nodes import KUBELET_PORT
 
 Response = tuple[HTTPStatus, bytes]
@@ -74,6 +74,11 @@ class _Kubelet(ThreadingTCPServer):
         content = b"".join(lines[max(len(lines) - int(query.get("tailLines", len(lines))), 0) :])
         return HTTPStatus.OK, content[: int(query.get("limitBytes", len(content)))]
 
+    def addresses_of(self, namespace: str, name: str) -> list[str]:
+        """Where the processes of a pod may listen."""
+        address = (self._api.get(path_of("api/v1/pods", namespace, name)) or {}).get("status", {}).get("podIP")
+        return [loopback(address), address] if address else []
+
     def file(self, name: str, byte_range: str) -> Response:
         """A file in /var/log, or its end."""
         directory = node_logs.directory(self._cluster, self._node).resolve()
@@ -93,6 +98,10 @@ class _Handler(BaseHTTPRequestHandler):
         match unquote(url.path).split("/")[1:]:
             case ["containerLogs", namespace, pod, container]:
                 status, content = self.server.container_log(namespace, pod, container, dict(parse_qsl(url.query)))
+            case ["portForward", namespace, pod]:
+                port, key = int(dict(parse_qsl(url.query))["port"]), self.headers["Sec-WebSocket-Key"]
+                port_forwarding.serve(self.connection, key, self.server.addresses_of(namespace, pod), port)
+                return
             case ["logs", *parts]:
                 status, content = self.server.file("/".join(parts), self.headers.get("Range", ""))
             case _:

@@ -13,6 +13,7 @@ from lab.kubernetes.forwarder_process import ForwarderProcess
 from lab.kubernetes.openwhisk import component_of
 
 _SERVICES = "api/v1/services"
+_PLAIN_PORT = 80
 
 
 class NodePorts:
@@ -31,17 +32,19 @@ class NodePorts:
             if service["spec"]["type"] == "ClusterIP":
                 continue
             place = service["metadata"]["namespace"], service["metadata"]["name"]
-            (https,) = (port for port in service["spec"]["ports"] if port["name"] == "https")
-            opened = [(address, https["nodePort"]) for address in self._addresses]
-            if service["spec"]["type"] == "LoadBalancer":
-                opened.append((self._addresses[-1], https["port"]))
-                if not service["status"]["loadBalancer"]:
-                    status = {"loadBalancer": {"ingress": [{"ip": self._addresses[-1]}]}}
-                    self._api.patch(f"{path_of(_SERVICES, *place)}/status", {"status": status})
-            targets = balancer_plan.targets_of(self._api.get(path_of("api/v1/endpoints", *place)), "http")
-            if certificate := self._certificate(*place):
-                tls: Object = {"certificate": certificate, "is_backend_tls": False, "targets": targets}
-                listeners += [{"address": address, "port": port, **tls} for address, port in opened]
+            is_balanced = service["spec"]["type"] == "LoadBalancer"
+            if is_balanced and not service["status"]["loadBalancer"]:
+                status = {"loadBalancer": {"ingress": [{"ip": self._addresses[-1]}]}}
+                self._api.patch(f"{path_of(_SERVICES, *place)}/status", {"status": status})
+            if not place[1].endswith("-nginx") or not (certificate := self._certificate(*place)):
+                continue
+            pods = balancer_plan.targets_of(self._api.get(path_of("api/v1/endpoints", *place)), "https")
+            backend: Object = {"is_backend_tls": False, "targets": [[address, _PLAIN_PORT] for address, _port in pods]}
+            for port in service["spec"]["ports"]:
+                opened = [(address, port["nodePort"]) for address in self._addresses]
+                opened += [(self._addresses[-1], port["port"])] if is_balanced else []
+                tls = {"certificate": certificate if port["name"] == "https" else ""}
+                listeners += [{"address": address, "port": number, **tls, **backend} for address, number in opened]
         self._forwarder.configure(listeners)
 
     def _certificate(self, namespace: str, name: str) -> str:

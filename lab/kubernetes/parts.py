@@ -38,6 +38,6 @@ def parts_of(
         Access(cluster, api),
         Addons(cluster, api, lock),
         Volumes(cluster, api, plane.directory / "volumes", lock, is_real),
-        Dns(plane, api) if is_real else Pods(settings.name, plane, api, VpcAddresses(lock)),
+        Dns(plane, api) if is_real else Pods(settings.name, plane, api, VpcAddresses(lock), enforces_policies=False),
         LoadBalancers(cluster, plane, api, lock, publish),
     ]

@@ -12,6 +12,7 @@ from time import monotonic
 
 from lab.kubernetes import action_pods, addresses, pod_files, programs
 from lab.kubernetes.api import Object
+from lab.kubernetes.control_plane import loopback
 from lab.kubernetes.pod_files import Lookup
 from lab.kubernetes.pod_status import ContainerState
 from lab.settings import CHECKOUT
@@ -48,6 +49,7 @@ class PodProcesses:
         directory: the pod's own directory.
         volumes: directory of the persistent volumes.
         environment: what every process of the cluster has in its environment.
+        is_isolated: whether its address refuses connections, so that only port forwarding reaches it.
         placed: directory of each of the pod's volumes, once a process has started.
     """
 
@@ -57,9 +59,14 @@ class PodProcesses:
     directory: Path
     volumes: Path
     environment: dict[str, str]
+    is_isolated: bool = False
     runs: list[Run] = field(default_factory=list)
     placed: dict[str, Path] = field(default_factory=dict)
     _refresh_at: float = 0.0
+
+    @property
+    def _bound(self) -> str:
+        return loopback(self.address) if self.is_isolated else self.address
 
     def start(self, lookup: Lookup) -> None:
         """Start the containers that have a program.
@@ -109,7 +116,7 @@ class PodProcesses:
             self._launch(run, lookup)
         is_running = run.process is not None
         ports = programs.ports_of(run.container).values()
-        is_ready = is_running and all(_is_listening(self.address, port) for port in ports)
+        is_ready = is_running and all(_is_listening(self._bound, port) for port in ports)
         return ContainerState(is_running, is_ready, run.restarts, run.exit_code, is_waiting=not is_running)
 
     def _launch(self, run: Run, lookup: Lookup) -> None:
@@ -123,7 +130,7 @@ class PodProcesses:
         for name, value in self.environment.items():
             arguments = [argument.replace(f"$({name})", value) for argument in arguments]
         variables = pod_files.variables(container, self.pod, lookup)
-        place = programs.Place(self.address, programs.ports_of(container))
+        place = programs.Place(self._bound, programs.ports_of(container))
         self.directory.mkdir(parents=True, exist_ok=True, mode=0o700)
         with (self.directory / f"{container['name']}.log").open("ab") as log:
             run.process = subprocess.Popen(

@@ -11,6 +11,7 @@ from lab.kubernetes import pod_files, pod_status, programs, scheduling
 from lab.kubernetes.api import Api, Object, path_of
 from lab.kubernetes.control_plane import ControlPlane
 from lab.kubernetes.events import Events
+from lab.kubernetes.network_policies import is_isolated
 from lab.kubernetes.openwhisk import OpenWhisk
 from lab.kubernetes.pod_addresses import BlockAddresses, VpcAddresses
 from lab.kubernetes.pod_files import Lookup, Missing
@@ -31,9 +32,21 @@ class Held:
 
 
 class Pods:
-    """Reconciles the pods of a cluster."""
+    """Reconciles the pods of a cluster.
 
-    def __init__(self, lab: str, plane: ControlPlane, api: Api, addresses: VpcAddresses | BlockAddresses) -> None:
+    Args:
+        enforces_policies: whether NetworkPolicies apply, as on k3s. They are evaluated when a pod starts.
+    """
+
+    def __init__(
+        self,
+        lab: str,
+        plane: ControlPlane,
+        api: Api,
+        addresses: VpcAddresses | BlockAddresses,
+        enforces_policies: bool = True,
+    ) -> None:
+        self._enforces_policies = enforces_policies
         self._lab = lab
         self._plane = plane
         self._api = api
@@ -158,8 +171,10 @@ class Pods:
         metadata = pod["metadata"]
         address = _internal_address(node) if pod["spec"].get("hostNetwork") else self._addresses.take(node)
         directory = self._plane.directory / "pods" / metadata["uid"]
+        policies = path_of("apis/networking.k8s.io/v1/networkpolicies", metadata["namespace"])
+        is_hidden = self._enforces_policies and is_isolated(pod, self._api.list_all(policies))
         processes = PodProcesses(
-            self._lab, pod, address, directory, self._plane.directory / "volumes", self._plane.environment()
+            self._lab, pod, address, directory, self._plane.directory / "volumes", self._plane.environment(), is_hidden
         )
         self._held[metadata["uid"]] = Held(address, processes)
         return self._held[metadata["uid"]]
@@ -181,13 +196,19 @@ class Pods:
         metadata = pod["metadata"]
         states = {} if pod_status.completes(pod) else held.processes.states(self._lookup(metadata["namespace"]))
         for container in pod["spec"]["containers"]:
-            if programs.fails(container) and not pod_status.completes(pod):
+            if (programs.fails(container) or self._lacks_resolver(container)) and not pod_status.completes(pod):
                 states[container["name"]] = pod_status.ContainerState(False, False, 1, 1, is_waiting=True)
         status = pod_status.running(pod, held.address, _internal_address(node), _now(), states)
         if _without_times(status) != _without_times(pod.get("status") or {}):
             self._api.patch(f"{path_of(_PODS, metadata['namespace'], metadata['name'])}/status", {"status": status})
             if any(state.is_waiting for state in states.values()):
                 self._events.record(pod, "BackOff", "Back-off restarting failed container")
+
+    def _lacks_resolver(self, container: Object) -> bool:
+        """Whether the container is nginx, and its resolver is neither an address nor a Service."""
+        names = [entry["value"] for entry in container.get("env") or [] if entry["name"] == "RESOLVER"]
+        places = [name.split(".")[1::-1] for name in names if not name[:1].isdigit()]
+        return any(self._api.get(path_of("api/v1/services", *place)) is None for place in places)
 
     def _release(self, uid: str) -> None:
         """End a pod's processes and give its address back."""

@@ -46,6 +46,8 @@ def server(address: tuple[str, int], volume: Path, admin: dict[str, str]) -> Thr
     cookie = f"AuthSession={secrets.token_hex(16)}"
 
     class Handler(BaseHTTPRequestHandler):
+        protocol_version = "HTTP/1.1"  # as CouchDB, it leaves the connection open
+
         def do_POST(self) -> None:
             given = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
             if self.path == "/_session" and given == admin:

@@ -6,7 +6,10 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Mapping
+from contextlib import closing
 from datetime import datetime
+from http import HTTPStatus
+from http.client import HTTPConnection, HTTPException
 from typing import Any
 
 Object = Mapping[str, Any]
@@ -96,15 +99,39 @@ class Release:
 
     def proxy(self, pod: Object, path: str, body: Object | None = None, cookie: str = "") -> tuple[Any, str]:
         """Send a GET, or a POST with a body, to a pod's first port. Return the JSON response and its cookie."""
-        port = pod["spec"]["containers"][0]["ports"][0]["containerPort"]
         found, headers = self._request(
             "GET" if body is None else "POST",
-            f"pods/{name_of(pod)}:{port}/proxy/{path}",
+            f"pods/{name_of(pod)}:{_first_port(pod)}/proxy/{path}",
             body=body,
             header_params={"Cookie": cookie} if cookie else {},
             _request_timeout=_PROXY_SECONDS,
         )
         return found, (headers.get("Set-Cookie") or "").partition(";")[0]
+
+    def forward(self, pod: Object, path: str, body: Object | None = None, cookie: str = "") -> tuple[Any, str]:
+        """Like `proxy`, through port forwarding. That is slower, but no NetworkPolicy applies to it."""
+        from kubernetes.client import ApiClient, ApiException, CoreV1Api
+        from kubernetes.stream import portforward
+
+        method, port = "GET" if body is None else "POST", _first_port(pod)
+        request = f"{method} /{path} through a forwarded port of {name_of(pod)}"
+        headers = {"Content-Type": "application/json", **({"Cookie": cookie} if cookie else {})}
+        client: Any = ApiClient
+        core: Any = CoreV1Api(client(self._client.configuration))
+        try:
+            tunnel = portforward(
+                core.connect_get_namespaced_pod_portforward, name_of(pod), self.namespace, ports=str(port)
+            )
+            with closing(HTTPConnection("localhost", port)) as connection:
+                connection.sock = tunnel.socket(port)
+                connection.sock.settimeout(_REQUEST_SECONDS)
+                connection.request(method, f"/{path}", None if body is None else json.dumps(body), headers)
+                response = connection.getresponse()
+                if response.status != HTTPStatus.OK:
+                    raise KubernetesError(f"{request}: HTTP {response.status} {response.reason}", response.status)
+                return json.load(response), response.getheader("Set-Cookie", "").partition(";")[0]
+        except (ApiException, HTTPException, OSError, ValueError) as error:
+            raise KubernetesError(f"{request}: {' '.join(str(error).split())}") from error
 
     def read(self, path: str, query: Mapping[str, Any] | None = None, last_bytes: int = 0) -> bytes:
         """The raw response to a GET. With `last_bytes`, only the end of a node's file is requested."""
@@ -152,6 +179,10 @@ def is_ready(pod: Object) -> bool:
     """Whether a pod is ready and not terminating."""
     conditions = {entry["type"]: entry["status"] for entry in pod.get("status", {}).get("conditions") or []}
     return conditions.get("Ready") == "True" and started(pod) is not None
+
+
+def _first_port(pod: Object) -> int:
+    return int(pod["spec"]["containers"][0]["ports"][0]["containerPort"])
 
 
 def _explanation(body: Any) -> str:

@@ -36,6 +36,14 @@ record:
   description: The C(path) and C(content) of the file that records this cluster. The module does not write it.
   returned: success
   type: dict
+dns:
+  description: The cluster's DNS Service with its namespace, or an empty string.
+  returned: success
+  type: str
+pool_memory_mb:
+  description: The size of an invoker's pool in the installed release, or V(0).
+  returned: success
+  type: int
 """
 
 from pathlib import Path
@@ -43,6 +51,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._cluster_facts import (
+    dns_service,
+    installed_pool_mb,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import RECORD, Deployment, identify
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
     DEPLOYMENT_OPTIONS,
@@ -59,7 +71,11 @@ def main() -> None:
     def work(release: Release) -> dict[str, Any]:
         deployment = Deployment.load(directory, Path(module.params["certificate"]))
         record = identify(release, deployment, module.params["confirmed"])
-        return {"record": {"path": str(directory / RECORD), "content": record}}
+        return {
+            "record": {"path": str(directory / RECORD), "content": record},
+            "dns": dns_service(release),
+            "pool_memory_mb": installed_pool_mb(release),
+        }
 
     run_on_release(module, work)
 

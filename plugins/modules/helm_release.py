@@ -112,6 +112,13 @@ options:
     type: list
     elements: str
     default: []
+  publish_http:
+    description:
+      - Whether the Service of OpenWhisk's nginx keeps its plain HTTP port. With V(false), the port moves to a Service
+        C(RELEASE-nginx-http) inside the cluster, which the chart's pods then use.
+    type: bool
+    default: true
+    version_added: 0.7.0
   image_registry:
     description:
       - Registry and path prefix to pull all of the chart's images from, such as V(mirror.example/openwhisk). If empty,
@@ -217,6 +224,7 @@ from ansible.module_utils.basic import AnsibleModule, missing_required_lib
 from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import isolated
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import named_secrets
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._plain_http import unpublish_http
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import (
     ChartError,
@@ -267,6 +275,7 @@ ARGUMENT_SPEC = {
     "objects": {"type": "list", "elements": "dict", "default": []},
     "recreate_services": {"type": "list", "elements": "str", "default": []},
     "skip_templates": {"type": "list", "elements": "str", "default": []},
+    "publish_http": {"type": "bool", "default": True},
     "image_registry": {"type": "str", "default": ""},
     "image_digests": {"type": "dict", "default": {}},
     "values": {"type": "dict", "default": {}},
@@ -309,6 +318,11 @@ def run(module: AnsibleModule) -> Outcome:
         source = Source(given["image_registry"], given["image_digests"])
         plain = with_images(chart, files, given["values"], source)
         remove_templates(chart, given["skip_templates"])
+        if not given["publish_http"] and not unpublish_http(chart):
+            module.warn(
+                "no Service of the chart has the port nginx.httpPort, expected one to remove it from; check that your "
+                "eks_openwhisk_chart publishes no plain HTTP port"
+            )
         add_objects(chart, given["objects"])
         values = with_chart(merged(plain, given["secret_values"]), digest(chart), given["origin"])
         services = [Replacement("Service", name, keep_pods=False) for name in given["recreate_services"]]

@@ -22,7 +22,9 @@ options:
     description: Number of invoker nodes. Required with O(instance_type).
     type: int
   cluster_nodes:
-    description: The Node objects of a Kubernetes cluster. Their allocatable resources are used, and EC2 is not queried.
+    description:
+      - The Node objects of a Kubernetes cluster. Their allocatable resources are used, and EC2 is not queried.
+      - Nodes that are tainted, cordoned, not ready or not x86-64 Linux do not count, and are named in a warning.
     type: list
     elements: dict
     version_added: 0.6.0
@@ -31,6 +33,13 @@ options:
     type: str
     default: ""
     version_added: 0.6.0
+  installed_pool_memory_mb:
+    description:
+      - The invokers' pool in the installed release, or V(0). The returned one is not smaller merely because some
+        O(cluster_nodes) are cordoned or not ready.
+    type: int
+    default: 0
+    version_added: 0.7.0
   deployments:
     description: Number of NameNode deployments.
     type: int
@@ -135,6 +144,12 @@ concurrency:
   type: int
   version_added: 0.6.0
   sample: 22
+node_selector:
+  description: Labels that keep pods off the O(cluster_nodes) of another platform. Empty if no untainted node has one.
+  returned: with O(cluster_nodes)
+  type: dict
+  version_added: 0.7.0
+  sample: {kubernetes.io/arch: amd64, kubernetes.io/os: linux}
 namenode_size:
   description: O(memory_mb) and O(millicpus).
   returned: success
@@ -144,14 +159,13 @@ namenode_size:
 """
 
 import time
-from functools import partial
 
 from ansible_collections.amazon.aws.plugins.module_utils.botocore import get_aws_connection_info
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import recall
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._capacity_plan import capacity_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._cluster_nodes import cluster_nodes, shortage
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._cluster_nodes import cluster_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import Nodes, room_for_actions
 
 ARGUMENT_SPEC = {
@@ -159,6 +173,7 @@ ARGUMENT_SPEC = {
     "nodes": {"type": "int"},
     "cluster_nodes": {"type": "list", "elements": "dict"},
     "node_label": {"type": "str", "default": ""},
+    "installed_pool_memory_mb": {"type": "int", "default": 0},
     "deployments": {"type": "int", "required": True},
     "kind": {"type": "str", "required": True},
     "memory_mb": {"type": "int", "required": True},
@@ -212,8 +227,7 @@ def main() -> None:
         if given["cluster_nodes"] is None:
             result, warnings = capacity_plan(given, lambda: nodes_of(module))
         else:
-            nodes = partial(cluster_nodes, given["cluster_nodes"], given["node_label"], given["invoker_memory_mb"])
-            result, warnings = capacity_plan(given, nodes, shortage)
+            result, warnings = cluster_plan(given)
     except (AwsCallError, ValueError) as error:
         module.fail_json(msg=str(error))
     for warning in warnings:

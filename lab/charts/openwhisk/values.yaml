@@ -32,6 +32,7 @@ whisk:
 
 k8s:
   domain: cluster.local
+  dns: kube-dns.kube-system
   persistence:
     enabled: true
     hasDefaultStorageClass: true
@@ -95,6 +96,7 @@ invoker:
   containerFactory:
     enableConcurrency: false
     kubernetes:
+      isolateUserActions: true
       replicaCount: 1
 
 redis:

@@ -5,9 +5,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from ipaddress import ip_address
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._addresses import is_public
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import is_ready
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._network import parse_subnet
 
 
 def api_host(services: Sequence[Mapping[str, Any]], cluster: Mapping[str, Any]) -> str:
@@ -15,8 +18,8 @@ def api_host(services: Sequence[Mapping[str, Any]], cluster: Mapping[str, Any]) 
 
     Args:
         services: the API's Service, or none.
-        cluster: read only for a NodePort: its `nodes`, and the addresses in the API's certificate (`certified`). Such
-            a node is kept for as long as it is ready.
+        cluster: read only for a NodePort: its `nodes`, the `subnet` whose addresses are preferred, and the addresses in
+            the API's certificate (`certified`). Such a node is kept for as long as it is ready.
     """
     if not services:
         return ""
@@ -24,12 +27,16 @@ def api_host(services: Sequence[Mapping[str, Any]], cluster: Mapping[str, Any]) 
     if spec.get("type") != "NodePort":
         balancers = services[0].get("status", {}).get("loadBalancer", {}).get("ingress", [])
         return next(filter(None, (one.get("hostname") or one.get("ip") for one in balancers)), "")
-    addresses = [
-        entry["address"]
+    subnet = parse_subnet(cluster.get("subnet", ""))
+    # An ExternalIP may be translated, so that pods cannot reach it
+    entries = [
+        (entry["address"], entry["type"] == "InternalIP", subnet is not None and ip_address(entry["address"]) in subnet)
         for node in sorted(filter(is_ready, cluster["nodes"]), key=lambda node: str(node["metadata"]["name"]))
         for entry in node["status"].get("addresses", [])
-        if entry["type"] == "InternalIP" and ":" not in entry["address"]
+        if entry["type"] in ("InternalIP", "ExternalIP") and ":" not in entry["address"]
     ]
+    addresses = [address for address, _is_internal, is_selected in entries if is_selected]
+    addresses = addresses or [address for address, is_internal, _is_selected in entries if is_internal]
     port = next(one["nodePort"] for one in spec["ports"] if one.get("name") == "https")
-    preferred = [one for one in addresses if one in cluster["certified"]] or addresses
+    preferred = sorted(addresses, key=lambda one: (one not in cluster["certified"], is_public(one)))
     return f"{preferred[0]}:{port}" if preferred else ""

@@ -9,17 +9,22 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import name_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._capacity_plan import capacity_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import is_ready
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import (
     ADDON_MIB,
     ADDON_MILLICPUS,
     Nodes,
     Room,
+    pool_memory_mb,
 )
 
 # The heaps of controller, Kafka and ZooKeeper with their overhead, and CouchDB. The chart requests nothing for them
 _CORE_MIB = 4096
-# Outages and drains must not resize the invoker's pool. OpenWhisk's pods tolerate the taint `dedicated`
-_IGNORED_TAINTS = ("node.kubernetes.io/", "dedicated")
+# Kubernetes and Cilium set these during an outage or a drain
+_OUTAGE_TAINTS = ("node.kubernetes.io/", "node.cilium.io/")
+_PLATFORM = {"kubernetes.io/arch": "amd64", "kubernetes.io/os": "linux"}
 
 
 @dataclass(frozen=True)
@@ -32,42 +37,72 @@ class _ClusterNodes(Nodes):
         return sum(room.holds(pod) for room in self.rooms)
 
 
-def cluster_nodes(objects: Sequence[Mapping[str, Any]], label: str, invoker_mib: int) -> Nodes:
-    """The nodes that can run NameNodes.
+def cluster_plan(given: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
+    """`capacity_plan` for the `cluster_nodes` that can run NameNodes.
 
-    Args:
-        objects: all Node objects.
-        label: the value of `openwhisk-role` that selects them; empty if OpenWhisk's other pods share all nodes.
-        invoker_mib: memory of an invoker.
+    Nodes that are down or cordoned do not count, but the pool of an installed release does not shrink because of them.
 
     Raises:
-        ValueError: there is no such node.
+        ValueError: as `capacity_plan`.
     """
-    usable = [
-        node
-        for node in objects
-        if label in ("", node["metadata"].get("labels", {}).get("openwhisk-role")) and not _is_tainted(node)
-    ]
-    if not usable:
-        selected = f"the label openwhisk-role={label} and " if label else ""
+    label, installed = given["node_label"], given["installed_pool_memory_mb"]
+    selected = [node for node in given["cluster_nodes"] if label in ("", _labels(node).get("openwhisk-role"))]
+    if not selected:
         raise ValueError(
-            f"none of the {len(objects)} Kubernetes nodes has {selected}no taint, expected one for the NameNodes: "
-            f"{'label it, or set eks_openwhisk_affinity to false' if label else 'add a node, or remove a taint'}"
+            f"none of the {len(given['cluster_nodes'])} Kubernetes nodes has the label openwhisk-role={label}, "
+            "expected one for the NameNodes: label it, or set eks_openwhisk_affinity to false"
+            if label
+            else "the Kubernetes cluster has no nodes, expected one for the NameNodes: add it"
         )
+    suitable = [node for node in selected if not _taint(node) and not _platform(node)]
+    available = _capacity([node for node in suitable if not _outage(node)], label, given["invoker_memory_mb"])
+    planned = _capacity(suitable, label, given["invoker_memory_mb"]) if installed else available
+    reasons = {name_of(node): _taint(node) or _platform(node) or _outage(node) for node in selected}
+    skipped = ", ".join(f"{name} {reason}" for name, reason in sorted(reasons.items()) if reason)
+
+    def explained_shortage(nodes: Nodes, pod: Room, deployments: int, waiting: int) -> str:
+        found = _shortage(nodes, pod, deployments, waiting)
+        return f"{found}. Not counted: {skipped}" if found and skipped else found
+
+    result, warnings = capacity_plan(given, lambda: planned, explained_shortage)
+    pod = Room(given["millicpus"], given["memory_mb"])
+    if planned != available:
+        pool = min(max(installed, pool_memory_mb(available, pod, given["invokers"])), result["pool_memory_mb"])
+        result, warnings = capacity_plan(
+            {**given, "pool_memory_mb": given["pool_memory_mb"] or pool}, lambda: planned, explained_shortage
+        )
+        result |= {"pool_memory_mb": pool, "namenodes": available.holds(pod)}
+    if skipped:
+        warnings.append(
+            f"Kubernetes nodes that cannot run NameNodes: {skipped}. The others can run {available.holds(pod)}, and "
+            f"lambdafs_namenode_deployments is {given['deployments']}"
+        )
+    foreign = [name_of(node) for node in selected if _platform(node) and not _taint(node)]
+    if foreign:
+        warnings.append(
+            f"OpenWhisk's own pods can be scheduled on {', '.join(foreign)}, expected only x86-64 Linux for their "
+            "images: taint those nodes, or label only the others and set eks_openwhisk_affinity to true"
+        )
+    return result | {"node_selector": _PLATFORM if foreign else {}}, warnings
+
+
+def _capacity(nodes: Sequence[Mapping[str, Any]], label: str, invoker_mib: int) -> Nodes:
+    """The room for actions. Without a `label`, OpenWhisk's other pods share the nodes."""
+    count = max(len(nodes), 1)
     # Any node may get the invoker, and each gets a share of the other pods
-    reserved_mib = ADDON_MIB + invoker_mib + (0 if label else _CORE_MIB // len(usable))
+    reserved_mib = ADDON_MIB + invoker_mib + (0 if label else _CORE_MIB // count)
     rooms = tuple(
         Room(
             max(int(_allocatable(node, "cpu") * 1000) - ADDON_MILLICPUS, 0),
             max(int(_allocatable(node, "memory")) // 2**20 - reserved_mib, 0),
         )
-        for node in usable
+        for node in nodes
     )
-    mean = Room(sum(one.millicpus for one in rooms) // len(rooms), sum(one.memory_mib for one in rooms) // len(rooms))
+    mean = Room(sum(one.millicpus for one in rooms) // count, sum(one.memory_mib for one in rooms) // count)
     return _ClusterNodes("", len(rooms), mean, rooms)
 
 
-def shortage(nodes: Nodes, pod: Room, deployments: int, waiting: int) -> str:
+def _shortage(nodes: Nodes, pod: Room, deployments: int, waiting: int) -> str:
     """Like `capacity.problem`, without the advice about EC2."""
     if deployments + waiting <= (found := nodes.holds(pod)):
         return ""
@@ -80,9 +115,32 @@ def shortage(nodes: Nodes, pod: Room, deployments: int, waiting: int) -> str:
     )
 
 
-def _is_tainted(node: Mapping[str, Any]) -> bool:
-    taints = node.get("spec", {}).get("taints") or []
-    return any(one["effect"] != "PreferNoSchedule" and not one["key"].startswith(_IGNORED_TAINTS) for one in taints)
+def _taint(node: Mapping[str, Any]) -> str:
+    """The pods of actions tolerate no taint."""
+    return next((f"has the taint {key}" for key in _taints(node) if not key.startswith(_OUTAGE_TAINTS)), "")
+
+
+def _platform(node: Mapping[str, Any]) -> str:
+    reported = node.get("status", {}).get("nodeInfo", {})
+    found = [*map(_labels(node).get, _PLATFORM), reported.get("architecture"), reported.get("operatingSystem")]
+    return next((f"is {one}" for one in found if one and one not in _PLATFORM.values()), "")
+
+
+def _outage(node: Mapping[str, Any]) -> str:
+    if not is_ready(node):
+        return "is not ready"
+    if node.get("spec", {}).get("unschedulable"):
+        return "is cordoned"
+    return next((f"has the taint {key}" for key in _taints(node)), "")
+
+
+def _taints(node: Mapping[str, Any]) -> list[str]:
+    return [one["key"] for one in node.get("spec", {}).get("taints") or [] if one["effect"] != "PreferNoSchedule"]
+
+
+def _labels(node: Mapping[str, Any]) -> Mapping[str, str]:
+    found: Mapping[str, str] = node["metadata"].get("labels", {})
+    return found
 
 
 def _allocatable(node: Mapping[str, Any], resource: str) -> Decimal:

@@ -24,6 +24,13 @@ KNOWN_POOLS = "lambdafs.cluster/invoker-pools"
 _POOL = "CONFIG_whisk_containerPool_userMemory"
 
 
+def pool_size(invokers: Object) -> str | None:
+    """The size of each memory pool in the invokers' StatefulSet, with its unit."""
+    containers = invokers.get("spec", {}).get("template", {}).get("spec", {}).get("containers", [])
+    variables = {entry["name"]: entry.get("value") for one in containers for entry in one.get("env", [])}
+    return variables.get(_POOL)
+
+
 @dataclass(frozen=True)
 class Components:
     """The workloads of a release and their pods, by component. Components that it lacks have no entry."""
@@ -35,10 +42,8 @@ class Components:
     @property
     def pools(self) -> str:
         """The number and size of the invokers' memory pools."""
-        spec = self.workloads.get(INVOKER, {}).get("spec", {})
-        containers = spec.get("template", {}).get("spec", {}).get("containers", [])
-        variables = {entry["name"]: entry.get("value") for one in containers for entry in one.get("env", [])}
-        return f"{spec.get('replicas')} x {variables.get(_POOL)}"
+        invokers = self.workloads.get(INVOKER, {})
+        return f"{invokers.get('spec', {}).get('replicas')} x {pool_size(invokers)}"
 
     @property
     def known_pools(self) -> str:

@@ -6,6 +6,8 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Callable, Iterable, Sequence
+from functools import partial
+from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
     KubernetesError,
@@ -38,13 +40,21 @@ def read_state(release: Release, pods: Sequence[Object]) -> tuple[str, str]:
     if secret is None or len(pods) != 1 or not is_ready(pods[0]):
         return UNKNOWN, "it has no ready pod or no credentials"
     name, password = (base64.b64decode(secret["data"][key]).decode() for key in ("db_username", "db_password"))
-    try:
-        # The API server's proxy removes the Authorization header, but passes cookies on
-        _session, cookie = release.proxy(pods[0], "_session", {"name": name, "password": password})
+    reasons = []
+    # Where the chart's NetworkPolicies are enforced, they block the API server's proxy
+    for send in (release.proxy, release.forward):
+        try:
+            return _query(partial(send, pods[0]), {"name": name, "password": password}), ""
+        except KubernetesError as error:
+            reasons.append(str(error))
+    return UNKNOWN, "; ".join(reasons)
 
-        def documents(database: str) -> list[str]:
-            return [row["id"] for row in release.proxy(pods[0], f"{database}/_all_docs", cookie=cookie)[0]["rows"]]
 
-        return state_of(release.proxy(pods[0], "_all_dbs", cookie=cookie)[0], documents), ""
-    except KubernetesError as error:
-        return UNKNOWN, str(error)
+def _query(send: Callable[..., tuple[Any, str]], login: Object) -> str:
+    # The API server's proxy removes the Authorization header, but passes cookies on
+    _session, cookie = send("_session", login)
+
+    def documents(database: str) -> list[str]:
+        return [row["id"] for row in send(f"{database}/_all_docs", cookie=cookie)[0]["rows"]]
+
+    return state_of(send("_all_dbs", cookie=cookie)[0], documents)

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from functools import partial
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import kubectl
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
@@ -97,23 +98,24 @@ def uninstall(release: Release, deployment: Deployment, keeper: Object, timeout:
 
 
 def _delete_all_but_secrets(release: Release, own: Sequence[Found], down: Sequence[str], timeout: float) -> None:
-    objects = [one for one in own if one.kind not in ("Pod", "Secret")]
+    objects = [one for one in own if one.kind not in ("PersistentVolumeClaim", "Pod", "Secret")]
     for one in objects:
         release.delete(one.path, one.item, propagationPolicy="Background")
 
-    # An invoker starts pods for as long as it runs
-    def delete_pods() -> list[Found]:
-        pods = [Found("Pod", "pods", pod) for pod in release.select("pods", f"release={release.name}")]
-        pods = [one for one in pods if one.belongs_to(release)]
-        for one in pods:
+    # Until they have stopped, invokers create pods, and StatefulSets recreate claims
+    def delete_all(kind: str) -> list[Found]:
+        path = f"{kind.lower()}s"
+        found = [one for item in release.select(path, "") if (one := Found(kind, path, item)).belongs_to(release)]
+        for one in found:
             if one.item["spec"].get("nodeName") in down:  # no kubelet would confirm the deletion
-                release.delete(one.path, one.item, gracePeriodSeconds=0)
+                release.delete(path, one.item, gracePeriodSeconds=0)
             elif not one.item["metadata"].get("deletionTimestamp"):
-                release.delete(one.path, one.item)
-        return pods
+                release.delete(path, one.item)
+        return found
 
-    if left := poll(delete_pods, lambda pods: not pods, timeout):
-        raise _still_there(release, left, timeout)
+    for kind in ("Pod", "PersistentVolumeClaim"):
+        if left := poll(partial(delete_all, kind), lambda found: not found, timeout):
+            raise _still_there(release, left, timeout)
     _wait_until_gone(release, objects, timeout)
 
 

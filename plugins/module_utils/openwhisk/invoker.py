@@ -33,6 +33,8 @@ def invoker_options(settings: Mapping[str, Any]) -> str:
     """
     template = pod_template(settings["release"], pinned=settings.get("images_pinned", False))
     template["spec"] |= Credentials.of(settings.get("docker_registry")).pod_fields(settings["release"])
+    if selector := settings.get("node_selector"):
+        template["spec"]["nodeSelector"] = dict(selector)
     properties = {
         # As in λFS's fork of the invoker. The default client blocks a thread for each request
         "whisk.container-pool.akka-client": "true",

@@ -53,8 +53,8 @@ def _on_invoker_nodes(name: str, pod: Mapping[str, Any], settings: Mapping[str, 
         "terminationGracePeriodSeconds": 1,
         "tolerations": [{"key": ROLE, "operator": "Equal", "value": label, "effect": "NoSchedule"}],
     }
-    if settings["affinity"]:
-        spec["nodeSelector"] = {ROLE: label}
+    if selector := {**({ROLE: label} if settings["affinity"] else {}), **settings.get("node_selector", {})}:
+        spec["nodeSelector"] = selector
     # The diagnosis selects by release. The selector lacks that label, because it is immutable
     labels = {"name": name, "release": settings["release"]}
     return {

@@ -21,6 +21,8 @@ CLASSIC_LOAD_BALANCER = "service.beta.kubernetes.io/aws-load-balancer"
 _SOURCE_RANGES = "service.beta.kubernetes.io/load-balancer-source-ranges"
 CHART_ANNOTATIONS = ("backend-protocol", "internal", "ssl-cert", "ssl-ports")
 """Load balancer annotations that λFS's chart sets for its publishers' own environment."""
+# The Service through which the chart's nginx resolves names by default
+_CHART_DNS = "kube-dns.kube-system"
 ETCD_TAG = "v3.4.33"
 """OpenWhisk's own choice; the chart's v3.4.0 is published in a form that containerd 2.1 and newer refuse."""
 # OpenWhisk's own default. With the chart's 1 s, a pause for garbage collection unregisters a scheduler or invoker
@@ -48,6 +50,7 @@ def openwhisk_values(settings: Settings, own: Mapping[str, Any] | None = None) -
         _persistence(settings),
         _services(settings),
         _probes(),
+        {"k8s": {"dns": settings["dns"]}} if settings.get("dns") not in (None, "", _CHART_DNS) else {},
         {component: {"jvmOptions": _JVM_OPTIONS} for component in ("controller", "scheduler", "invoker")},
         own or {},
     )

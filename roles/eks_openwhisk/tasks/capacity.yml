@@ -6,6 +6,7 @@
     nodes: "{{ [lambdafs_eks_invoker_count | int, lambdafs_eks_invoker_max_count | int] | max }}"
     cluster_nodes: "{{ omit if __lambdafs_on_aws else __eks_openwhisk_listed.nodes }}"
     node_label: "{{ eks_openwhisk_invoker_label if eks_openwhisk_affinity | bool else '' }}"
+    installed_pool_memory_mb: "{{ __eks_openwhisk_identified.pool_memory_mb | default(0) }}"
     deployments: "{{ eks_openwhisk_namenodes }}"
     kind: "{{ eks_openwhisk_namenode_kind }}"
     memory_mb: "{{ eks_openwhisk_namenode_memory_mb }}"

@@ -11,13 +11,24 @@
   register: __eks_openwhisk_classes
   when: eks_openwhisk_persistence | bool
 
+- name: Check the node port, Pod Security and the DNS Service
+  lambdafs.cluster._openwhisk_admission_info:
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
+    namespace: "{{ lambdafs_openwhisk_namespace }}"
+    release: "{{ lambdafs_openwhisk_release }}"
+    values: "{{ __eks_openwhisk_values }}"
+    log_keeper: "{{ __eks_openwhisk_log_keeper if eks_openwhisk_kept_logs_mb | int > 0 else omit }}"
+    timeout: "{{ eks_openwhisk_timeout }}"
+  register: __eks_openwhisk_admission
+
 - name: Check that nothing is in the way in the Kubernetes cluster
   ansible.builtin.assert:
     that: __eks_openwhisk_problems | length == 0
     fail_msg: "{{ __eks_openwhisk_problems | join('\n') }}"
     quiet: true
   vars:
-    __eks_openwhisk_problems: "{{ __eks_openwhisk_given | lambdafs.cluster._openwhisk_cluster_problems }}"
+    __eks_openwhisk_problems: >-
+      {{ __eks_openwhisk_given | lambdafs.cluster._openwhisk_cluster_problems | list + __eks_openwhisk_admission.problems }}
     __eks_openwhisk_given:
       nodes: "{{ __eks_openwhisk_listed.nodes }}"
       classes: "{{ __eks_openwhisk_classes.resources | default([]) }}"

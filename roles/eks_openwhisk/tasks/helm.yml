@@ -16,6 +16,8 @@
     # The chart has no switch for this Job, which needs GitHub and npm. Only the event providers need what it installs
     skip_templates: >-
       {{ [] if eks_openwhisk_event_providers | bool else ['install-packages-job.yaml', 'install-packages-cm.yaml'] }}
+    # On AWS, security groups protect the port, and the load balancer ends TLS in front of it
+    publish_http: "{{ __lambdafs_on_aws or __eks_openwhisk_values.whisk.ingress.type not in ['NodePort', 'LoadBalancer'] }}"
     recreate_services: "{{ [__eks_openwhisk_service] if __eks_openwhisk_must_recreate else [] }}"
     image_registry: "{{ eks_openwhisk_image_registry | lambdafs.cluster._or_empty }}"
     image_digests: "{{ __eks_openwhisk_image_digests }}"

@@ -3,12 +3,12 @@
 - name: Read the OpenWhisk certificate
   ansible.builtin.import_tasks: inspect_certificate.yml
 
+- name: Identify the Kubernetes cluster
+  ansible.builtin.import_tasks: _identify.yml
+
 - name: Query OpenWhisk
   when: __eks_openwhisk_has_cluster
   block:
-    - name: Identify the Kubernetes cluster
-      ansible.builtin.import_tasks: _identify.yml
-
     - name: List the Helm release
       ansible.builtin.import_tasks: list_release.yml
 

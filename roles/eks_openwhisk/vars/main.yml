@@ -110,6 +110,8 @@ __eks_openwhisk_settings:
   volume_sizes_mib: "{{ eks_openwhisk_volume_sizes_mib }}"
   affinity: "{{ eks_openwhisk_affinity | bool }}"
   has_labeled_nodes: "{{ __lambdafs_on_aws or eks_openwhisk_affinity | bool }}"
+  node_selector: "{{ _eks_openwhisk_capacity.node_selector | default({}) }}"
+  dns: "{{ __eks_openwhisk_identified.dns | default('') }}"
   core_label: "{{ eks_openwhisk_core_label }}"
   invoker_label: "{{ eks_openwhisk_invoker_label }}"
   image_registry: "{{ eks_openwhisk_image_registry | lambdafs.cluster._or_empty }}"
@@ -234,6 +236,7 @@ _eks_openwhisk_found_host: >-
 __eks_openwhisk_listed:
   nodes: "{{ query('kubernetes.core.k8s', kind='Node', kubeconfig=__lambdafs_kubeconfig) }}"
   certified: "{{ __eks_openwhisk_certified }}"
+  subnet: "{{ lambdafs_subnet | lambdafs.cluster._or_empty }}"
 # The EKS node group whose nodes the role labels
 __eks_openwhisk_invoker_group: "{{ 'invoker-nodes' if __lambdafs_on_aws else '' }}"
 __eks_openwhisk_chain: >-

@@ -101,6 +101,10 @@ spec:
       containers:
         - name: nginx
           image: "{{ .Values.nginx.imageName }}:{{ .Values.nginx.imageTag }}"
+          env:
+            # As the real nginx, it exits if this is the name of no Service
+            - name: RESOLVER
+              value: {{ .Values.k8s.dns | quote }}
 {{- if .Values.scheduler.enabled }}
 ---
 apiVersion: apps/v1

@@ -3,27 +3,31 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._admission import exposure
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._api_host import api_host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._certificate import (
     address_in,
     alternative_names,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._cluster_nodes import cluster_nodes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._cluster_nodes import cluster_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._foreign_cluster import cluster_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import Room
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import invoker_options
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.puller import image_puller
+
+from tests.unit.plugins.module_utils.helm.test_values import settings
 
 NODE_PORT = {
     "spec": {"type": "NodePort", "ports": [{"name": "http", "nodePort": 30080}, {"name": "https", "nodePort": 31001}]}
 }
-NAMENODE = Room(1000, 10000)
 
 
-def node(number, cpu="8", memory="64Gi", ready=True, role=None, taint=None):
+def node(number, cpu="8", memory="64Gi", ready=True, role=None, taint=None, arch="amd64", cordoned=False):
     return {
         "metadata": {"name": f"node{number}", "labels": {"openwhisk-role": role} if role else {}},
-        "spec": {"taints": [{"key": taint, "effect": "NoSchedule"}]} if taint else {},
+        "spec": {"taints": [{"key": taint, "effect": "NoSchedule"}]} if taint else {"unschedulable": cordoned},
         "status": {
             "allocatable": {"cpu": cpu, "memory": memory},
+            "nodeInfo": {"architecture": arch, "operatingSystem": "linux"},
             "conditions": [{"type": "Ready", "status": str(ready)}],
             "addresses": [{"type": "InternalIP", "address": one} for one in (f"fd00::{number}", f"10.0.0.{number}")],
         },
@@ -53,24 +57,86 @@ def test_an_address_is_certified_as_one():
     ]
 
 
+def with_address(one, kind, address):
+    one["status"]["addresses"].insert(0, {"type": kind, "address": address})
+    return one
+
+
+def test_a_node_port_is_on_the_selected_subnet_or_else_on_a_private_address():
+    nodes = [with_address(node(1), "InternalIP", "128.110.0.1"), with_address(node(2), "ExternalIP", "10.10.1.2")]
+    assert api_host([NODE_PORT], {"nodes": nodes, "certified": []}) == "10.0.0.1:31001"
+    found = {"nodes": nodes, "certified": ["128.110.0.1"]}
+    assert api_host([NODE_PORT], found | {"subnet": "10.10.1.0/24"}) == "10.10.1.2:31001"
+    assert api_host([NODE_PORT], found | {"subnet": "10.99.0.0/24"}) == "128.110.0.1:31001"
+
+
+def test_public_node_addresses_are_named():
+    assert list(exposure([with_address(node(1), "Hostname", "node1")])) == []
+    (warning,) = exposure([node(1), with_address(node(2), "ExternalIP", "128.110.0.2")])
+    assert ("node1" in warning, "node2 (128.110.0.2)" in warning) == (False, True)
+
+
+def plan(*nodes, **arguments):
+    given = {"cluster_nodes": nodes, "node_label": "", "installed_pool_memory_mb": 0, "invoker_memory_mb": 2048}
+    namenodes = {"deployments": 4, "memory_mb": 10000, "millicpus": 1000, "kind": "", "runtimes": {}, "prefix": "n"}
+    platform = {"invokers": 1, "pool_memory_mb": 0, "scheduler": False, "concurrency": 0, "max_concurrency": 100}
+    return cluster_plan(given | namenodes | platform | {"api_slots": None} | arguments)
+
+
+UNUSABLE = [
+    {"taint": "dedicated"},
+    {"taint": "node-role.kubernetes.io/control-plane"},
+    {"arch": "arm64"},
+    {"cordoned": True},
+    {"ready": False, "taint": "node.kubernetes.io/unreachable"},
+]
+
+
 def test_each_node_holds_what_fits_on_it():
-    nodes = [
-        node(1, "3500m", "65838024Ki"),
-        node(2, "32", "20Gi"),
-        node(3, taint="node-role.kubernetes.io/control-plane"),
-    ]
-    assert cluster_nodes(nodes, "", 2048).holds(NAMENODE) == 3 + 1
+    result, warnings = plan(node(1, "3500m", "65838024Ki"), node(2, "32", "20Gi"))
+    assert (result["namenodes"], result["node_selector"], warnings) == (3 + 1, {}, [])
 
 
-def test_an_outage_does_not_change_the_capacity():
-    down = node(1, ready=False, taint="node.kubernetes.io/unreachable")
-    assert cluster_nodes([down], "", 2048) == cluster_nodes([node(1)], "", 2048)
+@pytest.mark.parametrize("fault", UNUSABLE)
+def test_a_node_that_cannot_run_a_namenode_does_not_count_and_is_named(fault):
+    result, warnings = plan(node(1), node(2, **fault))
+    assert result | {"node_selector": {}} == plan(node(1))[0]
+    assert warnings
+    assert all("node2" in warning and "node1" not in warning for warning in warnings)
+
+
+def test_a_cluster_without_a_usable_node_is_rejected_with_all_of_their_names():
+    with pytest.raises(ValueError, match=r"can run 0 NameNodes.*node0.*node1.*node2.*node3.*node4"):
+        plan(*(node(number, **fault) for number, fault in enumerate(UNUSABLE)))
+
+
+@pytest.mark.parametrize("fault", UNUSABLE[-2:])
+@pytest.mark.parametrize("is_down_at_first", [False, True])
+def test_an_outage_changes_no_setting(fault, is_down_at_first):
+    others = [node(number, "32", "128Gi") for number in (1, 2)]
+    first = plan(*others, node(3, "32", "256Gi", ready=not is_down_at_first))[0]
+    later, (warning,) = plan(*others, node(3, "32", "256Gi", **fault), installed_pool_memory_mb=first["pool_memory_mb"])
+    assert later == first | {"namenodes": plan(*others)[0]["namenodes"]}
+    assert "node3" in warning
+
+
+def test_the_pool_shrinks_if_a_node_is_taken_away_for_good():
+    installed = plan(node(1), node(2))[0]["pool_memory_mb"]
+    result = plan(node(1), node(2, taint="dedicated"), installed_pool_memory_mb=installed)[0]
+    assert result == plan(node(1))[0]
+
+
+def test_actions_and_their_images_stay_off_nodes_of_another_architecture():
+    given = settings(node_selector=plan(node(1), node(2, arch="arm64"))[0]["node_selector"], pool_memory_mb=1)
+    selector = image_puller({}, given)["spec"]["template"]["spec"]["nodeSelector"]
+    assert selector["kubernetes.io/arch"] == "amd64"
+    assert "kubernetes.io/arch" in invoker_options(given)
 
 
 def test_with_affinity_only_labeled_nodes_count():
-    assert cluster_nodes([node(1, role="invoker"), node(2, role="core")], "invoker", 2048).count == 1
+    assert plan(node(1, role="invoker"), node(2, role="core"), node_label="invoker")[0]["namenodes"] == 6
     with pytest.raises(ValueError, match="openwhisk-role=invoker"):
-        cluster_nodes([node(1)], "invoker", 2048)
+        plan(node(1), node_label="invoker")
 
 
 def test_what_the_cluster_lacks_is_named():

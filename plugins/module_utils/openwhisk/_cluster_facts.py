@@ -1,0 +1,28 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What the values of the release need to know about a Kubernetes cluster that the user runs."""
+
+from __future__ import annotations
+
+import re
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release, name_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import INVOKER, pool_size
+
+_DNS_PORT = 53
+
+
+def dns_service(release: Release) -> str:
+    """The name of the cluster's DNS Service with its namespace, or an empty string. RKE2's is not `kube-dns`."""
+    found = [
+        (name_of(one) != "kube-dns", one["metadata"].get("labels", {}).get("k8s-app") != "kube-dns", name_of(one))
+        for one in release.select("/api/v1/namespaces/kube-system/services", "")
+        if any(port["port"] == _DNS_PORT for port in one["spec"].get("ports", []))
+    ]
+    return f"{min(found)[-1]}.kube-system" if found else ""
+
+
+def installed_pool_mb(release: Release) -> int:
+    """The size of an invoker's pool; 0 if there is no release, or the role did not set the size."""
+    found = re.fullmatch(r"(\d+)m", pool_size(release.get(f"statefulsets/{release.name}-{INVOKER}") or {}) or "")
+    return int(found[1]) if found else 0
