@@ -314,6 +314,7 @@ def test_settings_that_benchmarks_depend_on_reach_hdfs_site(
 def test_on_own_machines_only_authorized_keys_is_in_the_home() -> None:
     key = {"stdout": "ssh-ed25519 AAAA"}
     made = roles(lambdafs_cloud="none", __driver_vm_public_key=key, __lambdafs_host={"home": "/users/alice"})
+    made.variables["ansible_search_path"] = [str(ROOT / "roles/driver_vm")]
     paths = made.value("__driver_vm_all_files | map(attribute='path')")
     assert made.value("driver_vm_ssh_identity") == "/etc/lambdafs/ssh/id_lambdafs"
     assert [path for path in paths if not path.startswith(("/etc/", "/opt/"))] == ["~ubuntu/.ssh/authorized_keys"]
