@@ -13,4 +13,3 @@ results:
   _eks_openwhisk_release_values: the result of helm get values
   _eks_openwhisk_renewing: whether a rotation of the certificate is unfinished
   _eks_openwhisk_status_nodes: the Kubernetes nodes; defined after status.yml
-  _eks_openwhisk_uninstalled: the lists `removed` and `remaining` of what was in Kubernetes; defined after uninstall.yml

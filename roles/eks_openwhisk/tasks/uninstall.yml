@@ -10,9 +10,9 @@
     confirmed: "{{ eks_openwhisk_confirm_new_cluster | lambdafs.cluster._or_empty }}"
     log_keeper: "{{ __eks_openwhisk_log_keeper }}"
     timeout: "{{ eks_openwhisk_pod_start_timeout }}"
-  register: _eks_openwhisk_uninstalled
+  register: __eks_openwhisk_uninstalled
 
 - name: Report what stays in the Kubernetes cluster
   ansible.builtin.debug:
-    msg: "{{ _eks_openwhisk_uninstalled.remaining }}"
-  when: _eks_openwhisk_uninstalled.remaining | length > 0
+    msg: "{{ __eks_openwhisk_uninstalled.remaining }}"
+  when: __eks_openwhisk_uninstalled.remaining | length > 0
