@@ -71,6 +71,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "problems": problems,
             "connections": connection_tests(plan) if playbook == "site" and not problems else {},
             "origin": plan.origin,
+            "other_machines": list(plan.other_machines_problems()),
             "absent": plan.absent,
             "unreachable_hosts": [f"{name} is unreachable: {reason}" for name, reason in plan.unreachable.items()],
             "undeployed": plan.undeployed,

@@ -61,10 +61,11 @@ storage_mb:
   description: The size of the device in O(storage), or the free space for that directory.
   returned: success
   type: int
-units:
-  description: The description in each unit file among O(paths).
+own_units:
+  description: The systemd units that the collection has written.
   returned: success
-  type: dict
+  type: list
+  elements: str
 occupied:
   description: Those of O(paths) that have content, or cannot be read.
   returned: success

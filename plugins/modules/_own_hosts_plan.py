@@ -83,6 +83,11 @@ connections:
   description: For each host, the ports to listen on and the targets to connect to before a new tier is installed.
   returned: success
   type: dict
+other_machines:
+  description: The one of RV(problems) that says that the inventory has none of the recorded servers, if any.
+  returned: success
+  type: list
+  elements: str
 origin:
   description: What tells the backups of this deployment from those of others with its name.
   returned: success

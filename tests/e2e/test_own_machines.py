@@ -19,7 +19,7 @@ from lab import podman
 from lab.own_machines import JAVA_8, SSH_PORT, control_network
 from tests.e2e.experiments import SHORT_BENCHMARK
 from tests.e2e.journals import failing
-from tests.e2e.own_machines import HOSTS, PAGE, SQL_PORT, researcher
+from tests.e2e.own_machines import HOSTS, INVENTORY, PAGE, SQL_PORT, researcher
 from tests.e2e.result import Task
 from tests.e2e.snapshots import STAYING, differences, snapshot
 
@@ -41,6 +41,9 @@ def fresh(tmp_path_factory):
         with user.edited_inventory() as inventory:
             inventory["all"]["hosts"]["unrelated"] = {"ansible_host": "127.0.0.1", "ansible_port": 9}
             inventory["all"]["vars"]["ndb_sql_data_dir"] = "/scratch/sql"
+        (user.checkout / "group_vars/all/settings.yml").write_text(
+            "lambdafs_stop_after: 8h\n", encoding="ascii"
+        )  # AWS's
         user.on("node1", "install -d -m 1777 /scratch")
         user.on("node3", "mkdir -p /data/ndb")
         user.logged_in("node1", "echo 'ServerAliveInterval 30' > .ssh/config")
@@ -81,6 +84,15 @@ def changes(user, since, allowed=()):
 )
 def test_what_cannot_work_is_rejected_by_name(fresh, arguments, names):
     fresh.play(arguments).rejected(*names)
+
+
+def test_a_command_without_an_inventory_does_not_reach_aws(fresh):
+    result = fresh.shell("ansible-playbook site.yml")
+    assert (result.code, f"-i {INVENTORY} " in result.output) == (1, True)
+
+
+def test_a_job_of_awx_that_would_lose_the_state_is_rejected(fresh):
+    fresh.play("site.yml -e awx_job_id=1 -e lambdafs_state_dir=/runner/state").rejected("lambdafs_state_dir")
 
 
 def test_everything_in_the_way_is_reported_before_a_host_changes(fresh):
@@ -183,6 +195,28 @@ def test_another_state_directory_does_not_take_the_deployment_over(user):
     for playbook in ("site.yml", TEARDOWN):
         result = user.play(f"{playbook} {second}").failed("/etc/lambdafs/deployment", *HOSTS)
         assert result.changed_hosts.keys() <= {"localhost"}
+
+
+def test_an_edit_of_the_inventory_changes_no_record_and_can_be_undone(user):
+    recorded = (user.state_dir / "hosts.json").read_bytes()
+    with user.edited_inventory() as inventory:
+        removed = inventory.pop("client_lambdafs"), inventory["namenode_hopsfs"]["hosts"].popitem()
+    user.play("site.yml --tags zookeeper").unchanged()
+    with user.edited_inventory() as inventory:
+        inventory["client_lambdafs"] = removed[0]
+        inventory["namenode_hopsfs"]["hosts"].update([removed[1]])
+    assert (user.state_dir / "hosts.json").read_bytes() == recorded
+
+
+def test_the_state_of_other_machines_is_neither_taken_over_nor_deleted(user):
+    record = json.loads((user.state_dir / "hosts.json").read_bytes()) | {"id": "0123"}
+    for host in record["hosts"].values():
+        host |= {"address": "192.0.2.1", "host_keys": []}
+    (user.home / "other").mkdir()
+    (user.home / "other/hosts.json").write_text(json.dumps(record), encoding="ascii")
+    for playbook in ("site.yml", TEARDOWN):
+        user.play(f"{playbook} -e lambdafs_state_dir=~/other -e lambdafs_eks=false").rejected("confirm_new_hosts")
+    assert {path.name for path in (user.home / "other").iterdir()} == {"hosts.json", "lock"}
 
 
 def test_the_servers_do_not_move_to_another_network(user):

@@ -22,7 +22,13 @@ PATH = re.compile(rf"(?<![\w./<>$~:-])(?:{'|'.join(map(re.escape, sorted(DIRECTO
 TAGS = re.compile(r"--(?:skip-)?tags[ =]([\w,]+)")
 VARIABLE = re.compile(r"(?<![\w./<-])(?:[a-z]+_)+[a-z\d]+\b(?![\w/(<*…-]|\.\w)")
 TARGET = re.compile(r"\bmake ([a-z][a-z\d-]*)")
-USERS_FILES = {"group_vars/all/settings.yml", "group_vars/all/vault.yml"}
+USERS_FILES = {
+    "group_vars/all/settings.yml",
+    "group_vars/all/vault.yml",
+    "inventory/own/hosts.yml",
+    "inventory/own/group_vars/",
+    "inventory/own2",
+}
 SOURCES = ("roles", "plugins", "playbooks", "inventory", "group_vars", "lab", "tools", "sql_scripts", "ansible.cfg")
 
 

@@ -16,6 +16,7 @@ from ipaddress import IPv4Network
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import SIGNATURES, UNIT_DIR
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.processes import _listening_ports
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
 
@@ -53,7 +54,7 @@ def inspect_host(paths: Sequence[str], storage: str = "", root: Path = Path("/")
         "owner": (read_text(root / OWNER_FILE[1:]) or "").strip(),
         "ports": sorted(set(_listening_ports(root / "proc").values())),
         "occupied": [path for path in paths if _is_occupied(Path(path).expanduser())],
-        "units": {path: _description(Path(path)) for path in paths if path.endswith(".service")},
+        "own_units": [name for name, text in SIGNATURES.items() if text in _unit_text(root / UNIT_DIR[1:] / name)],
         "storage_mb": _storage_bytes(Path(storage), root) // 2**20 if storage else None,
     }
 
@@ -66,10 +67,10 @@ def _attached_networks(routes: str) -> Iterator[str]:
             yield str(IPv4Network(f"{destination}/{mask}"))
 
 
-def _description(unit: Path) -> str:
+def _unit_text(unit: Path) -> str:
     try:
-        return "".join(re.findall(r"^Description=(.*)", read_text(unit) or "", re.MULTILINE)[:1])
-    except PermissionError:
+        return read_text(unit) or ""
+    except (PermissionError, UnicodeDecodeError):
         return ""
 
 

@@ -4,9 +4,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from pathlib import Path
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import table_path
 
 # The job's private directory is a mount too, and AWX deletes it
 _PRIVATE = Path("/runner")
@@ -20,7 +21,7 @@ def job_state_problems(directory: Path, mounts: str) -> Iterator[str]:
         directory: the state directory, with its links resolved.
         mounts: the content of /proc/self/mounts.
     """
-    kinds = {Path(_unescaped(row[1])): row[2] for row in map(str.split, mounts.splitlines())}
+    kinds = {table_path(row[1]): row[2] for row in map(str.split, mounts.splitlines())}
     mount = next((one for one in (directory, *directory.parents) if one in kinds), Path("/"))
     if mount == Path("/") or mount.is_relative_to(_PRIVATE) or kinds[mount] in _TEMPORARY:
         yield (
@@ -28,7 +29,3 @@ def job_state_problems(directory: Path, mounts: str) -> Iterator[str]:
             "because it is the only copy of the deployment's identity and secrets: mount a volume in the job's "
             "container, and set lambdafs_state_dir to a directory on it"
         )
-
-
-def _unescaped(path: str) -> str:
-    return re.sub(r"\\([0-7]{3})", lambda found: chr(int(found[1], 8)), path)

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import OWNER_FILE
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import UNIT_DIR
 
 
 class _Needs(NamedTuple):
@@ -17,23 +18,16 @@ class _Needs(NamedTuple):
         ports: the settings that name its ports, and the ports that have no setting.
         paths: the same for its directories and files.
         unit: the name of its service.
-        description: how the description in our unit file begins.
     """
 
     ports: tuple[str | int, ...] = ()
     paths: tuple[str, ...] = ()
     unit: str = ""
-    description: str = ""
-
-    @property
-    def unit_file(self) -> str:
-        """Empty for a tier without a service."""
-        return self.unit and f"/etc/systemd/system/{self.unit}.service"
 
     @property
     def all_paths(self) -> tuple[str, ...]:
         """With the unit file."""
-        return (*self.paths, *filter(None, [self.unit_file]))
+        return (*self.paths, f"{UNIT_DIR}/{self.unit}.service") if self.unit else self.paths
 
 
 HOPSFS_PORT = 8020
@@ -42,15 +36,12 @@ _NEEDS = {
         tuple(f"zookeeper_{name}_port" for name in ("client", "quorum", "election", "admin", "metrics")),
         ("zookeeper_data_dir", "zookeeper_data_log_dir"),
         "zookeeper",
-        "ZooKeeper server ",
     ),
-    "ndb_mgmd": _Needs(("ndb_common_mgmd_port",), ("ndb_mgmd_data_dir",), "ndb-mgmd", "NDB management server "),
-    "ndb_datanode": _Needs(
-        ("ndb_mgmd_datanode_port",), ("ndb_common_datanode_data_dir",), "ndb-datanode", "NDB data node "
-    ),
-    "ndb_sql": _Needs(("ndb_sql_port",), ("ndb_sql_data_dir",), "ndb-sql", "SQL node "),
+    "ndb_mgmd": _Needs(("ndb_common_mgmd_port",), ("ndb_mgmd_data_dir",), "ndb-mgmd"),
+    "ndb_datanode": _Needs(("ndb_mgmd_datanode_port",), ("ndb_common_datanode_data_dir",), "ndb-datanode"),
+    "ndb_sql": _Needs(("ndb_sql_port",), ("ndb_sql_data_dir",), "ndb-sql"),
     "driver_lambdafs": _Needs((), ("~/.wskprops",)),
-    "namenode_hopsfs": _Needs((HOPSFS_PORT,), (), "hopsfs-namenode", "NameNode of HopsFS"),
+    "namenode_hopsfs": _Needs((HOPSFS_PORT,), (), "hopsfs-namenode"),
 }
 SETTINGS = frozenset(
     str(name) for needs in _NEEDS.values() for name in (*needs.ports, *needs.paths) if str(name).isidentifier()
@@ -65,8 +56,7 @@ def needed_paths(tiers: Sequence[str], settings: Mapping[str, Any]) -> list[str]
 
 def has_our_unit(found: Mapping[str, Any], tier: str) -> bool:
     """Whether a host with the deployment's mark has run a tier, also if the record has lost that."""
-    needs = _NEEDS.get(tier, _Needs())
-    return bool(needs.unit) and found["units"].get(needs.unit_file, "").startswith(needs.description)
+    return f"{_NEEDS.get(tier, _Needs()).unit}.service" in found["own_units"]
 
 
 def obstacles(

@@ -137,8 +137,8 @@ class Plan:
 
     def problems(self) -> Iterator[str]:
         """One message for each reason not to change any host."""
-        if self._has_other_machines and not self.confirms_new_hosts:
-            yield self._other_machines_problem()
+        if others := list(self.other_machines_problems()):
+            yield from others
             return
         for name in self._tiers.keys() - self.hosts.keys():
             reason = self.unreachable.get(name, "--limit excludes it")
@@ -153,6 +153,18 @@ class Plan:
             yield from public_network_problems(self.reached, chosen)
         yield from self._index_problems()
         yield from self._user_problems()
+
+    def other_machines_problems(self) -> Iterator[str]:
+        """A message if the inventory is not that of the recorded deployment."""
+        if self.confirms_new_hosts or not self._has_other_machines:
+            return
+        recorded = ", ".join(f"{name} ({host.address})" for name, host in sorted(self.recorded.hosts.items())[:4])
+        yield (
+            f"The state directory belongs to a deployment {self.cluster_name} on {recorded}, but this inventory "
+            "reaches none of its servers; expected that deployment's inventory. For a second deployment, set another "
+            "lambdafs_cluster_name. If those machines are gone or were reinstalled, run site.yml with "
+            f"-e confirm_new_hosts={self.cluster_name}"
+        )
 
     def move_problems(self) -> Iterator[str]:
         """A message if servers would have to move to other addresses. A backup is still possible then."""
@@ -191,15 +203,6 @@ class Plan:
             one["owner"] == self.owner or (has_recorded_address(one, host) and has_recorded_keys(one, host))
             for one in found
             for host in self.recorded.hosts.values()
-        )
-
-    def _other_machines_problem(self) -> str:
-        recorded = ", ".join(f"{name} ({host.address})" for name, host in sorted(self.recorded.hosts.items())[:4])
-        return (
-            f"The state directory belongs to a deployment {self.cluster_name} on {recorded}, but this inventory "
-            "reaches none of its servers; expected that deployment's inventory. For a second deployment, set another "
-            "lambdafs_cluster_name. If those machines are gone or were reinstalled, run site.yml with "
-            f"-e confirm_new_hosts={self.cluster_name}"
         )
 
     @cached_property

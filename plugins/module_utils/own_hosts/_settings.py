@@ -92,7 +92,12 @@ def defaults(given: Mapping[str, Any], datanode_memory_mb: int, host: Host | Non
         "eks_openwhisk_persistence": bool(given.get("eks_openwhisk_storage_class")),
     }
     if host:
-        found |= {"ndb_sql_bind_address": host.address, "driver_vm_basic_test_jar": f"{host.home}/BasicTest.jar"}
+        found |= {
+            "ndb_sql_bind_address": host.address,
+            # Root reads both, and the home may deny root
+            "ansible_remote_tmp": "/var/tmp",  # noqa: S108 # Ansible creates a private directory in it
+            "driver_vm_basic_test_jar": "/usr/local/lib/lambdafs/BasicTest.jar",
+        }
     return {name: value for name, value in found.items() if name not in given}
 
 

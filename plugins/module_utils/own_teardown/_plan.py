@@ -66,7 +66,7 @@ def teardown_plan(
         "hosts": hosts,
         "hadoop_hosts": hadoop_hosts,
         "down": down,
-        "problems": [] if is_recorded else foreign,
+        "problems": list(hosts_plan["other_machines"]) if is_recorded else foreign,
         "to_delete": to_delete or [f"Nothing: no host belongs to the deployment of {directory}"],
         "staying": staying,
     }

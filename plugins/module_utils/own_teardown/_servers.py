@@ -9,20 +9,10 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import SIGNATURES, UNIT_DIR
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host, entries, text_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import settings as zoo_cfg
 
-UNIT_DIR = "/etc/systemd/system"
-SIGNATURES = {
-    "hopsfs-namenode.service": "/bin/cp --target-directory=/run/hopsfs-namenode ",
-    "ndb-sql.service": "/bin/cp --target-directory=/run/ndb-sql ",
-    "ndb-datanode.service": "/bin/cp --target-directory=/run/ndb-datanode ",
-    "ndb-mgmd-shutdown.service": "/ndb_await_data_nodes.py --manager=",
-    "ndb-mgmd.service": "/bin/cp --target-directory=/run/ndb-mgmd ",
-    "zookeeper-exporter.service": "/bin/cp --target-directory=/run/zookeeper-exporter ",
-    "zookeeper.service": "/bin/cp --target-directory=/run/zookeeper ",
-}
-"""What every release has written into each unit. The first line is the user's `ansible_managed`."""
 DIRECTORY_SETTINGS = {
     "zookeeper": ("zookeeper_data_dir", "zookeeper_data_log_dir", "zookeeper_conf_dir"),
     "ndb_mgmd": ("ndb_mgmd_data_dir", "ndb_mgmd_conf_dir", "ndb_sql_data_dir", "ndb_sql_conf_dir"),

@@ -9,8 +9,9 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import UNIT_DIR
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host, entries, text_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._servers import UNIT_DIR, Servers
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._servers import Servers
 
 DRIVER_LINKS = (
     "hadoop-lambdafs",

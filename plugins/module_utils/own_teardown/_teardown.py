@@ -14,6 +14,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import configured_home
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import OWNER_FILE
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import UNIT_DIR
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import (
     Host,
     entries,
@@ -24,7 +25,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._rem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._servers import (
     DIRECTORY_SETTINGS,
     EVERYTHING,
-    UNIT_DIR,
     Content,
     Servers,
     find_servers,

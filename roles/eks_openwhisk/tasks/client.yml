@@ -1,7 +1,18 @@
 ---
 # Runs on a VM, after main.yml on the control node
 - name: Install the OpenWhisk certificate and .wskprops
-  lambdafs.cluster.vm_files:
-    files: "{{ __eks_openwhisk_client_access | lambdafs.cluster._openwhisk_client_files }}"
   become: true
+  vars:
+    __eks_openwhisk_client_files: "{{ __eks_openwhisk_client_access | lambdafs.cluster._openwhisk_client_files }}"
   tags: [openwhisk, configure]
+  block:
+    - name: Install the OpenWhisk certificate
+      lambdafs.cluster.vm_files:
+        files: "{{ __eks_openwhisk_client_files | rejectattr('owner', 'defined') }}"
+
+    - name: Write .wskprops
+      lambdafs.cluster.vm_files:
+        files: "{{ __eks_openwhisk_client_files | selectattr('owner', 'defined') }}"
+      become: true
+      become_user: "{{ lambdafs_ssh_user }}" # the home may deny root
+      throttle: 1 # and the drivers may share it

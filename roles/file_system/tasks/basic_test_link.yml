@@ -1,9 +1,11 @@
 ---
 - name: Create the basic test's configuration directory
-  ansible.builtin.file:
-    path: "{{ file_system_basic_test_config | lambdafs.cluster._or_empty | dirname }}"
-    state: directory
-    mode: "0755"
+  lambdafs.cluster.vm_files:
+    files:
+      - path: "{{ file_system_basic_test_config | lambdafs.cluster._or_empty | dirname }}"
+        state: directory
+        mode: "0755"
+        force: false
   when: not __file_system_test_config.stat.exists
 
 - name: Link the basic test's configuration to the driver's hdfs-site.xml

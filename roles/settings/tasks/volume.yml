@@ -3,6 +3,7 @@
   ansible.builtin.apt:
     name: "{{ {'xfs': 'xfsprogs', 'ext4': 'e2fsprogs'}[_settings_volume.fstype] }}"
     install_recommends: false
+    fail_on_autoremove: true
     update_cache: true
     lock_timeout: 300
   register: __settings_packages

@@ -22,7 +22,7 @@ def test_the_lists_are_updated_before_each_installation():
 
 def test_no_installation_of_ndb_or_zookeeper_removes_a_package():
     files = [file for role in ("ndb_*", "zookeeper") for file in ROOT.glob(f"roles/{role}/tasks/*.yml")]
-    tasks = [task.content for file in files for task in static_tasks(file) if task.file == file]
+    tasks = [task.content for file in files for task in static_tasks(file)]
     installing = {task["name"]: task[APT] for task in tasks if "name" in task.get(APT, {})}
     assert installing
     assert [name for name, options in installing.items() if options.get("fail_on_autoremove") != "true"] == []

@@ -30,7 +30,7 @@ def inspected(name, **others):
         "ssh_port": 22,
         "cpus": 16,
         "storage_mb": 10**6,
-        "units": {},
+        "own_units": [],
         "owner": "",
         "ports": [22],
         "occupied": [],

@@ -13,7 +13,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._datano
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import needed_paths
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Record
 
-from tests.repository import ROOT
 from tests.unit.plugins.module_utils.own_hosts.own_plans import GROUPS, MARK, SETTINGS, inspected, plan_of, recorded_by
 
 UNITS = {
@@ -35,14 +34,10 @@ def deployed():
 
 
 def running(name, *tiers, **others):
-    """A marked host with the data, the ports and the shipped unit files of these tiers."""
-    units = {}
-    for tier in tiers:
-        (template,) = ROOT.glob(f"roles/*/templates/{UNITS[tier]}.service.j2")
-        description = template.read_text(encoding="utf-8").partition("Description=")[2].splitlines()[0]
-        units[f"/etc/systemd/system/{UNITS[tier]}.service"] = description
+    """A marked host with the data, the ports and the units of these tiers."""
+    units = [f"{UNITS[tier]}.service" for tier in tiers]
     ports = [2181, 1186, 2202, 3306, 8020]
-    return inspected(name, owner=MARK, ports=ports, occupied=needed_paths(tiers, SETTINGS), units=units) | others
+    return inspected(name, owner=MARK, ports=ports, occupied=needed_paths(tiers, SETTINGS), own_units=units) | others
 
 
 @pytest.mark.parametrize(
@@ -66,7 +61,7 @@ def test_a_marked_host_that_the_record_has_lost_keeps_its_data(deployed, tier):
 
 
 def test_no_message_advises_moving_data_away_from_a_marked_host(deployed):
-    found = running("a", "ndb_datanode", units={}, ports=[])
+    found = running("a", "ndb_datanode", own_units=[], ports=[])
     problems = list(plan_of(GROUPS | {"ndb_datanode": ["a", "b", "c"]}, deployed, a=found).problems())
     assert ("/data/ndb" in problems[0], [one for one in problems if "away" in one or "did not write" in one]) == (
         True,

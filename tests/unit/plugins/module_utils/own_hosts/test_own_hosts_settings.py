@@ -18,6 +18,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settin
 )
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import setting_defaults
 
+from tests.repository import ROOT
+
 GROUPS = {"zookeeper": ["a"], "ndb_mgmd": ["a"], "ndb_datanode": ["b", "c"], "web": ["d"]}
 
 
@@ -85,7 +87,8 @@ def test_a_host_is_inspected(tmp_path, monkeypatch):
             "eth0 00000000 0100000A 0003 0 0 0 00000000\neth0 0000000A 00000000 0001 0 0 0 00FFFFFF\n"
         ),
         "sys/class/block/vdz/size": "4096\n",
-        "our.service": "[Unit]\nDescription=SQL node 145 of NDB\n",
+        "etc/systemd/system/ndb-sql.service": (ROOT / "roles/ndb_sql/templates/ndb-sql.service.j2").read_text("utf-8"),
+        "etc/systemd/system/zookeeper.service": "[Unit]\nDescription=ZooKeeper server 0\n",
         "used/thesis": "",
         "mounted/lost+found/.keep": "",
     }
@@ -98,14 +101,14 @@ def test_a_host_is_inspected(tmp_path, monkeypatch):
     assert (found["addresses"], found["likely_addresses"][0]) == (["10.0.0.5"], "10.0.0.5")
     assert (found["host_keys"], found["occupied"]) == (["ssh-ed25519 AAAA"], [str(tmp_path / "used")])
     assert (found["networks"], found["ssh_port"], found["storage_mb"]) == (["10.0.0.0/24"], 2222, 2)
-    found = inspect_host([str(tmp_path / "our.service")], str(tmp_path / "missing/ndb"), tmp_path)
-    assert [*found["units"].values()] == ["SQL node 145 of NDB"]
+    found = inspect_host([], str(tmp_path / "missing/ndb"), tmp_path)
+    assert found["own_units"] == ["ndb-sql.service"]
     assert found["storage_mb"] == pytest.approx(shutil.disk_usage(tmp_path).free / 2**20, rel=0.2)
 
 
 @pytest.mark.parametrize(
     ("directory", "is_rejected"),
-    [("/home/runner/state", True), ("/runner/project/state", True), ("/dev/shm/a", True), ("/mnt/my state/a", False)],
+    [("/var/lib/state", True), ("/runner/project/state", True), ("/dev/shm/a", True), ("/mnt/my state/a", False)],
 )
 def test_a_job_of_awx_needs_its_state_on_a_volume(directory, is_rejected):
     mounts = (

@@ -10,11 +10,12 @@ DOWN, UNMARKED = {"skipped": True}, {"skipped": True}
 
 @pytest.fixture
 def plan(tmp_path):
-    def planned(found, recorded=(), absent=(), has_kubeconfig=True):
+    def planned(found, recorded=(), absent=(), has_kubeconfig=True, other_machines=()):
         if recorded:
             (tmp_path / "hosts.json").touch()
             (tmp_path / "openwhisk").mkdir()
         hosts_plan = {"mark": {"content": "lambdafs 1\n"}, "hosts": dict.fromkeys(recorded), "absent": absent}
+        hosts_plan["other_machines"] = other_machines
         hosts_plan["unmarked"] = [name for name, one in found.items() if one is UNMARKED]
         inspected = {name: {"found": one} for name, one in found.items()}
         return teardown_plan(inspected, hosts_plan, has_kubeconfig, {"client_hopsfs": ["a", "b"]}, str(tmp_path))
@@ -44,6 +45,10 @@ def test_a_state_directory_that_knows_no_host_is_rejected_if_another_has_them(pl
     assert plan({"a": UNMARKED})["problems"] == []
     (problem,) = plan({"a": FOREIGN, "b": UNMARKED})["problems"]
     assert "lambdafs_state_dir" in problem
+
+
+def test_the_inventory_of_other_machines_does_not_delete_the_state(plan):
+    assert plan({"a": UNMARKED}, "a", other_machines=["others"])["problems"] == ["others"]
 
 
 def test_openwhisk_is_named_as_staying_without_a_kubeconfig(plan):
