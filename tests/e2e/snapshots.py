@@ -20,6 +20,7 @@ STAYING = (
     "/usr/lib/*.cache",
     *(f"/etc/{name}*" for name in ("alternatives/", "ld.so.cache", "networks", "rc?.d/")),
     "/etc/zookeeper/conf",
+    *("/etc/*postgresql*", "/etc/ssl/*", "/var/lib/ucf/*"),  # of the SQL exporter's dependencies
     "/tmp/hsperfdata_*",
     "/var/lib/systemd/deb-systemd-*",
     *(f"/var/log/{name}*" for name in ("alternatives.log", "apt", "dpkg.log", "fontconfig.log")),
@@ -52,7 +53,12 @@ def differences(before: Snapshot, run: Callable[[str], str], allowed: Sequence[s
     """What has changed since, except for the patterns that are `allowed` and the new files of packages."""
     after = snapshot(run)
     listed = run("cat /var/lib/dpkg/info/*.list").splitlines()
-    packaged = {name for path in listed for name in (path, f"/usr{path}", f"{path} content")} - before.keys()
+    packaged = {
+        name
+        for path in listed
+        for name in (path, f"/usr{path}", f"{path} content", f"unit file {path.rpartition('/')[2]}")
+        if name not in before
+    }
     return {
         name: (before.get(name), after.get(name))
         for name in sorted((before.keys() | after.keys()) - packaged)
