@@ -10,6 +10,7 @@ import ssl
 import struct
 from collections.abc import Sequence
 from contextlib import suppress
+from typing import cast
 
 from websocket import ABNF, frame_buffer
 
@@ -48,7 +49,7 @@ def _relay(client: ssl.SSLSocket, pod: socket.socket) -> None:
             frame = frames.recv_frame()
             if frame.opcode == ABNF.OPCODE_CLOSE:
                 return
-            pod.sendall(frame.data[1:])
+            pod.sendall(cast(bytes, frame.data)[1:])
         elif data := pod.recv(2**16):
             _send(client, _DATA + data)
         else:
