@@ -1,10 +1,11 @@
 ---
-# An inventory of four machines for site.yml; see docs/own_machines.md
+# An inventory of five machines for site.yml; see docs/own_machines.md
 all:
   vars:
     ansible_user: alice
     lambdafs_cloud: none
     # lambdafs_subnet: 10.10.1.0/24 # the network of the cluster, if the hosts have several
+    # driver_vm_announce_private_ip: true # if that network does not have the default route
     lambdafs_software: ~/lambdafs-bundle
     lambdafs_kubeconfig: ~/.kube/config # without it, you get HopsFS alone
     lambdafs_hopsfs_database: hopsfs # a file system of its own, apart from λFS's
@@ -13,15 +14,15 @@ all:
     node2: {ansible_host: node2.example.org}
     node3: {ansible_host: node3.example.org}
     node4: {ansible_host: node4.example.org}
+    node5: {ansible_host: node5.example.org}
 
 zookeeper:
   hosts:
     node1:
-    node2:
-    node3:
 ndb_mgmd:
   hosts:
     node1:
+# Neither file system shares these hosts, so that a comparison is fair
 ndb_datanode:
   hosts:
     node2:
@@ -31,16 +32,13 @@ driver_lambdafs:
   hosts:
     node1:
 client_lambdafs:
-  hosts:
-    node4:
+  hosts: {} # further hosts that generate load
 
 driver_hopsfs:
   hosts:
-    node2:
+    node4:
 client_hopsfs:
-  hosts:
-    node3:
+  hosts: {}
 namenode_hopsfs:
   hosts:
-    node2:
-    node3:
+    node5:

@@ -1,4 +1,4 @@
-"""A researcher with the machines of examples/own_machines.yml, who follows docs/own_machines.md."""
+"""A researcher who adapts examples/own_machines.yml to four machines, and follows docs/own_machines.md."""
 
 from __future__ import annotations
 
@@ -31,6 +31,14 @@ from tests.repository import ROOT
 
 PAGE = (ROOT / "docs/own_machines.md").read_text(encoding="utf-8")
 HOSTS = ("node1", "node2", "node3", "node4")
+_GROUPS = {
+    "zookeeper": ("node1", "node2", "node3"),
+    "client_lambdafs": ("node4",),
+    "driver_hopsfs": ("node2",),
+    "client_hopsfs": ("node3",),
+    "namenode_hopsfs": ("node2", "node3"),
+}
+"""Unlike in the example, every host has several tiers or is a client."""
 INVENTORY = "inventory/own"
 SQL_PORT = 3307
 """MariaDB has the default."""
@@ -125,7 +133,10 @@ def _move_in(machines: own_machines.Machines, checkout: Path, home: Path) -> Non
     (home / ".kube").mkdir(parents=True)
     shutil.copy(machines.kubeconfig, home / ".kube/config")
     (home / "lambdafs-bundle").symlink_to(machines.bundle)
-    shutil.copy(checkout / "examples/own_machines.yml", checkout / INVENTORY / "hosts.yml")
+    inventory = yaml.safe_load((checkout / "examples/own_machines.yml").read_text(encoding="utf-8"))
+    inventory["all"]["hosts"] = {host: inventory["all"]["hosts"][host] for host in HOSTS}
+    inventory |= {group: {"hosts": dict.fromkeys(hosts)} for group, hosts in _GROUPS.items()}
+    (checkout / INVENTORY / "hosts.yml").write_text(yaml.safe_dump(inventory, sort_keys=False), encoding="utf-8")
     (home / "password").write_text(own_machines.PASSWORD, encoding="ascii")
     overrides = yaml.safe_load((ROOT / "inventory/lab/group_vars/all/lab.yml").read_text(encoding="utf-8"))
     archive = ndb_archive.ensure(lambda *_line, **_detail: None)
