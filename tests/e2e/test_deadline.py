@@ -110,6 +110,13 @@ def test_everything_stops_and_starts_again_with_no_write_lost(site, deadline, tm
     assert deadline.timer().started > timer.deadline, "start.yml arms the remembered duration"
 
 
+def test_a_backup_from_cron_does_not_move_it(site, deadline):
+    site.play("playbooks/verify.yml", "--tags", "zookeeper", *extra_vars("lambdafs_stop_after=1h")).succeeded()
+    timer = deadline.timer()
+    site.shell("ansible-playbook playbooks/backup.yml -e deadline_extend=false").succeeded()
+    assert deadline.timer() == timer
+
+
 def test_teardown_removes_it(site, deadline):
     site.play("playbooks/teardown.yml", "-e", "confirm_teardown=lambdafs").succeeded()
     assert (deadline.machines(), site.client("iam").list_roles(PathPrefix="/LambdaFS/")["Roles"]) == ([], [])
