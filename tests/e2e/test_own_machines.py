@@ -120,7 +120,7 @@ def test_a_firewall_is_reported_before_the_installation(fresh):
 def test_a_dry_run_changes_no_host(fresh, before):
     result = fresh.shell("ansible-playbook -i inventory/own site.yml --check --diff").succeeded()
     assert result.changed_hosts.keys() >= set(HOSTS)
-    assert changes(fresh, before, ["*/.ansible*"]) == {}
+    assert changes(fresh, before, ["*/.ansible*", "/var/log/apt/*"]) == {}  # APT logs its simulation
 
 
 @pytest.fixture(scope="module")
