@@ -4,7 +4,9 @@
 
 Up to ansible-core 2.21 such an option is `no_log`, and the module then narrows down what its result hides. Since 2.22
 every value of a `no_log` option is masked in all output for the rest of the run, also one such as `1` or `true`. There
-the option is not `no_log`: the module keeps its arguments out of the system log, and registers the real secrets.
+the option is not `no_log`, and the module registers the real secrets.
+
+The arguments stay out of the system log with every version: Ansible does not mask a nested secret of several lines.
 """
 
 from __future__ import annotations
@@ -28,7 +30,7 @@ class MixedSecretsModule(AnsibleModule):  # type: ignore[misc] # ansible-core ha
 
     def log(self, msg: str, log_args: dict[str, Any] | None = None) -> None:
         """Write to the system log. Only the entry that lists the module's arguments has `log_args`."""
-        if log_args and not NO_LOG:
+        if log_args:
             msg, log_args = "Invoked with arguments that may hold secrets", None
         super().log(msg, log_args=log_args)
 

@@ -6,7 +6,6 @@ import json
 import math
 import os
 import subprocess
-import sys
 from collections import defaultdict, deque
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
@@ -69,26 +68,36 @@ def problems(entries: Iterable[dict[str, Any]]) -> list[str]:
     ]
 
 
-def check_journals(directory: Path, vm_image: str, environment: Mapping[str, str] = os.environ) -> None:
-    """Assert that the journals have no problem. The VMs' image reads them, so this machine needs no systemd."""
+def _read(directory: Path, vm_image: str, environment: Mapping[str, str], *query: str) -> bytes:
+    """The VMs' image reads the journals, so this machine needs no systemd."""
     reader = ["podman", "run", "--rm", "--network=none", "--log-driver=none", "--env=SYSTEMD_COLORS=0"]
     reader.append(f"--volume={directory}:/journals:ro")
-    query = ["journalctl", "--directory=/journals", "--output=json", "_PID=1", "+", "_TRANSPORT=stdout"]
-    fields = "--output-fields=MESSAGE,MESSAGE_ID,UNIT,_HOSTNAME,_SYSTEMD_UNIT"
-    listed = subprocess.check_output([*reader, vm_image, *query, fields], env=environment, stdin=subprocess.DEVNULL)
+    command = [*reader, vm_image, "journalctl", "--directory=/journals", *query]
+    listed = subprocess.check_output(command, env=environment, stdin=subprocess.DEVNULL)
     assert listed, f"found no entry in {directory}, expected the journals of the VMs"
+    return listed
+
+
+def check_journals(directory: Path, vm_image: str, environment: Mapping[str, str] = os.environ) -> None:
+    """Assert that the journals have no problem."""
+    fields = "--output-fields=MESSAGE,MESSAGE_ID,UNIT,_HOSTNAME,_SYSTEMD_UNIT"
+    listed = _read(directory, vm_image, environment, "--output=json", "_PID=1", "+", "_TRANSPORT=stdout", fields)
     found = problems(map(json.loads, listed.splitlines()))
     assert not found, "\n".join([*found, "Fix the cause, or declare a failure that the test causes with `failing`"])
 
 
+def _of_lab(state_dir: Path) -> tuple[Path, str, dict[str, str]]:
+    files = LabFiles(state_dir)
+    system = json.loads(files.settings.read_text(encoding="utf-8"))["vm"]
+    return files.journals, image.name(system), os.environ | {"CONTAINERS_CONF": str(files.containers_conf)}
+
+
 def check_lab(state_dir: Path) -> None:
     """The same for a lab, unless it never had a VM."""
-    files = LabFiles(state_dir)
-    if any(files.journals.glob("*")):
-        system = json.loads(files.settings.read_text(encoding="utf-8"))["vm"]
-        check_journals(files.journals, image.name(system), os.environ | {"CONTAINERS_CONF": str(files.containers_conf)})
+    if any(LabFiles(state_dir).journals.glob("*")):
+        check_journals(*_of_lab(state_dir))
 
 
-if __name__ == "__main__":  # for Molecule: DIRECTORY IMAGE [SERVICE ...]
-    _declarations.append(_Declaration(tuple(sys.argv[3:]), 0))
-    check_journals(Path(sys.argv[1]), sys.argv[2])
+def journal_text(state_dir: Path) -> str:
+    """Every field of a lab's journals. A search of the files misses the long ones, which are compressed."""
+    return _read(*_of_lab(state_dir), "--output=export").decode("utf-8", "replace")

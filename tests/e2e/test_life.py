@@ -24,6 +24,7 @@ from tests.e2e.deadline import ADMINISTRATOR, Deadline, create_policies
 from tests.e2e.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
 from tests.e2e.experiments import FEW_FILES, ONE_SHORT_RUN, SHORT_BENCHMARK, has_figure, save_experiment, table
 from tests.e2e.faults import container, play_with_fault
+from tests.e2e.journals import journal_text
 from tests.e2e.openwhisk import Platform, action_names, command_lines
 from tests.e2e.resource_counts import account_summary
 from tests.e2e.result import Task
@@ -147,6 +148,7 @@ def test_site_shows_no_secret(site, platform, first_run):
     assert [text for text in (result.output, *seen) for secret in secrets if secret in text] == []
     assert any("helm" in line for line in seen)
     root = site.state.parents[1]
+    assert [line[:200] for line in journal_text(root).splitlines() for secret in secrets if secret in line] == []
     readable = [path for path in root.rglob("*") if path.is_file() and path.stat().st_mode & 0o077]
     holders = [path for path in readable for secret in secrets if secret.encode() in path.read_bytes()]
     assert [path for path in holders if not is_private(path, root)] == []

@@ -74,7 +74,8 @@ def _text_of(path: Path) -> str | None:
 def put(module: AnsibleModule, path: Path, content: bytes) -> None:
     """Write a file atomically; a new file is accessible only to its owner until its mode is set."""
     path.touch(mode=0o600)
-    handle, temporary = tempfile.mkstemp(dir=module.tmpdir)
+    handle, temporary = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)
+    module.add_cleanup_file(temporary)
     with os.fdopen(handle, "wb") as stream:
         stream.write(content)
     module.atomic_move(temporary, str(path))

@@ -87,3 +87,12 @@ def test_a_secret_is_written_and_shown_nowhere(
         assert "hunter2" not in text
         assert "older-secret" not in text
     assert len(logged) > 0
+
+
+def test_a_secret_of_several_lines_stays_out_of_the_system_log(tmp_path, capsys, monkeypatch):
+    logged = []
+    monkeypatch.setattr(basic.AnsibleModule, "log", lambda _module, msg, log_args=None: logged.append((msg, log_args)))
+    run(capsys, {"path": str(tmp_path / "key"), "content": "BEGIN\nhunter2\n", "secret": True, "mode": "0600"})
+    assert logged
+    assert "hunter2" not in str(logged)
+    assert [path.name for path in tmp_path.iterdir()] == ["key"]

@@ -13,7 +13,8 @@ TARGET = Target("LambdaFS", "ours", "eks", "aws", "us-east-1", "123456789012")
 
 
 @pytest.fixture
-def states():
+def states(monkeypatch):
+    monkeypatch.delenv("AWS_ENDPOINT_URL", raising=False)
     with mock_aws():
         client = boto3.client("stepfunctions", region_name="us-east-1")
         client.create_state_machine(name=TARGET.machine_name, definition="{}", roleArn=TARGET.role_arn)
