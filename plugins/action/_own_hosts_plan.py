@@ -63,7 +63,9 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         memory_mb = datanode_memory_mb(plan, replicas)
         given_mb = _number(hostvars, groups["ndb_mgmd"][0], "ndb_mgmd_datanode_memory_mb")
         record = Record(recorded.id, plan.recorded_hosts, given_mb or memory_mb)
-        known_hosts = "".join(f"{name} {key}\n" for name, host in sorted(plan.hosts.items()) for key in host.host_keys)
+        known_hosts = "".join(
+            f"{name} {key}\n" for name, host in sorted(record.hosts.items()) for key in host.host_keys
+        )
         return result | {
             "hosts": {name: asdict(host) for name, host in plan.hosts.items()},
             "settings": {name: _settings(plan, hostvars, name, memory_mb) for name in options["found"]},

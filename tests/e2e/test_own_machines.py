@@ -199,12 +199,13 @@ def test_another_state_directory_does_not_take_the_deployment_over(user):
 
 def test_an_edit_of_the_inventory_changes_no_record_and_can_be_undone(user):
     recorded = (user.state_dir / "hosts.json").read_bytes()
+    file = user.checkout / INVENTORY / "hosts.yml"
+    listed = file.read_bytes()
     with user.edited_inventory() as inventory:
-        removed = inventory.pop("client_lambdafs"), inventory["namenode_hopsfs"]["hosts"].popitem()
-    user.play("site.yml --tags zookeeper").unchanged()
-    with user.edited_inventory() as inventory:
-        inventory["client_lambdafs"] = removed[0]
-        inventory["namenode_hopsfs"]["hosts"].update([removed[1]])
+        del inventory["client_lambdafs"], inventory["namenode_hopsfs"]["hosts"]["node2"]
+    result = user.play("site.yml --tags zookeeper")
+    file.write_bytes(listed)
+    result.unchanged()
     assert (user.state_dir / "hosts.json").read_bytes() == recorded
 
 
