@@ -30,7 +30,7 @@ extends_documentation_fragment:
 EXAMPLES = r"""
 - name: Check the cluster
   lambdafs.cluster._openwhisk_admission_info:
-    kubeconfig: /home/alice/.kube/config
+    kubeconfig: ~/.kube/config
     namespace: openwhisk
     release: owdev
     values: {whisk: {ingress: {type: NodePort}}}

@@ -23,11 +23,11 @@ extends_documentation_fragment:
 EXAMPLES = r"""
 - name: Check the cluster
   lambdafs.cluster._openwhisk_cluster_info:
-    kubeconfig: /home/alice/.kube/config
+    kubeconfig: ~/.kube/config
     namespace: openwhisk
     release: owdev
-    directory: /home/alice/.local/state/lambdafs/lambdafs/openwhisk
-    certificate: /home/alice/.local/state/lambdafs/lambdafs/openwhisk/tls.crt
+    directory: ~/.local/state/lambdafs/lambdafs/openwhisk
+    certificate: ~/.local/state/lambdafs/lambdafs/openwhisk/tls.crt
     timeout: 600
 """
 

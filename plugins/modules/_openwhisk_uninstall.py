@@ -29,11 +29,11 @@ extends_documentation_fragment:
 EXAMPLES = r"""
 - name: Remove OpenWhisk
   lambdafs.cluster._openwhisk_uninstall:
-    kubeconfig: /home/alice/.kube/config
+    kubeconfig: ~/.kube/config
     namespace: openwhisk
     release: owdev
-    directory: /home/alice/.local/state/lambdafs/lambdafs/openwhisk
-    certificate: /home/alice/.local/state/lambdafs/lambdafs/openwhisk/tls.crt
+    directory: ~/.local/state/lambdafs/lambdafs/openwhisk
+    certificate: ~/.local/state/lambdafs/lambdafs/openwhisk/tls.crt
     log_keeper: "{{ daemon_set }}"
     timeout: 600
 """
