@@ -32,8 +32,8 @@ class Database:
         self._idle: list[pymysql.Connection[Cursor]] = []
         self._lock = threading.Lock()
 
-    def run(self, work: Callable[[Cursor], T]) -> T:
-        """Run work in one transaction; retries after a temporary error.
+    def run(self, work: Callable[[Cursor], T], retried: Sequence[int] = ()) -> T:
+        """Run work in one transaction; retries after a temporary error, and after those with these numbers.
 
         Raises:
             HadoopError: raised by the work, or the SQL node refused or cannot be reached.
@@ -43,7 +43,7 @@ class Database:
             try:
                 return self._attempt(work)
             except pymysql.err.MySQLError as error:
-                if not left or not error.args or error.args[0] not in _TEMPORARY:
+                if not left or not error.args or error.args[0] not in {*_TEMPORARY, *retried}:
                     raise self._failure(error) from error
             except OSError as error:
                 raise self._failure(error) from error

@@ -12,6 +12,7 @@ from pathlib import Path
 from types import FrameType
 from typing import Any
 
+from pymysql.constants import ER
 from pymysql.cursors import Cursor
 
 from lab.hadoop import configuration, native, operations
@@ -97,7 +98,8 @@ class Descriptor:
             )
             return number
 
-        self._id = self._database.run(work)
+        # NameNodes that start together compute the same id
+        self._id = self._database.run(work, retried=[ER.DUP_ENTRY])
         return self._id
 
     def heartbeat(self) -> None:
