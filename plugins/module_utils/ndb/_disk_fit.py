@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from types import MappingProxyType
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk import disk_of, in_gib
@@ -16,7 +17,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters im
 )
 
 # The defaults of the role ndb_mgmd that differ from NDB's and affect the disk
-_ROLE_PARAMETERS = {"NoOfFragmentLogParts": 8, "NoOfFragmentLogFiles": 16}
+_ROLE_PARAMETERS = MappingProxyType({"NoOfFragmentLogParts": 8, "NoOfFragmentLogFiles": 16})
 
 
 def largest_memory_mb(

@@ -60,7 +60,7 @@ def public_network_problems(found: Mapping[str, Found], selected: Mapping[str, s
     """
     public = {name: address for name, address in selected.items() if is_public(address)}
     if public and (private := _shared_private_networks(found)):
-        name, address = next(iter(public.items()))
+        name, address = min(public.items())
         yield (
             f"SSH reaches {name} at the public address {address}, and the hosts also share the private network "
             f"{' and '.join(private)}; expected a setting that selects the cluster's network: set lambdafs_subnet to "
