@@ -30,6 +30,7 @@ class Module:
 
     region = "us-east-1"
     atomic_move = staticmethod(os.replace)
+    add_cleanup_file = staticmethod(lambda _path: None)
 
     def __init__(self, port: int, path: Path | None) -> None:
         self.params = {"path": path and str(path)}

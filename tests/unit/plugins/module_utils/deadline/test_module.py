@@ -8,6 +8,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._module 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._target import Target
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._timer import running_timers
 from moto import mock_aws
+from moto.stepfunctions import responses
+from moto.stepfunctions.models import stepfunctions_backends
 
 TARGET = Target("LambdaFS", "ours", "eks", "aws", "us-east-1", "123456789012")
 
@@ -15,6 +17,8 @@ TARGET = Target("LambdaFS", "ours", "eks", "aws", "us-east-1", "123456789012")
 @pytest.fixture
 def states(monkeypatch):
     monkeypatch.delenv("AWS_ENDPOINT_URL", raising=False)
+    # Executions only stay RUNNING, also if an earlier test in this process has switched to the lab's interpreter
+    monkeypatch.setattr(responses, "get_backend", lambda account, region: stepfunctions_backends[account][region])
     with mock_aws():
         client = boto3.client("stepfunctions", region_name="us-east-1")
         client.create_state_machine(name=TARGET.machine_name, definition="{}", roleArn=TARGET.role_arn)

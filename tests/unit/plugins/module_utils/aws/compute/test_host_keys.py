@@ -16,6 +16,7 @@ class Module:
 
     check_mode = False
     atomic_move = staticmethod(os.replace)
+    add_cleanup_file = staticmethod(lambda _path: None)
 
     def __init__(self, directory: Path, instances: list[dict[str, Any]]) -> None:
         self.tmpdir = str(directory)
