@@ -85,7 +85,9 @@ def obstacles(
             if (path := str(settings.get(name, name))) not in found["occupied"]:
                 continue
             instead = f"set {name} to an unused directory" if name in SETTINGS else "use another host"
-            if found["owner"]:  # it may be ours
+            if path.startswith("~"):  # another driver may have written it to a shared home
+                yield f"{host}: {path} exists, expected none for a new {tier}: rename it, and site.yml writes its own"
+            elif found["owner"]:  # it may be ours
                 yield f"{host}: {path} is not empty, expected that for the host's new group {tier}: {instead}"
             else:
                 yield (

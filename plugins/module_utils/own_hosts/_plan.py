@@ -172,7 +172,8 @@ class Plan:
             yield (
                 f"This run would move {', '.join(moves)}; expected ZooKeeper and NDB to keep their addresses: restore "
                 "the addresses, or revert lambdafs_subnet and private_ip_address. To move the deployment, keep the new "
-                "settings and run backup.yml, teardown.yml, site.yml and restore.yml"
+                "settings and run backup.yml while the hosts still have the old addresses too, then teardown.yml, "
+                "site.yml and restore.yml"
             )
 
     def exposure_warnings(self) -> Iterator[str]:

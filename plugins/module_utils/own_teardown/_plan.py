@@ -62,14 +62,23 @@ def teardown_plan(
         *_staying_here(directory, has_kubeconfig, down),
     ]
     foreign = [text for name, one in found.items() for text in owner_problems(name, one.get("owner", ""), mark)]
+    unproven = [_unproven(unreachable, directory)] if unreachable and not hosts else []
     return {
         "hosts": hosts,
         "hadoop_hosts": hadoop_hosts,
         "down": down,
-        "problems": list(hosts_plan["other_machines"]) if is_recorded else foreign,
+        "problems": (list(hosts_plan["other_machines"]) or unproven) if is_recorded else foreign,
         "to_delete": to_delete or [f"Nothing: no host belongs to the deployment of {directory}"],
         "staying": staying,
     }
+
+
+def _unproven(unreachable: Sequence[str], directory: Path) -> str:
+    return (
+        f"Could not reach {', '.join(unreachable)}, and no other host has the deployment's mark; expected a host of "
+        "the deployment. Check the inventory, and run teardown.yml again when they are up. If all of them are gone for "
+        f"good, first delete {directory / HOSTS_FILE}"
+    )
 
 
 def _why_untouched(found: Mapping[str, Any], is_unreachable: bool) -> str:

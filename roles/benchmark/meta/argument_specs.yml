@@ -18,7 +18,7 @@ argument_specs:
         type: path
         default: '{{ driver_vm_benchmark_dir }}'
         description:
-          - Directory of the utility on the VMs.
+          - Directory of the utility on the VMs. The login user becomes its owner, because the utility writes to it.
       benchmark_jar:
         type: str
         default: target/HopsFSBenchmark-1.0-jar-with-dependencies.jar

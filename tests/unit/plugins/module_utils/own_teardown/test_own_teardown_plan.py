@@ -54,3 +54,9 @@ def test_the_inventory_of_other_machines_does_not_delete_the_state(plan):
 def test_openwhisk_is_named_as_staying_without_a_kubeconfig(plan):
     found = plan({"a": OURS}, "a", has_kubeconfig=False)
     assert "Kubernetes" in places(found["staying"]) - places(found["to_delete"])
+
+
+@pytest.mark.parametrize("found", [{"a": DOWN, "b": DOWN}, {"other": DOWN}, {"a": UNMARKED, "b": DOWN}])
+def test_nothing_is_removed_if_no_host_proves_that_the_inventory_is_the_deployments(plan, found):
+    (problem,) = plan(found, "ab")["problems"]
+    assert list(found)[-1] in problem
