@@ -6,7 +6,6 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.filter import benchmark_config as config_filter
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark import config as files
 
 from tests.repository import ROOT
@@ -42,10 +41,6 @@ def test_config_of_hopsfs_has_only_the_keys_of_its_branch() -> None:
         "hdfsConfigFile",
         "followers",
     }
-
-
-def test_the_filter_is_the_function() -> None:
-    assert config_filter.FilterModule().filters() == {"benchmark_config": files.benchmark_config}
 
 
 def test_the_default_workload_is_that_of_the_paper() -> None:

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 from ansible.errors import AnsibleFilterError
-from ansible_collections.lambdafs.cluster.plugins.filter.hadoop_properties import hadoop_properties
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._public_filters import hadoop_properties
 
 FACTS: dict[str, Any] = {
     "deployments": 20,

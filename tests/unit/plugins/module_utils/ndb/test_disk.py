@@ -2,13 +2,13 @@ from __future__ import annotations
 
 import pytest
 from ansible.errors import AnsibleFilterError
-from ansible_collections.lambdafs.cluster.plugins.filter.ndb_needed_disk import ndb_needed_disk
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk import disk_of, in_gib
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import (
     GIB,
     data_node_parameters,
     number_of,
 )
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._public_filters import ndb_needed_disk
 
 from tests.unit.roles.role_templates import Roles
 

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import pytest
 from ansible.errors import AnsibleFilterError
-from ansible_collections.lambdafs.cluster.plugins.filter.ndb_needed_memory import ndb_needed_memory
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._public_filters import ndb_needed_memory
 
 
 def test_more_data_memory_needs_more() -> None:

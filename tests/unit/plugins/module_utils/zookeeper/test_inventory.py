@@ -4,8 +4,8 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.filter.zookeeper_servers import zookeeper_servers
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.inventory import problems
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._public_filters import zookeeper_servers
 
 HOSTVARS: dict[str, dict[str, Any]] = {
     "zk-a": {"lambdafs_index": "2", "private_ip_address": "10.0.0.1", "ansible_host": "198.51.100.1"},
