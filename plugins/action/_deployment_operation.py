@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible.utils.display import Display
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_record import record_operations
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._operation_record import record_operations
 from ansible_collections.lambdafs.cluster.plugins.modules._deployment_operation import ARGUMENT_SPEC
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction
 

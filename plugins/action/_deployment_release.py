@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._release import check_release
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._release import check_release
 from ansible_collections.lambdafs.cluster.plugins.modules._deployment_release import ARGUMENT_SPEC
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction
 

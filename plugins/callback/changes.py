@@ -34,6 +34,7 @@ from typing import Any
 from ansible import constants, context
 from ansible.playbook import task_include
 from ansible.plugins.callback.default import CallbackModule as Default
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
 
 _PAUSE = 30.0
 _MOST_NAMED = 6
@@ -165,9 +166,7 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
     def _tell_changes(self) -> None:
         changes, self._changes = self._changes, {}
         for task, places in changes.items():
-            named = ", ".join([*places][:_MOST_NAMED])
-            more = f" and {len(places) - _MOST_NAMED} more" if len(places) > _MOST_NAMED else ""
-            line = f"changed: {task.removeprefix('lambdafs.cluster.')} [{named}{more}]"
+            line = f"changed: {task.removeprefix('lambdafs.cluster.')} [{abridged([*places], _MOST_NAMED)}]"
             self._display.display(line, color=constants.COLOR_CHANGED)
 
     def _tell_waits(self) -> None:

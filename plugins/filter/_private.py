@@ -15,9 +15,9 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_text import failure_text
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import components
 from ansible_collections.lambdafs.cluster.plugins.module_utils._upgrade_plan import upgrade_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._shortage import launch_shortage, start_shortage
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import components
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._tier_plan import tier_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._power_plan import (
     instances_of,

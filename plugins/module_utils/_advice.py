@@ -8,6 +8,7 @@ import errno
 import shlex
 import shutil
 import sys
+from collections.abc import Sequence
 from importlib.util import find_spec
 from pathlib import Path
 
@@ -17,6 +18,11 @@ _FILE_ADVICE = {
     (errno.EROFS,): "mount its file system writable",
     (errno.EIO, errno.ESTALE, errno.ENOTCONN): "check its disk or mount",
 }
+
+
+def abridged(names: Sequence[str], shown: int) -> str:
+    """The first names, and the number of the others."""
+    return ", ".join(names[:shown]) + (f" and {len(names) - shown} more" if len(names) > shown else "")
 
 
 def file_advice(error: BaseException, otherwise: str) -> str:

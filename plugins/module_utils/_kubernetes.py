@@ -14,6 +14,9 @@ from typing import Any
 
 Object = Mapping[str, Any]
 
+ACTION_LABEL = "user-action-pod"
+"""OpenWhisk's invoker sets it to true on the pod of each action."""
+
 _REQUEST_SECONDS = 30
 _PROXY_SECONDS = 5
 _NOT_FOUND = 404

@@ -56,7 +56,7 @@ RETURN = r""" # """
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_record import record_operations
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._operation_record import record_operations
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import RECORDS_SPEC
 
 ARGUMENT_SPEC = {

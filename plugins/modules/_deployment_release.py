@@ -63,8 +63,8 @@ pending_tags:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._release import check_release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import RECORDS_SPEC
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._release import check_release
 
 ARGUMENT_SPEC = {
     **RECORDS_SPEC,

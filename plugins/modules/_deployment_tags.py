@@ -52,7 +52,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.exceptions import Ansib
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import GROUP_SPEC
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import EKS_SPEC
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._sync import sync_tags
+from ansible_collections.lambdafs.cluster.plugins.module_utils.retagging._sync import sync_tags
 
 ARGUMENT_SPEC = {
     **GROUP_SPEC,

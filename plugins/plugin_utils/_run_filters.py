@@ -16,8 +16,8 @@ from typing import Any
 from ansible import constants, context
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import VaultLib, VaultSecret
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_tags import HIDDEN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import software_tags
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._operation_tags import HIDDEN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import in_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished._findings import Evidence
 from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished._plan import plan

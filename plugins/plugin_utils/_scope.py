@@ -9,6 +9,8 @@ from dataclasses import dataclass, field
 from difflib import get_close_matches
 from pathlib import Path
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
+
 _COLLECTION = "lambdafs.cluster."
 # Ansible's own tags that cut across the tasks of any playbook
 _CROSSCUTTING = frozenset({"tagged", "untagged"})
@@ -152,8 +154,7 @@ def _limit_problems(declared: Declaration, run: Run) -> Iterator[str]:
     needed = {host for name in declared.hosts for host in run.groups.get(name, [])} | {"localhost"} & {*declared.hosts}
     excluded = sorted(needed - run.hosts, key=lambda host: (host != "localhost", host))
     if excluded:
-        more = f" and {len(excluded) - _SHOWN_HOSTS} more" if len(excluded) > _SHOWN_HOSTS else ""
         yield (
-            f"--limit excludes {', '.join(excluded[:_SHOWN_HOSTS])}{more}, which {declared.playbook}.yml needs; "
+            f"--limit excludes {abridged(excluded, _SHOWN_HOSTS)}, which {declared.playbook}.yml needs; "
             f"expected it to include {','.join(declared.hosts)}: add them, or remove --limit"
         )

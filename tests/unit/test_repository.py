@@ -249,3 +249,9 @@ def test_what_runs_on_vms_keeps_to_the_oldest_python_that_ansible_takes_there(on
 
 def test_what_runs_on_vms_has_new_types_in_annotations_only(on_vms: list[Path]) -> None:
     assert [place for path in on_vms for place in new_types(path)] == []
+
+
+@pytest.mark.parametrize("package", ["deadline", "own_hosts", "retagging", "scaling", "state"])
+def test_aws_does_not_import_the_packages_that_build_on_it(package):
+    files = [path for path in project_files() if path.is_relative_to("plugins/module_utils/aws")]
+    assert files and findings(rf"module_utils\.{package}\b", files) == []

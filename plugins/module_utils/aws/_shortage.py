@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL
 
 CODE = "InsufficientInstanceCapacity"
 _REPORTED = re.compile(r"sufficient (\S+) capacity in the Availability Zone you requested \(([^)]+)\)")

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import OTHER_TITLE, SCALED, TITLES, title_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import OTHER_TITLE, SCALED, TITLES, title_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices, price_of, shipped_prices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import recorded_disk_size
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged

@@ -17,7 +17,7 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged, file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils._checksums import stream_sha256
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import SUMS, BackupError, Store
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import ARCHIVE
@@ -165,9 +165,7 @@ def verify(store: Store, backup: Backup, paths: list[str]) -> str:
 
 def shorten(lines: list[str]) -> str:
     """The first few lines, and the number of the others."""
-    return ", ".join(lines[:_MAX_LISTED]) + (
-        f" and {len(lines) - _MAX_LISTED} more" if len(lines) > _MAX_LISTED else ""
-    )
+    return abridged(lines, _MAX_LISTED)
 
 
 def _without_drills(ndb: Mapping[str, Any]) -> dict[str, Any]:

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL
 
 SECRET = re.compile(
     r"(?i)password|passphrase|secret|token|credential|private_key$|access_key|(?:^|[._])auth(?:_system|_guest)?$"

@@ -14,7 +14,7 @@ from itertools import pairwise
 from math import ceil
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import COMPONENTS, SCALED, components
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import COMPONENTS, SCALED, components
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._target import Target
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import STOPPED_TAG
 

@@ -8,7 +8,7 @@ import json
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import COMPONENTS
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import COMPONENTS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._instance_stores import with_instance_stores
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._power_plan import instances_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import has_tags

@@ -8,7 +8,7 @@ import math
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import SCALED
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import SCALED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import FILES, PLATFORMS, TREE
 

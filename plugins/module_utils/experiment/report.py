@@ -15,7 +15,7 @@ from statistics import fmean, harmonic_mean
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._repeated_keys import repeated_key_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import NDB_GROUPS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import aws_planned_costs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import TIERS, stored_cpu_percent
@@ -56,9 +56,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.result
     successes,
 )
 
-_NDB = tuple(tier.group for tier in ALL if tier.tag == "ndb")
 # What serves a file system; drivers and clients are its load
-SERVERS: Mapping[str, Sequence[str]] = {LAMBDAFS: ("zookeeper", *_NDB), HOPSFS: (*_NDB, "namenode_hopsfs")}
+SERVERS: Mapping[str, Sequence[str]] = {LAMBDAFS: ("zookeeper", *NDB_GROUPS), HOPSFS: (*NDB_GROUPS, "namenode_hopsfs")}
 
 
 @dataclass(frozen=True)

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_client_config import (
     ClientConfig,
     DatabaseConfig,
@@ -36,8 +37,7 @@ class Fault:
 
 def some(names: Sequence[str], shown: int = NAMES_SHOWN) -> str:
     """The first names, and the number of remaining ones."""
-    more = f" and {len(names) - shown} more" if len(names) > shown else ""
-    return ", ".join(names[:shown]) + more
+    return abridged(names, shown)
 
 
 def config_fault(config: ClientConfig, deployments: int) -> list[Fault]:

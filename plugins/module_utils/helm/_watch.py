@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
+    ACTION_LABEL,
     KubernetesError,
     Object,
     Release,
@@ -67,7 +68,7 @@ class Watch:
         """Update `failure`. Return the current pods, and the outdated ones that block a rollout."""
         release, own = self._release, f"release={self._release.name}"
         # The pods of actions have the release's label too
-        listed = release.select("pods", f"{own},!user-action-pod")
+        listed = release.select("pods", f"{own},!{ACTION_LABEL}")
         pods = [pod for pod in listed if not pod["metadata"].get("deletionTimestamp")]
         workloads = [
             item for kind in ("statefulsets", "daemonsets", "replicasets") for item in release.select(kind, own)

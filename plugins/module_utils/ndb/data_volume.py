@@ -10,6 +10,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import mount_entry
+
 LSBLK = ("lsblk", "--json", "--tree", "--bytes", "--output", "PATH,TYPE,FSTYPE,LABEL,PTTYPE,MODEL,MOUNTPOINT,SIZE")
 FINDMNT = ("findmnt", "--noheadings", "--nofsroot", "--output", "SOURCE", "--target")
 WIPEFS = ("wipefs", "--noheadings", "--output", "TYPE")
@@ -218,21 +220,12 @@ def is_temporary(directory: Path, run: Callable[[Sequence[str]], str], instance_
     return any(one["path"] == source for disk in devices if disk["path"] in temporary for one in every_device([disk]))
 
 
-def _mount_entry(table: Path, directory: Path) -> list[str]:
-    """Source, path, type and options of a directory in fstab or in the list of mounts; empty if it has no entry."""
-    lines = table.read_text(encoding="utf-8", errors="replace").splitlines() if table.is_file() else []
-    rows = [line.split()[:4] for line in lines if not line.lstrip().startswith("#")]
-    return next((row for row in reversed(rows) if row[1:2] == [str(directory)]), [])
-
-
 def mount_of(device: str, directory: Path, mounts: Path = MOUNTS, fstab: Path = FSTAB) -> list[str]:
     """Source, path, type and options of a directory in fstab; empty unless the device is mounted there."""
-    is_mounted = [Path(source).resolve() for source in _mount_entry(mounts, directory)[:1]] == [Path(device).resolve()]
-    return _mount_entry(fstab, directory) if is_mounted else []
+    is_mounted = [Path(source).resolve() for source in mount_entry(mounts, directory)[:1]] == [Path(device).resolve()]
+    return mount_entry(fstab, directory) if is_mounted else []
 
 
 def _is_volume_missing(device: str, directory: Path, label: str, mounts: Path = MOUNTS, fstab: Path = FSTAB) -> bool:
     """Whether fstab expects the data volume at a directory, but no disk can be mounted there."""
-    return (
-        not device and _mount_entry(fstab, directory)[:1] == [f"LABEL={label}"] and not _mount_entry(mounts, directory)
-    )
+    return not device and mount_entry(fstab, directory)[:1] == [f"LABEL={label}"] and not mount_entry(mounts, directory)

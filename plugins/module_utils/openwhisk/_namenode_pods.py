@@ -11,6 +11,7 @@ from dataclasses import dataclass
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import kubectl
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
+    ACTION_LABEL,
     KubernetesError,
     Object,
     Release,
@@ -92,4 +93,4 @@ def stop_outdated(
 
 def action_pods(release: Release) -> list[Object]:
     """The pods that the invokers have started for actions."""
-    return release.select("pods", f"user-action-pod=true,release={release.name}")
+    return release.select("pods", f"{ACTION_LABEL}=true,release={release.name}")

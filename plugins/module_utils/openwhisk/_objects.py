@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from http import HTTPStatus
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
+    ACTION_LABEL,
     KubernetesError,
     Object,
     Release,
@@ -54,7 +55,7 @@ class Found:
             return owner == (release.name, release.namespace) and not is_kept and self.kind != "Namespace"
         if self.kind == "Pod":
             is_component = labels.get("name", "").startswith(f"{release.name}-")
-            return labels.get("release") == release.name and (is_component or "user-action-pod" in labels)
+            return labels.get("release") == release.name and (is_component or ACTION_LABEL in labels)
         if self.kind == "PersistentVolumeClaim":
             owners = (f"{release.name}-kafka", f"{release.name}-zookeeper")
             return labels.get("name") in owners and bool(re.search(rf"-{re.escape(labels['name'])}-\d+$", name))

@@ -4,9 +4,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import NDB_GROUPS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import HOPSFS_PORT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._plan import Plan
 
@@ -35,11 +37,10 @@ _SERVICES = (
 )
 SETTINGS = frozenset(str(one.port) for one in _SERVICES if one.port not in (HOPSFS_PORT, _SSH))
 """The settings that the functions here read."""
-_NDB = ("ndb_mgmd", "ndb_datanode", "ndb_sql")
 # Every host of these tiers configures its peers from its own value
 _UNIFORM = {
     **{f"zookeeper_{name}_port": ("zookeeper",) for name in ("client", "quorum", "election")},
-    "ndb_common_mgmd_port": _NDB,
+    "ndb_common_mgmd_port": NDB_GROUPS,
     "ndb_sql_port": ("ndb_sql",),
 }
 _SHOWN_HOSTS = 4
@@ -98,14 +99,9 @@ def firewall_problems(results: Mapping[str, Mapping[str, Any]]) -> list[str]:
             if not failure["is_refused"] or failure["port"] in listened[failure["host"]]:
                 blocked.setdefault((failure["host"], failure["address"]), []).append((failure["port"], user))
     return [
-        f"{_some(sorted({user for _port, user in paths}))} cannot connect to {host} at {address} on the TCP ports "
-        f"{', '.join(map(str, sorted({port for port, _user in paths})))}; expected the hosts to reach each other: "
-        "admit these ports in the firewall, or select another network with lambdafs_subnet. docs/own_machines.md "
-        "lists all ports"
+        f"{abridged(sorted({user for _port, user in paths}), _SHOWN_HOSTS)} cannot connect to {host} at {address} "
+        f"on the TCP ports {', '.join(map(str, sorted({port for port, _user in paths})))}; expected the hosts to reach "
+        "each other: admit these ports in the firewall, or select another network with lambdafs_subnet. "
+        "docs/own_machines.md lists all ports"
         for (host, address), paths in sorted(blocked.items())
     ]
-
-
-def _some(names: Sequence[str]) -> str:
-    more = f" and {len(names) - _SHOWN_HOSTS} more" if len(names) > _SHOWN_HOSTS else ""
-    return ", ".join(names[:_SHOWN_HOSTS]) + more

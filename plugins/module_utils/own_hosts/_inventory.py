@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from difflib import get_close_matches
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import Groups
 
 _TIERS = [tier.group for tier in ALL]

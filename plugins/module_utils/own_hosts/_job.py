@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import table_path
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import mount_rows
 
 # The job's private directory is a mount too, and AWX deletes it
 _PRIVATE = Path("/runner")
@@ -21,7 +21,7 @@ def job_state_problems(directory: Path, mounts: str) -> Iterator[str]:
         directory: the state directory, with its links resolved.
         mounts: the content of /proc/self/mounts.
     """
-    kinds = {table_path(row[1]): row[2] for row in map(str.split, mounts.splitlines())}
+    kinds = {Path(row[1]): row[2] for row in mount_rows(mounts)}
     mount = next((one for one in (directory, *directory.parents) if one in kinds), Path("/"))
     if mount == Path("/") or mount.is_relative_to(_PRIVATE) or kinds[mount] in _TEMPORARY:
         yield (

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._plan import Plan
 
 _OTHER_KINDS = ("vpcs", "subnets", "internet_gateways", "nat_gateways", "security_groups", "auto_scaling_groups")

@@ -11,7 +11,7 @@ from ipaddress import IPv4Network, ip_address
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._addresses import is_public
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL, NDB_GROUPS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inventory import tiers_by_host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._network import (
     public_network_problems,
@@ -31,7 +31,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import Groups
 
 _BENCHMARKED = ("lambdafs", "hopsfs")
-_NDB = frozenset(tier.group for tier in ALL if tier.tag == "ndb")
+_NDB = frozenset(NDB_GROUPS)
 _SERVERS = _NDB | {"zookeeper"}
 
 

@@ -8,7 +8,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL, FIXED
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL, FIXED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import SETTINGS as UPSTREAM_SETTINGS
 

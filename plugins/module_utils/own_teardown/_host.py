@@ -9,6 +9,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import mount_rows
+
 
 @dataclass(frozen=True)
 class Host:
@@ -31,7 +33,7 @@ class Host:
 
     def mount_points(self) -> list[Path]:
         """Those of bind mounts too."""
-        return [table_path(line.split()[1]) for line in text_of(self.path("/proc/self/mounts")).splitlines()]
+        return [Path(row[1]) for row in mount_rows(text_of(self.path("/proc/self/mounts")))]
 
     def _birth(self, path: Path) -> float:
         if not is_there(path):
@@ -54,8 +56,3 @@ def entries(directory: Path) -> list[Path]:
 def text_of(path: Path) -> str:
     """Empty for anything but a file. Writing it back with the same error handler preserves any encoding."""
     return path.read_text(encoding="utf-8", errors="surrogateescape") if path.is_file() else ""
-
-
-def table_path(field: str) -> Path:
-    """A path in fstab or in the list of mounts, which write a blank as an octal number."""
-    return Path(re.sub(r"\\([0-7]{3})", lambda found: chr(int(found[1], 8)), field))

@@ -9,6 +9,7 @@ import shutil
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host, entries, is_there
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._servers import Content
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import parse_properties
@@ -128,7 +129,7 @@ class Remover:
         yield from self._blocked
         for directory in sorted(one for one in self._cleared if one.is_dir() and one not in self._gone):
             names = self.left_in(directory)
-            shown = ", ".join(names[:_SHOWN]) + (f" and {len(names) - _SHOWN} more" if len(names) > _SHOWN else "")
+            shown = abridged(names, _SHOWN)
             yield (
                 f"{directory} with {shown}, which may not be the deployment's"
                 if names

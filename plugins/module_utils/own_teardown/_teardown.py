@@ -12,13 +12,13 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import mount_rows
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import configured_home
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import OWNER_FILE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import UNIT_DIR
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import (
     Host,
     entries,
-    table_path,
     text_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._remover import Remover
@@ -50,7 +50,7 @@ SETTINGS = frozenset(
 """The settings that `tear_down` reads."""
 APPARMOR_MARKER = "of what Ansible manages for ndb-sql.service"
 VOLUME_LABEL, VOLUME_OPTIONS = "ndb-data", "defaults,noatime,nofail"
-_VOLUME = re.compile(rf"^LABEL={VOLUME_LABEL}[ \t]+(/\S+)[ \t]+\S+[ \t]+{VOLUME_OPTIONS}\s.*\n?", re.MULTILINE)
+_VOLUME = re.compile(rf"^LABEL={VOLUME_LABEL}[ \t]+/\S+[ \t]+\S+[ \t]+{VOLUME_OPTIONS}\s.*\n?", re.MULTILINE)
 _APPARMOR_BLOCK = re.compile(rf"# BEGIN {APPARMOR_MARKER}\n.*?# END {APPARMOR_MARKER}\n?", re.DOTALL)
 _BENCHMARK_UNITS = tuple(f"lambdafs-benchmark-{name}.service" for name in ("leader", "follower", "cpu"))
 _DIRECTORIES = ("/usr/local/lib/lambdafs", "/var/lib/lambdafs", "/var/log/lambdafs", "/var/tmp/lambdafs")  # noqa: S108
@@ -105,7 +105,7 @@ def _remove_volume(host: Host, remover: Remover, marked_at: float) -> Iterator[s
     text = text_of(fstab)
     if not (entry := _VOLUME.search(text)):
         return
-    directory = table_path(entry[1])
+    directory = Path(mount_rows(entry[0])[0][1])
     if remover.left_in(directory):
         yield f"the mount of {directory} and its line in {fstab}, because it is not empty"
         return

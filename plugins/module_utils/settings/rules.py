@@ -16,7 +16,7 @@ from collections.abc import Callable, Iterable, Mapping
 from itertools import combinations
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import FIXED, SCALED
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import FIXED, SCALED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._duration import duration_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.rules import eks_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import MAX_DATA_NODES, REPLICAS

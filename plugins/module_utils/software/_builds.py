@@ -7,6 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
+
 Build = Mapping[str, Any]
 """A result of the module _hadoop_build_info."""
 
@@ -52,7 +54,8 @@ def build_report(
     unrecorded = _grouped({host: one["home"] for host, one in builds.items() if one["unrecorded"]})
     outdated = _grouped({host: ", ".join(one["outdated"]) for host, one in builds.items() if one["outdated"]})
     problems += [
-        f"{_some(names)}: another build is in use, expected {paths}: {_DEPLOY}" for paths, names in outdated.items()
+        f"{abridged(names, _NAMES_SHOWN)}: another build is in use, expected {paths}: {_DEPLOY}"
+        for paths, names in outdated.items()
     ]
     expected = jars.get("expected")
     if expected and len(registered) == 1 and expected not in registered and not unrecorded:
@@ -64,7 +67,9 @@ def build_report(
             for checksum, names in groups.items()
         ],
         "problems": problems,
-        "unrecorded": [f"{_some(names)}: {unrecorded_problem(home)}" for home, names in unrecorded.items()],
+        "unrecorded": [
+            f"{abridged(names, _NAMES_SHOWN)}: {unrecorded_problem(home)}" for home, names in unrecorded.items()
+        ],
     }
 
 
@@ -78,7 +83,7 @@ def client_problems(results: Sequence[Build]) -> list[str]:
     """Why a benchmark would not measure one deployed client. Each result has the name of its host in `item`."""
     absent = {one["item"]: ", ".join(name for name, jar in one["classes"].items() if not jar) for one in results}
     problems = [
-        f"{_some(names)}: no hadoop-*.jar in {results[0]['home']}/share/hadoop has {classes}, expected the client "
+        f"{abridged(names, _NAMES_SHOWN)}: no hadoop-*.jar in {results[0]['home']}/share/hadoop has {classes}, expected the client "
         f"there, since the utility's own copy would be measured: check the Hadoop archive, and {_DEPLOY}"
         for classes, names in _grouped(absent).items()
         if classes
@@ -97,13 +102,8 @@ def _grouped(values: Mapping[str, str]) -> dict[str, list[str]]:
     return groups
 
 
-def _some(names: Sequence[str]) -> str:
-    more = len(names) - _NAMES_SHOWN
-    return ", ".join(names[:_NAMES_SHOWN]) + (f" and {more} more" if more > 0 else "")
-
-
 def _where(checksum: str, names: Sequence[str]) -> str:
-    return f"{checksum[:_DIGITS] or 'unknown'} on {_some(names)}"
+    return f"{checksum[:_DIGITS] or 'unknown'} on {abridged(names, _NAMES_SHOWN)}"
 
 
 def _mixed(part: str, groups: Mapping[str, Sequence[str]], expected: str = "one build") -> str:

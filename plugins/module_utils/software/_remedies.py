@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import COMPONENTS
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import COMPONENTS
 
 _EXPORT = "playbooks/export_software.yml"
 _ALWAYS = (

@@ -12,7 +12,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._remedies import remedies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import (
     download_problem,

@@ -11,6 +11,7 @@ from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._builds import build_lines
 
 Report = Mapping[str, Any]
@@ -259,8 +260,7 @@ def znode_line(znodes: Report) -> str:
 
 def first_of(names: Sequence[str]) -> str:
     """List the first few, and count the rest."""
-    more = len(names) - MISSING_SHOWN
-    return ", ".join(names[:MISSING_SHOWN]) + (f" and {more} more" if more > 0 else "")
+    return abridged(names, MISSING_SHOWN)
 
 
 def ndb_part(report: Report) -> list[Part]:

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import (
     COMPONENTS,
     OTHER_TITLE,
     TITLES,

@@ -13,9 +13,9 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import Instance, tier_instances
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_tags import HIDDEN, read_record
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import decode
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import size_before_stop
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._operation_tags import HIDDEN, read_record
 
 SAFETY_BACKUP = "before-restore-"
 

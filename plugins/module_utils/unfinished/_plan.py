@@ -8,8 +8,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_tags import HIDDEN, read_record
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.rules import SCALING_GROUPS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._operation_tags import HIDDEN, read_record
 from ansible_collections.lambdafs.cluster.plugins.module_utils.unfinished._findings import (
     Evidence,
     Finding,

@@ -12,10 +12,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import mount_entry
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.data_volume import (
     FSTAB,
     MOUNTS,
-    _mount_entry,
     content,
     require_blank,
 )
@@ -59,7 +59,7 @@ def find_device(host: Host, volume: Mapping[str, str]) -> str:
     if not disks:  # a container
         return ""
     if not volume["id"]:
-        if _mount_entry(host.fstab, host.root):
+        if mount_entry(host.fstab, host.root):
             raise ValueError(
                 f"{host.fstab} mounts a data volume at {host.root}, but EC2 lists none: attach it again as "
                 f"{volume['device']}, or a blank one to start without its data"
@@ -89,11 +89,11 @@ def plan_mounts(host: Host, directories: Mapping[str, str]) -> tuple[list[dict[s
     units = {Path(name).resolve(): unit for name, unit in directories.items()}
     mounts, warnings = [], []
     for path, unit in units.items():
-        is_listed = bool(_mount_entry(host.fstab, path))
+        is_listed = bool(mount_entry(host.fstab, path))
         source = host.root / path.relative_to("/")
-        if any(parent in units for parent in path.parents) or (is_listed and _mount_entry(host.mounts, path)):
+        if any(parent in units for parent in path.parents) or (is_listed and mount_entry(host.mounts, path)):
             continue
-        if _mount_entry(host.mounts, path) or (is_listed and _mount_entry(host.fstab, path)[0] != str(source)):
+        if mount_entry(host.mounts, path) or (is_listed and mount_entry(host.fstab, path)[0] != str(source)):
             warnings.append(f"{path} is a mount of its own, so it stays off the data volume")
         elif host.is_in_use(path, unit):
             warnings.append(

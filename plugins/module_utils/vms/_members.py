@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL, SCALED
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL, SCALED
 
 
 def excluded_hosts(

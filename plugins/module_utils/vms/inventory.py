@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import FIXED
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import FIXED
 
 Instance = Mapping[str, Any]
 Host = Mapping[str, Any]

@@ -57,7 +57,7 @@ SERVICES = (
     "service-quotas",
     "ssm",
 )
-OWN = ("aws", "eks", "scaling", "state")
+OWN = ("aws", "eks", "retagging", "scaling", "state")
 # Permissions that AWS requires besides the call: acting on the caller's behalf
 IN_PASSING = {
     "iam:CreateServiceLinkedRole",

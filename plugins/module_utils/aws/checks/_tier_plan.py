@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tier_settings import (
     Settings,
     number,

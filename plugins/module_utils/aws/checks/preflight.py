@@ -15,7 +15,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL, SCALED
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL, SCALED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import LIVE_STATES
 
 Answer = Mapping[str, Any]

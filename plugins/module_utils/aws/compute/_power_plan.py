@@ -8,7 +8,7 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import ALL, COMPONENTS, FIXED
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL, COMPONENTS, FIXED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import Instance
 
 UNKNOWN = "unknown"

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import FIXED, Tier
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import FIXED, Tier
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.text import as_list
 
 Settings = Mapping[str, Any]

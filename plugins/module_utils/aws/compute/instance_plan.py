@@ -10,7 +10,7 @@ import ipaddress
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws import _tiers
+from ansible_collections.lambdafs.cluster.plugins.module_utils import _tiers
 
 Instance = Mapping[str, Any]
 Tier = Mapping[str, Any]

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import TITLES
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import TITLES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     KIND_NAMES,
     KINDS_BY_NAME,

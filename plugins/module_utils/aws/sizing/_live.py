@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._tiers import FIXED, SCALED, Tier
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import FIXED, SCALED, Tier
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._volume_plan import attached_volumes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import tier_instances
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Resource, Resources

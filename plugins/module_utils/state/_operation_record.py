@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._operation_tags import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state._operation_tags import (
     tags_to_finish,
     tags_to_start,
 )

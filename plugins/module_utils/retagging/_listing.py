@@ -27,9 +27,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.li
     owner_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import LISTERS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags import _requests as apis
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._resources import DURATION_TAG, Resources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call
+from ansible_collections.lambdafs.cluster.plugins.module_utils.retagging import _requests as apis
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.groups import read_all_pages
 
 

@@ -60,6 +60,7 @@ FIXED = tuple(tier for tier in ALL if tier.vm_name)
 """The tiers whose instances the role aws_compute creates."""
 SCALED = tuple(tier for tier in ALL if not tier.vm_name)
 """The tiers that are Auto Scaling groups."""
+NDB_GROUPS = tuple(tier.group for tier in ALL if tier.tag == "ndb")
 COMPONENTS = {tier.group: tier.component for tier in ALL}
 TITLES = {tier.component: tier.title for tier in ALL}
 OTHER_TITLE = "other VMs"
