@@ -65,10 +65,12 @@ import sys
 from collections.abc import Sequence
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_sampler import cpu_use_in, start, stop
 from ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit import UnitError
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

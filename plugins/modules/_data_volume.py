@@ -39,6 +39,7 @@ EXAMPLES = r"""
 RETURN = r""" # """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import DATA_DEVICE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.data_volume import mount_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._data_volume import (
@@ -51,6 +52,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._data_volume 
 )
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

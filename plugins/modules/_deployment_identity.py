@@ -91,6 +91,7 @@ was_seen:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import OWNER_SPEC
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity_check import check_identity
 
@@ -105,6 +106,7 @@ ARGUMENT_SPEC = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)

@@ -80,6 +80,7 @@ owned:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._directories import (
     KINDS,
     Directory,
@@ -88,6 +89,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._directories 
 )
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

@@ -59,6 +59,7 @@ paths:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._leftovers import (
     home_leftovers,
     host_leftovers,
@@ -66,6 +67,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._left
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import apply_and_exit
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

@@ -43,12 +43,14 @@ quote:
 import time
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._journal import (
     journal_command,
     quote_journal,
 )
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

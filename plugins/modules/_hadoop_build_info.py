@@ -54,6 +54,7 @@ RETURN = r""" # """
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._hadoop_build import (
     compare_build,
     describe_build,
@@ -63,6 +64,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._hado
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import configured_home
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

@@ -57,6 +57,7 @@ from itertools import chain
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._home_ssh import (
     authorization_edits,
     login_edits,
@@ -64,6 +65,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._home
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import apply_and_exit
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

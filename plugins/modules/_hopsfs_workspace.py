@@ -79,6 +79,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import one_at_a_time
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._inodes import Inodes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._workspace import (
@@ -138,6 +139,7 @@ def _apply(module: AnsibleModule) -> dict[str, Any]:
     }
 
 
+@reports_errors
 def main() -> None:
     """Run and report."""
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)

@@ -41,9 +41,11 @@ held:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._java_default import automatic_selections, is_best
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(argument_spec={"release": {"type": "list", "elements": "str"}}, supports_check_mode=True)

@@ -62,10 +62,12 @@ undone:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._config_rollback import roll_back
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_earlier import Refused
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

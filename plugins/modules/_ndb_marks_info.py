@@ -62,6 +62,7 @@ old_password:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._marks import read_marks
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import PYMYSQL_ERROR, Login, SqlServer
 
@@ -72,6 +73,7 @@ ARGUMENT_SPEC = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Inspect and report."""
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)

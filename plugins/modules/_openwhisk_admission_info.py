@@ -48,6 +48,7 @@ problems:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._admission import admission_problems, exposure
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
@@ -56,6 +57,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._releas
 )
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     options = {**RELEASE_OPTIONS, "values": {"type": "dict", "required": True}, "log_keeper": {"type": "dict"}}

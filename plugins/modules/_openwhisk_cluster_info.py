@@ -50,6 +50,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._cluster_facts import (
     dns_service,
@@ -63,6 +64,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._releas
 )
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(argument_spec={**RELEASE_OPTIONS, **DEPLOYMENT_OPTIONS}, supports_check_mode=True)

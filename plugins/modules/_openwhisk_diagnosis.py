@@ -43,6 +43,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import KubernetesError, Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._failure_report import report_failure
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
@@ -52,6 +53,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._releas
 )
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     options = {"failure": {"type": "str", "default": ""}, "log_dir": {"type": "path", "required": True}}

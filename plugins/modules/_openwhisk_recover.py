@@ -49,6 +49,7 @@ restarted:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._recovery import recover
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
@@ -57,6 +58,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._releas
 )
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

@@ -59,6 +59,7 @@ cutoffs:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._namenode_pods import stop_outdated
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
@@ -67,6 +68,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._releas
 )
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

@@ -56,6 +56,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import RECORD, Deployment, identify
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
@@ -67,6 +68,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._uninst
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     options = {**RELEASE_OPTIONS, **DEPLOYMENT_OPTIONS, "log_keeper": {"type": "dict", "required": True}}

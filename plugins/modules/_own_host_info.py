@@ -83,9 +83,11 @@ owner:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import inspect_host
 
 
+@reports_errors
 def main() -> None:
     """Inspect and report."""
     spec = {"paths": {"type": "list", "elements": "str", "default": []}, "storage": {"type": "str", "default": ""}}

@@ -68,6 +68,7 @@ failures:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._port_test import close, connect, listen
 
 _SPEC: dict[str, dict[str, Any]] = {
@@ -78,6 +79,7 @@ _SPEC: dict[str, dict[str, Any]] = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Perform one step of the test."""
     module = AnsibleModule(argument_spec=_SPEC, supports_check_mode=True)

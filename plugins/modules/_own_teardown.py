@@ -77,10 +77,12 @@ remaining:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._teardown import tear_down
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

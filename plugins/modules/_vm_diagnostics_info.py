@@ -51,9 +51,11 @@ evidence:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._vm import collect_vm
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

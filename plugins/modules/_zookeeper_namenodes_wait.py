@@ -50,6 +50,7 @@ EXAMPLES = r"""
 RETURN = ""
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._namenodes import outdated_members
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import (
@@ -59,6 +60,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo i
 )
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

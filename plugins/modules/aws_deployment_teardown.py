@@ -138,12 +138,14 @@ untagged_addresses:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import EKS_SPEC, OWNER_SPEC
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import owner_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan import STAGES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.removal import teardown
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(

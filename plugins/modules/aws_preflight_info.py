@@ -241,6 +241,7 @@ from pathlib import Path
 from ansible.module_utils.common.warnings import warn
 from ansible_collections.amazon.aws.plugins.module_utils.botocore import get_aws_connection_info
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import Account, AwsCallError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import Tier
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight_api import Report, Wanted, examine
@@ -314,6 +315,7 @@ def examine_account(module: AnsibleAWSModule) -> Report:
     return report
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)

@@ -73,6 +73,7 @@ except ImportError:
     pass  # AnsibleAWSModule reports it
 
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import (
     ENDPOINT_REGION,
     OTHER_QUERIES,
@@ -86,6 +87,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cach
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(

@@ -61,6 +61,7 @@ grown:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._file_system_growth import (
     GrowthError,
     disks,
@@ -68,6 +69,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._file_system_
 )
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     volume = {

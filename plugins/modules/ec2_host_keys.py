@@ -62,10 +62,12 @@ path:
 """
 
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.host_keys import run
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import OWNER_SPEC
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(

@@ -48,6 +48,7 @@ EXAMPLES = r"""
 RETURN = r""" # """
 
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import GROUP_SPEC
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_access import allow_ssh
 
@@ -58,6 +59,7 @@ ARGUMENT_SPEC = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)

@@ -87,6 +87,7 @@ access_entry:
   type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_entry import TYPES, ensure_entry
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run
 
@@ -106,6 +107,7 @@ ARGUMENT_SPEC = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     run("eks", "access_entry", ARGUMENT_SPEC, ensure_entry)

@@ -80,6 +80,7 @@ access_entries:
       type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_entry import list_entries
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run_info
 
@@ -91,6 +92,7 @@ ARGUMENT_SPEC = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     run_info("eks", "access_entries", ARGUMENT_SPEC, list_entries)

@@ -78,6 +78,7 @@ addon:
   type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.addon import ensure_addon
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run, wait_spec
 
@@ -94,6 +95,7 @@ ARGUMENT_SPEC = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     run("eks", "addon", ARGUMENT_SPEC, ensure_addon)

@@ -71,6 +71,7 @@ addons:
       type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.addon import list_addons
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run_info
 
@@ -80,6 +81,7 @@ ARGUMENT_SPEC = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     run_info("eks", "addons", ARGUMENT_SPEC, list_addons)

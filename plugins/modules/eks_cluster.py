@@ -112,6 +112,7 @@ cluster:
   type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.cluster import (
     AUTHENTICATION_MODES,
     LOG_TYPES,
@@ -137,6 +138,7 @@ ARGUMENT_SPEC = {
 REQUIRED_IF = [("state", "present", ("role_arn", "subnets"))]
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     run("eks", "cluster", ARGUMENT_SPEC, ensure_cluster, required_if=REQUIRED_IF)

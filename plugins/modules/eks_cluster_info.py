@@ -73,12 +73,14 @@ clusters:
       type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.cluster import list_clusters
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run_info
 
 ARGUMENT_SPEC = {"names": {"type": "list", "elements": "str", "default": []}}
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     run_info("eks", "clusters", ARGUMENT_SPEC, list_clusters)

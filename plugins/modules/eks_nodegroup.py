@@ -144,6 +144,7 @@ nodegroup:
   type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run, wait_spec
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import EFFECTS, ensure_nodegroup
 
@@ -178,6 +179,7 @@ ARGUMENT_SPEC = {
 REQUIRED_IF = [("state", "present", ("node_role", "subnets"))]
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     run(

@@ -71,6 +71,7 @@ nodegroups:
       type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run_info
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import list_nodegroups
 
@@ -80,6 +81,7 @@ ARGUMENT_SPEC = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     run_info("eks", "nodegroups", ARGUMENT_SPEC, list_nodegroups)

@@ -89,6 +89,7 @@ files:
 """
 
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import NO_LOG, MixedSecretsModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config import (
     ConfigError,
@@ -98,6 +99,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import FORMATS
 
 
+@reports_errors
 def main() -> None:
     """Write and report."""
     properties = {"type": "dict", "no_log": NO_LOG}

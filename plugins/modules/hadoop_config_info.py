@@ -90,12 +90,14 @@ differing:
   sample: [/opt/hadoop-hopsfs/etc/hadoop/core-site.xml]
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import NO_LOG, MixedSecretsModule, hide
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.expected_files import differs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config import hide_secrets_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import FORMATS
 
 
+@reports_errors
 def main() -> None:
     """Compare and report."""
     kinds = ["properties", "content", "line", "block", "state"]

@@ -177,6 +177,7 @@ apt:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._announced_address import (
     announced_address,
     mismatch,
@@ -194,6 +195,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
 )
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

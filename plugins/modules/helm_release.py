@@ -222,6 +222,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
 from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import isolated
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import named_secrets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._plain_http import unpublish_http
@@ -341,6 +342,7 @@ def run(module: AnsibleModule) -> Outcome:
         return replace(outcome, chart=title(chart))
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

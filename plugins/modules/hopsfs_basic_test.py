@@ -90,6 +90,7 @@ output:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import one_at_a_time
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_basic_test import (
     MAIN_CLASS,
@@ -101,6 +102,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.logged_program im
 MOST_FILES = 100
 
 
+@reports_errors
 def main() -> None:
     """Run and report."""
     module = AnsibleModule(

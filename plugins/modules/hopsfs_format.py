@@ -120,6 +120,7 @@ output:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_client_config import WrongConfig
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_format import (
     FormatFailed,
@@ -132,6 +133,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.lock i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlError
 
 
+@reports_errors
 def main() -> None:
     """Run and report."""
     module = AnsibleModule(

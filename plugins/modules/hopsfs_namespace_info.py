@@ -60,6 +60,7 @@ unfinished:
   type: str
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_namespace import (
     as_result,
     read_namespace,
@@ -74,6 +75,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connectio
 )
 
 
+@reports_errors
 def main() -> None:
     """Run and report."""
     module = sql_module({"database": {"type": "str", "required": True}})

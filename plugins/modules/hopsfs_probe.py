@@ -45,10 +45,12 @@ faults:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_probe import probe_hopsfs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import require_pymysql
 
 
+@reports_errors
 def main() -> None:
     """Probe and report."""
     module = AnsibleModule(

@@ -59,6 +59,7 @@ provider:
   type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_provider import ensure_provider
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run
 
@@ -70,6 +71,7 @@ ARGUMENT_SPEC = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     run("iam", "provider", ARGUMENT_SPEC, ensure_provider)

@@ -61,12 +61,14 @@ providers:
       type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_provider import list_providers
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run_info
 
 ARGUMENT_SPEC = {"urls": {"type": "list", "elements": "str", "default": []}}
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     run_info("iam", "providers", ARGUMENT_SPEC, list_providers)

@@ -78,6 +78,7 @@ roles:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.roles import roles_info
 
 ARGUMENT_SPEC = {
@@ -86,6 +87,7 @@ ARGUMENT_SPEC = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleAWSModule(argument_spec=dict(ARGUMENT_SPEC), supports_check_mode=True)

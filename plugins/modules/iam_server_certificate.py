@@ -86,6 +86,7 @@ certificate:
       elements: str
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.server_certificate import ensure_certificate
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run
 
@@ -100,6 +101,7 @@ ARGUMENT_SPEC = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     run(

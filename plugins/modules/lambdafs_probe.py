@@ -79,11 +79,13 @@ connections:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_probe import Wanted, probe
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import require_pymysql
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import require_kazoo
 
 
+@reports_errors
 def main() -> None:
     """Probe and report."""
     module = AnsibleModule(

@@ -53,9 +53,11 @@ checksum:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.namenode_jar import find_jar
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

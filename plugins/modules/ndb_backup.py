@@ -122,6 +122,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import JOB_SPEC, run_job
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import read_local_objects
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.backup import (
     Refused,
@@ -172,6 +173,7 @@ def _work(module: AnsibleModule, progress: Callable[[str], None]) -> dict[str, A
     return {"changed": True, "notes": notes, **as_result(backup)}
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

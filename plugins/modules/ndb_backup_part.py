@@ -106,6 +106,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import JOB_SPEC, run_job
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_usage import checkpoint_bytes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import PartError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_saving import SavedPart
@@ -142,6 +143,7 @@ def _work(module: AnsibleModule, progress: Callable[[str], None]) -> dict[str, A
     return {"changed": True}
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     file = {

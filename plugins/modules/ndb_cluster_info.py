@@ -135,6 +135,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import (
     CONDITIONS,
     Cluster,
@@ -190,6 +191,7 @@ def _query(addresses: Sequence[Address], values: Mapping[str, Any], timeout: flo
     return poll(attempt, lambda answer: not answer.failure, timeout)
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

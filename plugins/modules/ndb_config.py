@@ -244,6 +244,7 @@ reloaded:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_apply import configure
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_earlier import Refused
 
@@ -255,6 +256,7 @@ NODE_SPEC = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

@@ -77,6 +77,7 @@ unmoved_indexes:
 from collections.abc import Callable
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import (
     Cluster,
     node_groups,
@@ -167,6 +168,7 @@ def grow(module: AnsibleModule) -> None:
     module.exit_json(changed=bool(created or moved), **as_result(created, moved, left))
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = sql_module(

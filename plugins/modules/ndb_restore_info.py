@@ -76,6 +76,7 @@ note:
 from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import _usage as usage
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._restore_checks import (
     Target,
@@ -134,6 +135,7 @@ def _inspect(values: Mapping[str, Any]) -> tuple[list[str], dict[str, Any]]:
     }
 
 
+@reports_errors
 def main() -> None:
     """Check and report."""
     module = sql_module(

@@ -127,6 +127,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import JOB_SPEC, run_job
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import PartError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_loading import StagedParts, restore_command
 
@@ -153,6 +154,7 @@ def _work(module: AnsibleModule, progress: Callable[[str], None]) -> dict[str, A
     return {"changed": True}
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     file = {

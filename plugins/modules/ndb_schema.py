@@ -139,11 +139,13 @@ surplus:
   elements: str
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.module import run_schema
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.spec import SCRIPT_SPEC
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import sql_module
 
 
+@reports_errors
 def main() -> None:
     """Run and report."""
     module = sql_module(

@@ -261,12 +261,14 @@ apt:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import compare_packages
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_disk import OPTIONS, describe_disk
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.server import METHODS, Layout, describe
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import fingerprints
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

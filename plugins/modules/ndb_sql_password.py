@@ -76,6 +76,7 @@ age_days:
   type: int
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import sql_password as passwords
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     SqlError,
@@ -88,6 +89,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connectio
 _SALT_LENGTH = 20
 
 
+@reports_errors
 def main() -> None:
     """Run and report."""
     module = sql_module(

@@ -49,6 +49,7 @@ milliseconds:
 
 from dataclasses import asdict
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     SqlError,
     login_of,
@@ -59,6 +60,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connectio
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_probe import ProbeFailed, ProbeResult, probe
 
 
+@reports_errors
 def main() -> None:
     """Run and report."""
     module = sql_module(

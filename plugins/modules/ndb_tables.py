@@ -90,6 +90,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import JOB_SPEC, run_job
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._row_bounds import checksum_version, compare
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     SqlError,
@@ -144,6 +145,7 @@ def _work(module: AnsibleModule, progress: Callable[[str], None]) -> dict[str, A
     return {"changed": creator.changed, **compared}
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = sql_module(

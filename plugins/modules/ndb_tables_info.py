@@ -54,6 +54,7 @@ restoring:
 
 from dataclasses import asdict
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     SqlError,
     SqlServer,
@@ -69,6 +70,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import
 )
 
 
+@reports_errors
 def main() -> None:
     """Count and report."""
     module = sql_module(

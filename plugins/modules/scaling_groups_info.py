@@ -91,6 +91,7 @@ security_groups:
   elements: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.groups import listing, run
 
 OPTIONS = {
@@ -100,6 +101,7 @@ OPTIONS = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     run(OPTIONS, listing)

@@ -60,6 +60,7 @@ states:
       sample: 2 of 3 VMs in service
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.groups import run, wait
 
 OPTIONS = {
@@ -68,6 +69,7 @@ OPTIONS = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     run(OPTIONS, wait)

@@ -51,6 +51,7 @@ outdated:
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software import publishing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import (
     CHECKSUMS,
@@ -59,6 +60,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle i
 )
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

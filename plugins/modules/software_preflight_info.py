@@ -91,6 +91,7 @@ EXAMPLES = r"""
 RETURN = r""" # """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software import preflight
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._remedies import remedies_for
 
@@ -105,6 +106,7 @@ _WANTED = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

@@ -110,9 +110,11 @@ unit:
 from dataclasses import asdict
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit import ARGUMENTS, UnitError, apply
 
 
+@reports_errors
 def main() -> None:
     """Run and report."""
     module = AnsibleModule(

@@ -42,9 +42,11 @@ units:
 from dataclasses import asdict
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit import query
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

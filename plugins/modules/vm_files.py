@@ -78,10 +78,12 @@ changed_paths:
   sample: [/etc/systemd/system/example.service]
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import NO_LOG, MixedSecretsModule, hide
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import ensure
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = MixedSecretsModule(

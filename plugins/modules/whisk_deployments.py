@@ -171,11 +171,13 @@ deployments:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import WhiskError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.module import CONNECTION, client_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.registration import register, result_of
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

@@ -72,12 +72,14 @@ probe:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import one_at_a_time
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import WhiskError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.module import CONNECTION, client_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.probe import run_probe
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

@@ -80,12 +80,14 @@ files:
   elements: str
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import NO_LOG, MixedSecretsModule, hide
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.configuration import apply, plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.files import IdentityChanged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.settings import secrets_of
 
 
+@reports_errors
 def main() -> None:
     """Plan, write, report."""
     module = MixedSecretsModule(

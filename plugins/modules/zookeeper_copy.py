@@ -89,6 +89,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.copy import (
     CopyClient,
     DamagedCopy,
@@ -129,6 +130,7 @@ def restore(module: AnsibleModule, client: CopyClient, path: Path) -> dict[str, 
     }
 
 
+@reports_errors
 def main() -> None:
     """Save or restore, and report."""
     module = AnsibleModule(

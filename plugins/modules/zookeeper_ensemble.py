@@ -85,6 +85,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import (
     ConnectionFailed,
     require_kazoo,
@@ -126,6 +127,7 @@ def run(module: AnsibleModule) -> tuple[tuple[Member, ...], tuple[Member, ...]]:
         return before, reconfigure(client, plan, values["timeout"])
 
 
+@reports_errors
 def main() -> None:
     """Run and report."""
     module = AnsibleModule(

@@ -120,6 +120,7 @@ met:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.view import (
     CONDITIONS,
     Address,
@@ -135,6 +136,7 @@ SERVER_SPEC = {
 }
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(

@@ -227,6 +227,7 @@ apt:
 
 from pathlib import Path
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import NO_LOG, MixedSecretsModule, hide
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import fingerprints
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.configuration import is_configured
@@ -234,6 +235,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.server 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.settings import secrets_of
 
 
+@reports_errors
 def main() -> None:
     """Run the module."""
     module = MixedSecretsModule(

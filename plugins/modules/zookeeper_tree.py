@@ -75,6 +75,7 @@ wanted:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import (
     ConnectionFailed,
     require_kazoo,
@@ -101,6 +102,7 @@ def run(module: AnsibleModule) -> TreePlan:
     return plan
 
 
+@reports_errors
 def main() -> None:
     """Run and report."""
     module = AnsibleModule(

@@ -34,13 +34,16 @@ class JobAction(ActionBase):  # type: ignore[misc] # ansible-core has no types
     _supports_async = True
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """The result of perform()."""
+        """The result of perform(). A failure always has `msg`, which reveals it after `failed_when: false`."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         self._variables = task_vars or {}
         try:
-            return result | self.perform()
+            result |= self.perform()
         except JobFailed as failed:
-            return result | failed.result
+            result |= failed.result
+        if result.get("failed"):
+            result.setdefault("msg", f"{self._task.action} could not be loaded by Python on {self._target}")
+        return result
 
     def perform(self) -> dict[str, Any]:
         """The result of the task's module."""

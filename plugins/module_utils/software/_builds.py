@@ -15,7 +15,7 @@ Build = Mapping[str, Any]
 _DEPLOY = "run site.yml --tags driver,namenodes with the same software settings"
 _TITLES = {"lambdafs": "λFS", "hopsfs": "HopsFS"}
 _DIGITS = 12
-_NAMES_SHOWN = 3
+_SHOWN = 3
 
 
 def unrecorded_problem(home: str) -> str:
@@ -54,7 +54,7 @@ def build_report(
     unrecorded = _grouped({host: one["home"] for host, one in builds.items() if one["unrecorded"]})
     outdated = _grouped({host: ", ".join(one["outdated"]) for host, one in builds.items() if one["outdated"]})
     problems += [
-        f"{abridged(names, _NAMES_SHOWN)}: another build is in use, expected {paths}: {_DEPLOY}"
+        f"{abridged(names, _SHOWN)}: another build is in use, expected {paths}: {_DEPLOY}"
         for paths, names in outdated.items()
     ]
     expected = jars.get("expected")
@@ -67,9 +67,7 @@ def build_report(
             for checksum, names in groups.items()
         ],
         "problems": problems,
-        "unrecorded": [
-            f"{abridged(names, _NAMES_SHOWN)}: {unrecorded_problem(home)}" for home, names in unrecorded.items()
-        ],
+        "unrecorded": [f"{abridged(names, _SHOWN)}: {unrecorded_problem(home)}" for home, names in unrecorded.items()],
     }
 
 
@@ -83,8 +81,8 @@ def client_problems(results: Sequence[Build]) -> list[str]:
     """Why a benchmark would not measure one deployed client. Each result has the name of its host in `item`."""
     absent = {one["item"]: ", ".join(name for name, jar in one["classes"].items() if not jar) for one in results}
     problems = [
-        f"{abridged(names, _NAMES_SHOWN)}: no hadoop-*.jar in {results[0]['home']}/share/hadoop has {classes}, expected the client "
-        f"there, since the utility's own copy would be measured: check the Hadoop archive, and {_DEPLOY}"
+        f"{abridged(names, _SHOWN)}: no hadoop-*.jar in {results[0]['home']}/share/hadoop has {classes}, expected "
+        f"the client there, since the utility's own copy would be measured: check the Hadoop archive, and {_DEPLOY}"
         for classes, names in _grouped(absent).items()
         if classes
     ]
@@ -103,7 +101,7 @@ def _grouped(values: Mapping[str, str]) -> dict[str, list[str]]:
 
 
 def _where(checksum: str, names: Sequence[str]) -> str:
-    return f"{checksum[:_DIGITS] or 'unknown'} on {abridged(names, _NAMES_SHOWN)}"
+    return f"{checksum[:_DIGITS] or 'unknown'} on {abridged(names, _SHOWN)}"
 
 
 def _mixed(part: str, groups: Mapping[str, Sequence[str]], expected: str = "one build") -> str:

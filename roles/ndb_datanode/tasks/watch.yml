@@ -8,8 +8,7 @@
     data_mib: "{{ _ndb_common_server.memory_mb | default(0) }}"
     unit: ndb-datanode.service
   register: __ndb_datanode_start
-  # failed_start.yml reports a failure, but a crashed module leaves no message
-  failed_when: __ndb_datanode_start is failed and __ndb_datanode_start.msg is not defined
+  failed_when: false # failed_start.yml reports a failure
   when: __ndb_datanode_id in __ndb_datanode_watched_ids and not ansible_check_mode
 
 - name: Handle data nodes that cannot start

@@ -20,8 +20,7 @@
     timeout: "{{ ndb_mgmd_start_timeout }}"
   when: inventory_hostname == __ndb_mgmd_restarted
   register: __ndb_mgmd_reconnection
-  # The next task reports a failure, but a crashed module leaves no message
-  failed_when: __ndb_mgmd_reconnection is failed and __ndb_mgmd_reconnection.msg is not defined
+  failed_when: false # the next task reports a failure
 
 - name: Report why the management server has not reconnected
   lambdafs.cluster._failed_wait:

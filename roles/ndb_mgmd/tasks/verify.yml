@@ -8,8 +8,7 @@
     generations: true
     timeout: "{{ ndb_mgmd_verify_timeout }}"
   register: __ndb_mgmd_data_nodes
-  # The check below names every node, but a crashed module leaves no message
-  failed_when: __ndb_mgmd_data_nodes is failed and __ndb_mgmd_data_nodes.msg is not defined
+  failed_when: false # the check below names every node
   run_once: true
   tags: [ndb, health]
 
@@ -18,10 +17,9 @@
     connectstring: "{{ _ndb_common_connectstring }}"
     wait_for: connected
     node_ids: "{{ __ndb_mgmd_other_ids }}"
-    timeout: "{{ 1 if not __ndb_mgmd_data_nodes.met else ndb_mgmd_verify_timeout }}"
+    timeout: "{{ 1 if __ndb_mgmd_data_nodes.msg is defined else ndb_mgmd_verify_timeout }}"
   register: __ndb_mgmd_others
-  # The check below names every node, but a crashed module leaves no message
-  failed_when: __ndb_mgmd_others is failed and __ndb_mgmd_others.msg is not defined
+  failed_when: false # the check below names every node
   run_once: true
   when: >-
     __ndb_mgmd_other_ids is not subset(__ndb_mgmd_data_nodes.nodes | default([]) | selectattr('connected') | map(attribute='id'))

@@ -6,8 +6,7 @@
     node_ids: "{{ __ndb_sql_play_ids }}"
     timeout: "{{ ndb_sql_start_timeout }}"
   register: __ndb_sql_health_wait
-  # The next task reports a failure, but a crashed module leaves no message
-  failed_when: __ndb_sql_health_wait is failed and __ndb_sql_health_wait.msg is not defined
+  failed_when: false # the next task reports a failure
   run_once: true
 
 - name: Report why SQL nodes are not connected

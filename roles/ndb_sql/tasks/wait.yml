@@ -6,8 +6,7 @@
     node_ids: ["{{ __ndb_sql_id }}"]
     timeout: "{{ ndb_sql_start_timeout }}"
   register: __ndb_sql_connection_wait
-  # The next task reports a failure, but a crashed module leaves no message
-  failed_when: __ndb_sql_connection_wait is failed and __ndb_sql_connection_wait.msg is not defined
+  failed_when: false # the next task reports a failure
 
 - name: Report why the SQL node is not connected
   lambdafs.cluster._failed_wait:

@@ -28,8 +28,7 @@
     timeout: "{{ zookeeper_quorum_timeout }}"
   delegate_to: "{{ __zookeeper_remaining | map(attribute='name') | first }}"
   register: _zookeeper_live
-  # The next task reports a failure, but a crashed module leaves no message
-  failed_when: _zookeeper_live is failed and _zookeeper_live.msg is not defined
+  failed_when: false # the next task reports a failure
   run_once: true
   tags: [zookeeper, preflight, service]
 
@@ -67,8 +66,7 @@
     timeout: "{{ zookeeper_quorum_timeout }}"
   delegate_to: "{{ __zookeeper_remaining | map(attribute='name') | first }}"
   register: _zookeeper_live
-  # The next task reports a failure, but a crashed module leaves no message
-  failed_when: _zookeeper_live is failed and _zookeeper_live.msg is not defined
+  failed_when: false # the next task reports a failure
   run_once: true
   tags: [zookeeper, health]
 

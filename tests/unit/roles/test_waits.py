@@ -1,38 +1,80 @@
-"""A wait leaves its failure to a task that quotes the service's log. A crashed module returns no message to quote."""
+"""A wait leaves its failure to a task that quotes the service's log, and that notices the failure by its message."""
 
+import json
+from importlib import import_module
 from itertools import pairwise
 
 import yaml
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._job_action import JobAction
 
 from tests.repository import ROOT
 from tests.unit.playbook_tasks import static_tasks
 from tests.unit.static_hosts import play, write_inventory
 
+OURS = "lambdafs.cluster."
 CRASH = """#!/usr/bin/python
 from ansible.module_utils.basic import AnsibleModule
-AnsibleModule({})
-raise KeyError("unexpected")
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+
+def main():
+    module = AnsibleModule({"password": {"no_log": True}})
+    raise KeyError(f"row of {module.params['password']}")
+
+%s()
 """
 
 
 def waits():
-    """The result's name and the failure condition of each wait that has one."""
-    return {
-        (task["register"], task["failed_when"])
+    return [
+        task
         for file in ROOT.glob("roles/*/tasks/*.yml")
         for task, following in pairwise(one.content for one in static_tasks(file))
-        if "failed_when" in task and (task["name"].startswith("Wait") or "lambdafs.cluster._failed_wait" in following)
-    }
-
-
-def test_a_wait_fails_if_its_module_crashes(tmp_path):
-    (tmp_path / "library").mkdir()
-    (tmp_path / "library/crash.py").write_text(CRASH, encoding="utf-8")
-    tasks = [
-        {"name": name, "crash": {}, "register": name, "failed_when": condition, "ignore_errors": True}
-        for name, condition in sorted(waits())
+        if "failed_when" in task and (task["name"].startswith("Wait") or f"{OURS}_failed_wait" in following)
     ]
-    playbook = tmp_path / "play.yml"
-    playbook.write_text(yaml.safe_dump([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]), "utf-8")
-    _code, output = play(playbook, write_inventory(tmp_path, {}), ANSIBLE_STDOUT_CALLBACK="default")
+
+
+def run(directory, tasks):
+    (directory / "library").mkdir()
+    for name, called in (("crash", "main"), ("decorated", "reports_errors(main)")):
+        (directory / f"library/{name}.py").write_text(CRASH % called, encoding="utf-8")
+    playbook = directory / "play.yml"
+    playbook.write_text(yaml.safe_dump([{"hosts": "all", "gather_facts": False, "tasks": tasks}]), "utf-8")
+    return play(playbook, write_inventory(directory, {"vms": ["vm"]}), ANSIBLE_STDOUT_CALLBACK="default")
+
+
+def test_a_wait_of_another_collection_fails_if_its_module_crashes(tmp_path):
+    tasks = [
+        {"crash": {}, "register": task["register"], "failed_when": task["failed_when"], "ignore_errors": True}
+        for task in waits()
+        if task["failed_when"] != "false"
+    ]
+    _code, output = run(tmp_path, tasks)
     assert tasks and f"ignored={len(tasks)}" in output.split(), output
+
+
+def test_a_wait_that_never_fails_uses_an_action_that_always_has_a_message():
+    modules = {next(key for key in task if "." in key) for task in waits() if task["failed_when"] == "false"}
+    actions = [import_module(f"ansible_collections.{OURS}plugins.action.{name.removeprefix(OURS)}") for name in modules]
+    assert actions and all(issubclass(action.ActionModule, JobAction) for action in actions)
+
+
+def test_a_failure_has_a_message_whether_the_module_raises_or_cannot_be_loaded(tmp_path):
+    (broken := tmp_path / "broken").mkdir()
+    (broken / "pymysql.py").write_text("raise RuntimeError", encoding="utf-8")
+    unloadable = {f"{OURS}ndb_cluster_info": {"connectstring": ""}, "environment": {"PYTHONPATH": str(broken)}}
+    stored = {"dest": str(tmp_path / "messages"), "content": "{{ [raised.msg, unloaded.msg] | to_json }}"}
+    tasks = [
+        {"decorated": {"password": "s3cret"}, "register": "raised", "failed_when": False},
+        {**unloadable, "register": "unloaded", "failed_when": False},
+        {"copy": stored},
+    ]
+    code, output = run(tmp_path, tasks)
+    assert code == 0, output
+    raised, unloaded = json.loads((tmp_path / "messages").read_bytes())
+    assert "KeyError" in raised and "row of" in raised and "s3cret" not in raised
+    assert "ndb_cluster_info" in unloaded
+
+
+def test_every_module_reports_its_exceptions():
+    texts = {path.stem: path.read_text("utf-8") for path in ROOT.glob("plugins/modules/*.py")}
+    assert [name for name, text in texts.items() if "def main(" in text and "@reports_errors\n" not in text] == []
