@@ -9,6 +9,7 @@ minor_changes:
   - Any setting from Ansible Vault now reaches AWX's jobs, through a credential.
   - With ``deadline_extend=false``, a run does not move the deadline of ``lambdafs_stop_after``. Use it in cron jobs.
 bugfixes:
+  - An AWX job that launches VMs no longer fails with "The inventory still lacks" after waiting for its stored inventory.
   - AWX's workflow ``start`` fails if the deployment does not exist, instead of creating it. Run ``awx.yml`` again.
   - Backups and verifications that AWX schedules no longer move the deadline, which kept a deployment running.
   - >-

@@ -31,10 +31,10 @@ __members_scaled_ids: >-
       | combine(_aws_scaling_replaced.states | default({}))).values()
      | map(attribute='group.instances') | flatten | selectattr('lifecycle_state', 'eq', 'InService')
      | map(attribute='instance_id') }}
-# Only the collection's inventory can gain hosts
+# Only the collection's inventory can gain hosts. A stored copy, such as AWX's, has its variables but another source
 __members_unlisted: >-
   {{ _members_new_ids | difference(groups['aws_ec2'] | map('extract', hostvars, 'instance_id'))
-     if __lambdafs_inventory is defined else [] }}
+     if ansible_inventory_sources | select('in', __lambdafs_inventory.path | default('')) | length > 0 else [] }}
 
 # The hosts of the groups left_out and without_sql_node, which plays exclude
 __members_excluded_hosts: "{{ groups | lambdafs.cluster._excluded_hosts(__members_indexes, __members_counts) }}"

@@ -111,3 +111,13 @@ def test_in_a_deployment_servers_beyond_the_counts_are_not_configured(
     members = Roles("settings", "members", groups={"all": [], **STATIC}, hostvars=hostvars, **settings)
     groups = STATIC | members.value("__members_excluded_hosts")
     assert configured(role, groups=groups, hostvars=hostvars, **settings) == expected
+
+
+@pytest.mark.parametrize(
+    ("source", "awaited"),
+    [("/p/inventory/lambdafs.aws_ec2.yml", ["i-1"]), ("/p/inventory", ["i-1"]), ("/runner/inventory/hosts", [])],
+)
+def test_a_stored_inventory_such_as_that_of_awx_is_not_awaited(source, awaited):
+    exported = {"__lambdafs_inventory": {"path": "/p/inventory/lambdafs.aws_ec2.yml"}}
+    run = {"ansible_inventory_sources": [source], "groups": {"aws_ec2": []}, "hostvars": {}}
+    assert Roles("members", _members_new_ids=["i-1"], **exported, **run).value("__members_unlisted") == awaited
