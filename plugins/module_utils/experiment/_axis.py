@@ -17,6 +17,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
     WRITE_ONLY_DEPLOYMENTS,
     deployment_properties,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import UPSTREAM_CONCURRENCY
 
 Definition = Mapping[str, Any]
 
@@ -26,6 +27,10 @@ NAMENODE_LIMIT = "eks_openwhisk_concurrent_invocations"
 NAMENODE_MEMORY = "eks_openwhisk_namenode_memory_mb"
 # The key in a definition's `deployment` and in a run's labels; true where it is missing
 SCHEDULER = "scheduler"
+CONCURRENCY, POOL_MEMORY = "eks_openwhisk_namenode_concurrency", "eks_openwhisk_pool_memory_mb"
+SCALE_OUT = "scale_out"
+# Room for a thousand NameNodes, so that OpenWhisk evicts none, however many wait for a node
+_OPEN_POOL_MB = 20_000_000
 
 
 @dataclass(frozen=True)
@@ -69,7 +74,7 @@ DEPLOYMENT_AXES: Mapping[str, Axis] = {
     NAMENODE_MEMORY: Axis(
         "memory of a NameNode (MB)", (LAMBDAFS,), ("deployment", "namenode_size", "memory_mb"), is_variable=True
     ),
-    "eks_openwhisk_namenode_concurrency": Axis(
+    CONCURRENCY: Axis(
         "concurrent HTTP requests of a NameNode", (LAMBDAFS,), ("deployment", "concurrency"), is_variable=True
     ),
     # OpenWhisk's scheduler applies this limit to the containers of a namespace. Without it, the controller limits the
@@ -131,23 +136,33 @@ def _with_value(definition: Definition, name: str, value: Any) -> Definition:
     return point
 
 
+def scale_out_variables(definition: Definition, system: str) -> dict[str, int]:
+    """The variables of the role eks_openwhisk for the key `scale_out`. The scheduler adds NameNodes without them."""
+    uses_scheduler = definition["deployment"].get(SCHEDULER, True) or axis_of(definition)[0] == NAMENODE_LIMIT
+    if system != LAMBDAFS or uses_scheduler or not definition.get(SCALE_OUT):
+        return {}
+    return {CONCURRENCY: UPSTREAM_CONCURRENCY, POOL_MEMORY: _OPEN_POOL_MB}
+
+
 def changes_of(definition: Definition, system: str, value: Any) -> dict[str, Any]:
     """What the role applies before it measures a point.
 
     Returns:
-        `reconfigure`, whether the deployment changes at all; `properties` of hdfs-site.xml; and `variables` of the
-        role eks_openwhisk.
+        `reconfigure`, whether the deployment changes at all; `properties` of hdfs-site.xml; `variables` of the
+        role eks_openwhisk; and `starts_namenodes`, whether each deployment needs its NameNode before the load.
     """
     name, _values = axis_of(definition)
     axis = DEPLOYMENT_AXES.get(name)
-    variables = {name: value} if axis and axis.is_variable else {}
+    scale_out = scale_out_variables(definition, system)
+    variables: dict[str, Any] = scale_out | ({name: value} if axis and axis.is_variable else {})
     if name == NAMENODE_LIMIT:
         # The scheduler does not count a paused container, but on Kubernetes its NameNode keeps serving over TCP
         variables["eks_openwhisk_pause_grace"] = "24 hours"
         if not definition["deployment"].get(SCHEDULER, True):
             variables["eks_openwhisk_scheduler"] = True
     return {
-        "reconfigure": axis is not None,
+        "reconfigure": axis is not None or bool(scale_out),
         "properties": dict(axis.properties(definition, system, value)) if axis else {},
         "variables": variables,
+        "starts_namenodes": name == NAMENODE_LIMIT or bool(scale_out),
     }

@@ -10,10 +10,14 @@ from statistics import fmean
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import TIERS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import UNTHROTTLED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import NAMENODE_LIMIT, NAMENODE_MEMORY
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
+    CONCURRENCY,
+    NAMENODE_LIMIT,
+    NAMENODE_MEMORY,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import saturation_notes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import CONCURRENCY, UNLABELED
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import UNLABELED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
 

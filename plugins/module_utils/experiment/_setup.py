@@ -9,10 +9,10 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import POOL_MEMORY
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._namenode_prices import vm_size
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import (
     IDLE_CONTAINER,
-    POOL_MEMORY,
     TUNING,
     UNLABELED,
 )

@@ -16,12 +16,16 @@ from typing import Any
 from ansible.module_utils.common.yaml import yaml_load
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import NAMENODE_LIMIT, NAMENODE_MEMORY
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
+    CONCURRENCY,
+    NAMENODE_LIMIT,
+    NAMENODE_MEMORY,
+    POOL_MEMORY,
+)
 
 # The key in a definition's `deployment` and in a run's labels
 TUNING = "tuning"
-CONCURRENCY = "eks_openwhisk_namenode_concurrency"
-IDLE_CONTAINER, POOL_MEMORY = "eks_openwhisk_idle_container", "eks_openwhisk_pool_memory_mb"
+IDLE_CONTAINER = "eks_openwhisk_idle_container"
 _PAUSE_GRACE = "eks_openwhisk_pause_grace"
 _ROLES = Path(__file__).resolve().parents[3] / "roles"
 _COMMON: Mapping[str, Any] = {

@@ -27,6 +27,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
     DEPLOYMENTS,
     HOPSFS_CACHE,
     HOPSFS_NAMENODES,
+    SCALE_OUT,
     axis_of,
     points_of,
 )
@@ -55,6 +56,7 @@ KEYS = (
     "settings",
     "prepare",
     "paper_figure",
+    SCALE_OUT,
 )
 _PAPER_FIGURES = (8, 11, 12, 14, 15)
 # It determines the bursts of the Spotify workload. The paper's figures have the utility's default
@@ -139,6 +141,7 @@ def read_experiment(content: bytes, file_name: str) -> dict[str, Any]:
         "operations": {name: settings_of(name, {**common, **(own or {})}) for name, own in operations.items()},
         "prepare": {key: setting_defaults()[key] for key in PREPARE} | dict(given.get("prepare") or {}),
         **({"paper_figure": given["paper_figure"]} if "paper_figure" in given else {}),
+        **({SCALE_OUT: True} if given.get(SCALE_OUT) else {}),
     }
     if "paper_figure" in given and (workload := definition["operations"].get("random_workload")):
         workload["workload_extra"] = {SEED: PAPER_SEED, **workload["workload_extra"]}
@@ -245,6 +248,8 @@ def form_problems(given: Mapping[str, Any]) -> Iterator[str]:
         yield from _axis_form_problems(given)
     if "paper_figure" in given and not (is_number(figure := given["paper_figure"], 0) and figure in _PAPER_FIGURES):
         yield f"paper_figure is {figure!r}, expected one of {', '.join(map(str, _PAPER_FIGURES))}: correct or remove it"
+    if not isinstance(scale_out := given.get(SCALE_OUT, False), bool):
+        yield f"{SCALE_OUT} is {scale_out!r}, expected true or false without quotes: correct it"
     name = given.get("name", "x")
     if not isinstance(name, str) or not NAME.fullmatch(name):
         yield f"name is {name!r}, expected letters, digits, '.', '_' and '-': it names a directory"

@@ -16,6 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
     axis_of,
     changes_of,
     points_of,
+    scale_out_variables,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import (
     created_inodes,
@@ -69,7 +70,8 @@ def run_of(definition: Definition, system: str, benchmark: str, settings: Mappin
     # Likewise a run with OpenWhisk's scheduler, and one of HopsFS
     deployment = dict(definition["deployment"])
     lacks_scheduler = not deployment.pop(SCHEDULER, True) and system == LAMBDAFS
-    tuning = tuning_label(deployment.pop(TUNING, {}), PLATFORMS[system], axis_of(definition)[0])
+    tuned = {**deployment.pop(TUNING, {}), **scale_out_variables(definition, system)}
+    tuning = tuning_label(tuned, PLATFORMS[system], axis_of(definition)[0])
     return {
         "benchmark": benchmark,
         "settings": applied,

@@ -193,7 +193,10 @@ __eks_openwhisk_invoker: "{{ lambdafs_openwhisk_release }}-invoker"
 __eks_openwhisk_controller: "{{ lambdafs_openwhisk_release }}-controller"
 __eks_openwhisk_scheduler: "{{ lambdafs_openwhisk_release }}-scheduler"
 # StatefulSets whose pods are restarted when they are too old or predate a requested restart
-__eks_openwhisk_restarting: ["{{ __eks_openwhisk_invoker }}"]
+__eks_openwhisk_restarting: >-
+  {{ ([__eks_openwhisk_controller] if __eks_openwhisk_overcommits else []) + [__eks_openwhisk_invoker] }}
+# Requests to pending NameNodes time out for minutes after an invoker's restart, and the controller then takes it for unresponsive
+__eks_openwhisk_overcommits: "{{ eks_openwhisk_pool_memory_mb | int > _eks_openwhisk_capacity.pool_memory_mb }}"
 __eks_openwhisk_oldest: >-
   {{ '%Y-%m-%dT%H:%M:%SZ' | strftime([now().timestamp() - eks_openwhisk_invoker_days | int * 86400,
                                       eks_openwhisk_restart_asked | int] | max, utc=true) }}

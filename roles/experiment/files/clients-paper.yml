@@ -1,6 +1,7 @@
 ---
 # Throughput and latency by number of clients, for lambdafs_size=paper
 systems: [lambdafs, hopsfs, hopsfs_cache]
+scale_out: true
 clients: [1, 2, 4, 8]
 repetitions: 3
 warmups: 0

@@ -1,6 +1,7 @@
 ---
 # Throughput and latency by number of λFS's NameNode deployments, for lambdafs_size=paper
 systems: lambdafs
+scale_out: true
 clients: 8
 namenode_deployments: [5, 10, 20]
 repetitions: 3

@@ -2,6 +2,7 @@
 # Each operation alone, for lambdafs_size=paper
 paper_figure: 11
 systems: [lambdafs, hopsfs, hopsfs_cache]
+scale_out: true
 clients: 7
 repetitions: 3
 warmups: 0

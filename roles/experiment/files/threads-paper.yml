@@ -2,6 +2,7 @@
 # Throughput and latency by client threads, for lambdafs_size=paper
 paper_figure: 11
 systems: [lambdafs, hopsfs, hopsfs_cache]
+scale_out: true
 clients: 7
 axis:
   threads: [1, 2, 4, 8, 16, 32, 64, 128]

@@ -1,6 +1,7 @@
 ---
 # Throughput and latency by the CPU of a λFS NameNode, for lambdafs_size=paper
 systems: lambdafs
+scale_out: true
 clients: 8
 axis:
   eks_openwhisk_namenode_millicpus: [1000, 2000, 3000, 5000]

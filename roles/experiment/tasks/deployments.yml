@@ -36,7 +36,7 @@
   become: true
   when: __experiment_size.properties | length > 0
 
-# Under load, the first deployments would use up the limit, and OpenWhisk would reject the requests of the others
+# Under load, the first deployments would use up the limit or the nodes, and the others would get no NameNode
 - name: Start one NameNode of each deployment
   ansible.builtin.include_role:
     name: lambdafs.cluster.file_system
@@ -45,4 +45,5 @@
       become: true
   vars:
     file_system_basic_test: never
-  when: __experiment_size.variables.eks_openwhisk_concurrent_invocations is defined
+    _file_system_deployments: "{{ __experiment_size.properties['serverless.deployments.max'] | default(0) }}"
+  when: __experiment_size.starts_namenodes

@@ -11,7 +11,7 @@
   lambdafs.cluster.lambdafs_probe:
     conf_dir: "{{ driver_vm_conf_dir }}"
     address: "{{ private_ip_address }}"
-    deployments: "{{ lambdafs_namenode_deployments }}"
+    deployments: "{{ _file_system_deployments | default(0) or lambdafs_namenode_deployments }}"
     ca_file: "{{ file_system_openwhisk_ca or omit }}"
     sql_ca: "{{ file_system_sql_ca or omit }}"
     timeout: "{{ file_system_probe_timeout }}"
