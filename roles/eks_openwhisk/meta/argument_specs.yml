@@ -275,6 +275,7 @@ argument_specs:
         default: 0
         description:
           - Memory that an invoker allocates to containers, in MB. V(0) uses its share of the invoker nodes' memory.
+          - With a far larger pool, λFS scales out under warm load, and stalls when the nodes are full.
       eks_openwhisk_idle_container:
         type: str
         default: 60 minutes
