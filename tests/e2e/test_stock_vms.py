@@ -26,7 +26,7 @@ WITH_SPACE = "my software"
 REGION = "eu-central-1"
 EXPORT = "playbooks/export_software.yml"
 INSTALL = Task("Install the missing software archives")
-NEW_LOCATIONS = (TOKEN_HELPER, Task("Record the software in AWS"))
+NEW_LOCATIONS = (TOKEN_HELPER, Task("Record the deployment's software"))
 """These record where the AWS CLI and the bundle are."""
 SMALLEST = (
     f"lambdafs_region={REGION}",

@@ -3,7 +3,7 @@
 - name: Read the software bundle
   ansible.builtin.import_tasks: bundle.yml
 
-- name: Record the software in AWS
+- name: Record the deployment's software
   lambdafs.cluster._deployment_software:
     region: "{{ lambdafs_region }}"
     cluster_name: "{{ lambdafs_cluster_name }}"
