@@ -83,11 +83,11 @@ def test_a_changed_and_a_removed_tag_reach_every_resource(run, client, account):
     assert {name.partition("-")[0] for name in created} >= {"i", "vol", "eipalloc", "key", "lt", "nat", "rtb", "sg"}
     assert {"ZooKeeperVM", "LambdaFSClientVM", "OpenWhiskInvokerNode"} <= {*running(account).values()}
     neighbour = ec2_tags(account, "other")
-    account.ec2.create_tags(Resources=[*running(account)], Tags=pairs(THEIRS))
 
     grown = apply(lambdafs_zookeeper_count=3)
     assert len(grown) > len(created)
     assert user_tags(grown) == {json.dumps(OLD)}, "a run without the setting keeps the tags, and passes them on"
+    account.ec2.create_tags(Resources=[*running(account)], Tags=pairs(THEIRS))
 
     changed = apply(lambdafs_tags=NEW, lambdafs_zookeeper_count=3)
     assert {name: tags for name, tags in changed.items() if user_tags({name: tags}) != {json.dumps(NEW)}} == {}

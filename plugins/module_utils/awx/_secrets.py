@@ -13,6 +13,8 @@ SECRET_VALUES = "awx_secret_values"  # noqa: S105 - a name
 """The extra variable with the secret parts of all settings, as JSON."""
 _WORDS = r"pass(?:word|wd|phrase)|secret|token|credential|(?:api|access|private)[_.-]?key"
 _KEY = re.compile(rf"{_WORDS}|^auth(?:orization)?$", re.IGNORECASE)
+# Such as secretName or token.max-lifetime
+_ABOUT_A_SECRET = re.compile(r"(?:(?<!user)name|enabled?|lifetime|interval)$", re.IGNORECASE)
 # An option such as -Dpassword=, a URL with a login or a signature, or a PEM key
 _TEXT = re.compile(
     rf"(?:{_WORDS})[\w.-]*=|://[^/\s]*:[^/\s]*@|https?://(?:[^/\s]*@|\S*\?)|PRIVATE KEY-----", re.IGNORECASE
@@ -34,7 +36,8 @@ def revealed(value: Any) -> Any:
 
 def has_secret_key(mapping: Mapping[Any, Any], key: object) -> bool:
     """Whether the name of an item says that it is secret. Kubernetes has the name next to a key `value`."""
-    return bool(_KEY.search(str(mapping.get("name", "") if key == "value" else key)))
+    name = str(mapping.get("name", "") if key == "value" else key)
+    return bool(_KEY.search(name)) and not _ABOUT_A_SECRET.search(name)
 
 
 def is_secret(value: object, in_secret_place: bool) -> bool:

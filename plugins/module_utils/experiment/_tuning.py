@@ -22,10 +22,17 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
     NAMENODE_MEMORY,
     POOL_MEMORY,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import (
+    MAX_CONCURRENCY,
+    UPSTREAM_CONCURRENCY,
+)
 
 # The key in a definition's `deployment` and in a run's labels
 TUNING = "tuning"
 IDLE_CONTAINER = "eks_openwhisk_idle_container"
+IS_DERIVED = "derives_concurrency"
+# The default concurrency follows the size of a NameNode, and so changes along these axes
+_SIZE_AXES = ("eks_openwhisk_namenode_millicpus", NAMENODE_MEMORY)
 _PAUSE_GRACE = "eks_openwhisk_pause_grace"
 _ROLES = Path(__file__).resolve().parents[3] / "roles"
 _COMMON: Mapping[str, Any] = {
@@ -59,7 +66,7 @@ def deployment_tuning(variables: Mapping[str, Any], concurrency: int | None = No
     """The value of each setting, from the control node's variables and the `concurrency` in effect."""
     names = sorted({name for own in UNLABELED.values() for name in own})
     values = {name: _value(variables, name) for name in names}
-    return values | {CONCURRENCY: concurrency or values[CONCURRENCY]}
+    return values | {CONCURRENCY: concurrency or values[CONCURRENCY], IS_DERIVED: _text(values[CONCURRENCY], 0) == "0"}
 
 
 def _value(variables: Mapping[str, Any], name: str) -> Any:
@@ -80,6 +87,8 @@ def _role_defaults() -> dict[str, Any]:
 def tuning_label(values: Mapping[str, Any], platform: str, axis: str) -> dict[str, str]:
     """The settings that identify a run of a file system, without those that the experiment's axis controls."""
     controlled = (axis, _PAUSE_GRACE) if axis == NAMENODE_LIMIT else (axis,)
+    if values.get(IS_DERIVED) and axis in (NAMENODE_LIMIT, *_SIZE_AXES):  # not what it is derived as at each point
+        values = {**values, CONCURRENCY: UPSTREAM_CONCURRENCY if axis == NAMENODE_LIMIT else 0}
     texts = (
         (name, _text(values.get(name, default), default), _text(default, default))
         for name, default in UNLABELED.get(platform, {}).items()
@@ -91,8 +100,7 @@ def stored_tuning(manifest: Mapping[str, Any], platform: str, axis: str) -> dict
     """The label for a run that was stored without it. Its manifest has the settings that the user had changed."""
     values = dict(manifest.get("settings", {}))
     concurrency = manifest.get("experiment", {}).get("namenode_concurrency")
-    # The default concurrency followed the size of a NameNode, and so changed along these axes
-    if concurrency and axis not in ("eks_openwhisk_namenode_millicpus", NAMENODE_MEMORY):
+    if concurrency and (axis not in _SIZE_AXES or concurrency > MAX_CONCURRENCY):
         values[CONCURRENCY] = concurrency
     return tuning_label(values, platform, axis)
 

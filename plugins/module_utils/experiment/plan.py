@@ -22,7 +22,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capac
     created_inodes,
     prepared_inodes,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import TUNING, tuning_label
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import (
+    IS_DERIVED,
+    TUNING,
+    tuning_label,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import (
     FILES,
     LIMITS,
@@ -70,7 +74,9 @@ def run_of(definition: Definition, system: str, benchmark: str, settings: Mappin
     # Likewise a run with OpenWhisk's scheduler, and one of HopsFS
     deployment = dict(definition["deployment"])
     lacks_scheduler = not deployment.pop(SCHEDULER, True) and system == LAMBDAFS
-    tuned = {**deployment.pop(TUNING, {}), **scale_out_variables(definition, system)}
+    tuned = deployment.pop(TUNING, {})
+    if scale_out := scale_out_variables(definition, system):
+        tuned = {**tuned, **scale_out, IS_DERIVED: False}
     tuning = tuning_label(tuned, PLATFORMS[system], axis_of(definition)[0])
     return {
         "benchmark": benchmark,

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from types import MappingProxyType
 from typing import Any
 
@@ -45,13 +45,16 @@ def largest_memory_mb(
     return None
 
 
-def disk_problems(values: Mapping[str, Any], parameters: Mapping[str, str], before: Mapping[str, int]) -> Iterator[str]:
-    """Why data nodes with these parameters can fill their disks. A node that has data may keep its size.
+def disk_problems(
+    values: Mapping[str, Any], parameters: Mapping[str, str], before: Mapping[str, int], members: Collection[str]
+) -> Iterator[str]:
+    """Why data nodes with these parameters can fill their disks. A member may keep its size, also to be repaired.
 
     Args:
         values: the options of ndb_config.
         parameters: the desired ones.
         before: the numeric parameters of the existing cluster; empty before a first start.
+        members: the hosts of its nodes.
     """
     needed = disk_of(parameters).needed
     spelled = {name.lower(): name for name in parameters}
@@ -59,7 +62,7 @@ def disk_problems(values: Mapping[str, Any], parameters: Mapping[str, str], befo
     small = {
         host: int(disk["room_mb"])
         for host, disk in values.get("data_node_disks", {}).items()
-        if (grows or not disk["has_data"]) and int(disk["room_mb"]) * MIB < needed
+        if (grows or not (disk["has_data"] or host in members)) and int(disk["room_mb"]) * MIB < needed
     }
     if not small:
         return

@@ -45,7 +45,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management im
     ManagementError,
     View,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import MGMD, SQL, of_kind, problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE, MGMD, SQL, of_kind, problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import (
     MIB,
     NAMES,
@@ -224,7 +224,8 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
     found = read_both(module, live, earlier, text)
     changes = with_restarts_of(versions, config_file.changes(found.before, found.after, NAMES)) if found.before else []
     refuse(plan.restart_problems(changes, values["confirm_restart"]))
-    refuse(list(disk_problems(values, parameters, numbers_of(known))))
+    members = {node["name"] for node in of_kind(nodes, DATANODE) if known and node["id"] not in new}
+    refuse(list(disk_problems(values, parameters, numbers_of(known), members)))
     _check_memory(values, live, numbers_of(known), numbers_of(config_file.parse(text)))
     restart = strongest([change.restart for change in changes])
     present = read_text(Path(values["path"])) or ""

@@ -22,8 +22,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacit
 
 # The heaps of controller, Kafka and ZooKeeper with their overhead, and CouchDB. The chart requests nothing for them
 _CORE_MIB = 4096
-# Kubernetes and Cilium set these during an outage or a drain
-_OUTAGE_TAINTS = ("node.kubernetes.io/", "node.cilium.io/")
+# Kubernetes, cloud controllers and Cilium set these during an outage or a drain
+_OUTAGE_TAINTS = ("node.kubernetes.io/", "node.cloudprovider.kubernetes.io/", "node.cilium.io/")
 _PLATFORM = {"kubernetes.io/arch": "amd64", "kubernetes.io/os": "linux"}
 
 

@@ -91,12 +91,18 @@ def list_objects(release: Release) -> tuple[list[Found], list[str]]:
             try:
                 items = release.select(path, "" if scope else "app.kubernetes.io/managed-by=Helm")
             except KubernetesError as error:
-                if error.status != HTTPStatus.FORBIDDEN:
+                # Someone else's custom resource fails while its conversion webhook is down
+                if error.status != HTTPStatus.FORBIDDEN and not (error.status and _is_extension(api)):
                     raise
                 unknown += [f"{api}/{resource['name']}"] if scope else []
                 continue
             objects += [Found(resource["kind"], path, item) for item in items or []]
     return objects, unknown
+
+
+def _is_extension(api: str) -> bool:
+    group = api.split("/")[2]
+    return "." in group and not group.endswith(".k8s.io")
 
 
 def _deletable(release: Release, api: str) -> Iterator[Object]:

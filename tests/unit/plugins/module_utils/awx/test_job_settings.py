@@ -58,6 +58,7 @@ def test_secrets_stay_out_of_the_inventory():
         ("ssh://git@git.example/chart.git", False),
         ({"password": "", "useToken": True, "secret": "{{ lambdafs_ndb_password }}"}, False),
         ({"env": [{"name": "LANG", "value": "C"}]}, False),
+        ({"tls": {"secretname": "ours"}, "dfs.block.access.token.enable": "true", "token.max-lifetime": 5}, False),
     ],
 )
 def test_what_looks_secret(value, expected):

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import (
     CONCURRENCY,
     deployment_tuning,
+    stored_tuning,
     tuning_label,
 )
 
@@ -27,3 +29,15 @@ def test_the_concurrency_is_the_one_in_effect_unless_it_is_the_axis():
     capacity = {"concurrency": 22, CONCURRENCY: 0}
     assert label("lambdafs", **capacity)[CONCURRENCY] == "22"
     assert CONCURRENCY not in label("lambdafs", CONCURRENCY, **capacity) | label("hopsfs", **capacity)
+
+
+@pytest.mark.parametrize(
+    ("axis", "at_the_point", "labeled"),
+    [("eks_openwhisk_concurrent_invocations", 4, "4"), ("eks_openwhisk_namenode_millicpus", 11, None)],
+)
+def test_an_axis_that_changes_the_derived_concurrency_matches_the_runs_of_0_6_0(axis, at_the_point, labeled):
+    stored = stored_tuning({"experiment": {"namenode_concurrency": at_the_point}}, "lambdafs", axis)
+    assert label("lambdafs", axis, 22) == stored
+    assert stored.get(CONCURRENCY) == labeled
+    assert label("lambdafs", axis, 8, **{CONCURRENCY: "8"})[CONCURRENCY] == "8"
+    assert stored_tuning({"experiment": {"namenode_concurrency": 90}}, "lambdafs", axis) != stored

@@ -47,7 +47,7 @@ def test_no_size_fits(free_mb, at_most_mb):
     assert largest_memory_mb(free_mb, at_most_mb, 8, 2) is None
 
 
-def problems(given, memory_mb, room_gib, has_data=False, before_mb=0):
+def problems(given, memory_mb, room_gib, has_data=False, before_mb=0, members=()):
     disks = {"big": {"room_mb": 10**7, "has_data": False}, "small": {"room_mb": room_gib * 1024, "has_data": has_data}}
     values = {"parameters": given, "memory_mb": memory_mb, "cpus": 32, "replicas": 2}
     before = data_node_parameters(given, before_mb, 32, 20)[0] if before_mb else {}
@@ -56,6 +56,7 @@ def problems(given, memory_mb, room_gib, has_data=False, before_mb=0):
             {**values, "datanode_data_dir": "/data/ndb", "data_node_disks": disks},
             data_node_parameters(given, memory_mb, 32, 20)[0],
             {name: number_of(value) for name, value in before.items()},
+            members,
         )
     )
 
@@ -78,6 +79,10 @@ def test_the_advice_names_the_setting_that_decides(given):
 )
 def test_only_a_node_with_data_may_keep_a_size_that_does_not_fit(given, has_data, before_mb, is_rejected):
     assert bool(problems(given, HALF_OF_128_GB, 50, has_data, before_mb)) is is_rejected
+
+
+def test_a_member_that_has_lost_its_data_is_repaired_at_its_size(given):
+    assert problems(given, HALF_OF_128_GB, 50, before_mb=HALF_OF_128_GB, members=["small"]) == []
 
 
 def test_what_a_node_uses_counts_as_its_room(tmp_path, monkeypatch):

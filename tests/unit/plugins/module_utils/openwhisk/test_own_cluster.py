@@ -89,6 +89,7 @@ UNUSABLE = [
     {"arch": "arm64"},
     {"cordoned": True},
     {"ready": False, "taint": "node.kubernetes.io/unreachable"},
+    {"ready": False, "taint": "node.cloudprovider.kubernetes.io/shutdown"},
 ]
 
 
