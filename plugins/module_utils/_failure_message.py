@@ -10,14 +10,14 @@ from traceback import walk_tb
 
 
 def reports_errors(main: Callable[[], None]) -> Callable[[], None]:
-    """Decorate a module's main(). The message passes through its AnsibleModule, which removes secrets."""
+    """Decorate a module's main(). The message passes through its variable `module`, which removes secrets."""
 
     @wraps(main)
     def run() -> None:
         try:
             main()
         except Exception as error:
-            values = (value for frame, _line in walk_tb(error.__traceback__) for value in frame.f_locals.values())
+            values = (frame.f_locals.get("module") for frame, _line in walk_tb(error.__traceback__))
             # AnsibleAWSModule wraps one, and is no subclass
             module = next((value for value in values if hasattr(type(value), "fail_json")), None)
             if module is None:

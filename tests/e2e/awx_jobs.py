@@ -60,9 +60,9 @@ class Job:
 
     @property
     def unmatched(self) -> set[str]:
-        """The host patterns of plays that matched no host."""
+        """The host patterns of plays that matched no host. An intersection, as with `left_out`, may be empty."""
         patterns = [found["play_pattern"] for found in self._event_data("playbook_on_no_hosts_matched")]
-        return {group for pattern in patterns for group in pattern.replace(",", ":").split(":")}
+        return {group for pattern in patterns if "&" not in pattern for group in pattern.replace(",", ":").split(":")}
 
     @property
     def artifacts(self) -> dict[str, Any]:

@@ -12,7 +12,7 @@ OK = Report(account_id="1", zones=["a", "b"], images={"zookeeper": Image(id="ami
 WRONG = Report(problems=["one", "two"])
 
 
-class Ended(Exception):
+class Ended(SystemExit):
     """The module has exited."""
 
 

@@ -14,7 +14,7 @@ from tests.container_registry import FORM, Registry, serving
 KIND = "generic-namenode:10"
 
 
-class Ended(Exception):
+class Ended(SystemExit):
     """The module has exited."""
 
 
