@@ -1222,8 +1222,7 @@ releases:
         - ndb_mgmd - when its VM shuts down, a management server waits for the data
           nodes that stop with it. Since 0.3.0 the script that waits had crashed,
           so stopping all VMs at once could lose the last commits. Run ``site.yml``
-          before the next stop. Shutting
-          down that VM alone now takes 30 seconds longer.
+          before the next stop. Shutting down that VM alone now takes 30 seconds longer.
         - ndb_sql - an SQL node from MySQL's packages could not be initialized on
           Ubuntu, whose AppArmor profile denies ``chown``. The profile now also allows
           TLS files and directories that are symbolic links.
@@ -1295,3 +1294,216 @@ releases:
       - summary.yml
       - user-tags.yml
     release_date: '2027-01-02'
+  0.7.0:
+    changes:
+      bugfixes:
+        - A failed AWX job names the job template or workflow to launch, instead of
+          commands with the job's temporary files.
+        - A module that meets an unexpected exception returns its cause in ``msg``,
+          so that best-effort reports name what they could not read.
+        - A restore deletes only the action pods of its own OpenWhisk release, not
+          all in the namespace.
+        - 'A run without ``lambdafs_tags`` no longer removes the tags that an earlier
+          run has set, and gives them to new resources. To remove all of them, set
+          ``lambdafs_tags: {}``.'
+        - AWX's workflow ``start`` fails if the deployment does not exist, instead
+          of creating it. Run ``awx.yml`` again.
+        - An AWX job that launches VMs no longer fails with "The inventory still lacks"
+          after waiting for its stored inventory.
+        - Backups and verifications that AWX schedules no longer move the deadline,
+          which kept a deployment running.
+        - In a checkout with an inventory of your own machines, a command that named
+          no inventory created a deployment on AWS. It is now rejected; pass ``-i``.
+        - Own machines - ``hosts.yml`` in the checkout's root no longer shares ``group_vars/all/``
+          with AWS unnoticed.
+        - Own machines - a host or tier that was removed from the inventory can be
+          listed again. Its data was reported as foreign.
+        - Own machines - a job of AWX is rejected if its state directory would end
+          with its container.
+        - Own machines - an inventory of other machines no longer takes over the state
+          of a deployment with the same name, unless ``confirm_new_hosts`` says that
+          the old machines are gone. Retention no longer deletes the other deployment's
+          backups.
+        - Own machines - another address for NDB or ZooKeeper is rejected before any
+          change. It left the cluster down.
+        - Own machines - the default size of a new NDB cluster fits the free disk
+          space, and an existing one keeps its size.
+        - The IAM roles of EKS are created with ``lambdafs_region``, so that the environment
+          needs no region.
+        - The operator's policy now has valid ARNs for the Auto Scaling groups. By
+          AWS's rule for wildcards, the earlier ones match no group, which denies
+          creating and stopping them. ``stop.yml`` may also stop a group of another
+          name that has the deployment's tags. Update the policy with the one that
+          ``playbooks/iam_policy.yml`` generates.
+        - '``awx.yml`` syncs the project again if its last sync failed or a job template
+          is missing, instead of failing with "Playbook not found".'
+        - '``ndb_sql_port``, ``ndb_common_mgmd_port`` and ``zookeeper_client_port``
+          now also apply to drivers, clients and NameNodes, which used the default
+          ports unless six more settings were changed.'
+        - "benchmark - **CPU use changes**. Every VM is sampled ten times a second,\
+          \ and only samples in the trials count. A tier whose samples allow no verdict\
+          \ has no value. Stored results lose the values of trials shorter than 10\
+          \ s, of \u03BBFS's NameNodes, and of unsaturated tiers with more than three\
+          \ VMs."
+        - benchmark - on your own machines, a benchmark with followers no longer needs
+          the user ``ubuntu``, and creates no ``~/.ssh/id_rsa``. HopsFS's leader no
+          longer tries to log in to its followers on port 22.
+        - "benchmark - thrashing is judged by the rate of replaced NameNodes, and\
+          \ includes those that exit in the last seconds. A measurement of \u03BB\
+          FS therefore ends 13 s after its load. Stored runs keep their validity,\
+          \ and captions state their evictions."
+        - driver_vm - Hadoop gets Java 8 even if the host's default Java is newer.
+          A host that has no Java 8 and cannot install one is rejected before the
+          installation.
+        - driver_vm - on your own machines, the deployment no longer overrides your
+          SSH configuration. Its key, known hosts and configuration move from ``~/.ssh``
+          to ``/etc/lambdafs/ssh``, and use each host's SSH port and user.
+        - driver_vm - on your own machines, the home may be shared by all hosts and
+          may deny root, as NFS with ``root_squash`` does.
+        - driver_vm, zookeeper - installing a package no longer changes the host's
+          default Java.
+        - eks_openwhisk - on your own cluster, ``site.yml`` repairs an empty CouchDB
+          also where NetworkPolicies are enforced, as on k3s, and works with a DNS
+          Service of any name, as on RKE2.
+        - eks_openwhisk - on your own cluster, preflight reports a node port that
+          is taken, and Pod Security that forbids the pods.
+        - eks_openwhisk - on your own machines, a deployment records its Kubernetes
+          cluster, and playbooks reject another one unless ``eks_openwhisk_confirm_new_cluster``
+          names it. After ``kubectl config use-context``, ``site.yml`` installed OpenWhisk
+          and the NDB password in the other cluster.
+        - eks_openwhisk - the derived concurrency of a NameNode is at most 50. It
+          was up to 100 at the size ``trial`` and on small clusters, although the
+          default image accepts 55 requests and lets further ones hang. The next run
+          replaces such NameNodes. A higher ``eks_openwhisk_namenode_concurrency``
+          is still used, with a warning.
+        - "experiment - **mean latency and its ratios change**, also for stored results.\
+          \ \u03BBFS's client drops samples of 0 ms, and HopsFS's repeats those of\
+          \ earlier trials and of the warm-up. The mean is now client threads divided\
+          \ by throughput; for the Spotify workload, it comes from the files that\
+          \ have every sample, and the timeline's cost per use changes with it. **Percentiles\
+          \ are empty** for ``write`` and where the samples do not match the operations.\
+          \ New runs of \u03BBFS get the dropped samples back."
+        - experiment - **the column of the paper's ratios changes**. It has the ratio
+          of figure 11 at the same number of client threads, and is empty where the
+          paper has no such point. It had the same value in every row.
+        - experiment - **throughput and all costs per operation change**, also for
+          stored results. Throughput is now the operations of all trials divided by
+          their seconds. It was the mean of the trials' rates, which hid stalls.
+        - experiment - runs with a different NameNode concurrency, OpenWhisk pool,
+          HopsFS heap or other tuning are separate series, also among stored results,
+          and a change repeats the runs of its system. They were averaged.
+        - experiment - with ``paper_figure``, the Spotify workload has the paper's
+          bursts in every repetition. Those of ``mixed`` and ``faults`` reached 18
+          times the base rate instead of 7. The next run moves their stored results
+          to ``NAME-earlier``. ``operations-paper`` has the paper's 1,024 client threads
+          instead of 1,152, so it is measured again.
+        - file_system - on your own machines, the basic test no longer needs a link
+          below ``/home/ubuntu``.
+        - "lambdafs_probe - NameNodes connect to the address that \u03BBFS's client\
+          \ announces, so verification fails where the client would fall back to HTTP."
+        - ndb_common - the ``mysqld`` of a MariaDB or another MySQL no longer counts
+          as NDB's. Preflight reports conflicting packages, APT removes none, and
+          the host's own ``mysql.service`` is not masked. If an earlier run masked
+          it, run ``systemctl unmask mysql.service``.
+        - ndb_datanode - no message advises ``wipefs``, which could erase a disk that
+          is in use.
+        - ndb_mgmd, ndb_datanode, ndb_sql, zookeeper - preflight rejects a directory
+          that is shared or has other content, and a parent that the service cannot
+          enter.
+        - ndb_sql - the roles no longer read root's ``.my.cnf``, and another server
+          without networking does not conflict with another port.
+        - ndb_sql, ndb_datanode, zookeeper - ``ndb_sql_conf_dir`` and the parents
+          of ``ndb_sql_data_dir``, ``ndb_datanode_known_file`` and ``zookeeper_super_password_file``
+          keep their owner and mode.
+        - openwhisk_capacity_info - nodes that are tainted, cordoned, not ready or
+          not x86-64 Linux no longer count, and are named. A node that is down does
+          not shrink the pool of an installed release.
+        - support_bundle - root no longer reads ``.wskprops`` in the homes of a host.
+        - zookeeper - the unit of the package ``zookeeperd`` is overridden only with
+          ``zookeeper_stop_foreign_server``.
+      major_changes:
+        - '``teardown.yml`` works on your own machines, also for a deployment of 0.6.0.
+          It removes what the deployment provably created on the hosts and in Kubernetes,
+          and names what stays, such as packages, backups and a host that is down.'
+      minor_changes:
+        - Any setting from Ansible Vault now reaches AWX's jobs, through a credential.
+        - Own machines - ``lambdafs_subnet`` selects the cluster's network for all
+          hosts. A first run needs it if SSH arrives on public addresses and the hosts
+          also share a private network.
+        - Own machines - ``site.yml`` tests the connections between the hosts before
+          it installs a tier, and names blocked ports.
+        - Own machines - the inventory goes into ``inventory/own/``, where it shares
+          no settings with AWS and needs no ``export``.
+        - The roles of ZooKeeper, NDB and the drivers check their settings and inspect
+          a host in one task.
+          An invalid setting of such a role
+          is reported for each host that has it.
+        - With ``deadline_extend=false``, a run does not move the deadline of ``lambdafs_stop_after``.
+          Use it in cron jobs.
+        - benchmark - a run checks that it can store its results before it starts.
+        - "driver_vm - ``driver_vm_announce_private_ip`` adds a routing rule with\
+          \ which \u03BBFS's client announces ``private_ip_address`` to the NameNodes\
+          \ on a host with several networks. Without it, a run warns if it announces\
+          \ another address."
+        - eks_openwhisk - the entry point ``uninstall`` removes a deployment from
+          a Kubernetes cluster of your own, including the NameNodes' logs on the nodes.
+        - "experiment - a run records its peak of NameNodes, and the table of ratios\
+          \ says if \u03BBFS never scaled out. The table also counts the discarded\
+          \ runs, and says what its confidence interval covers. Captions state the\
+          \ vCPUs of each system's NameNodes, and the tiers that shared a host. The\
+          \ CSV files have new columns for these at their end."
+        - experiment - each panel is also written as a PDF of one column's width in
+          ``panels/``, and each caption as text. The latency panels show the mean,
+          and a panel without data is no longer drawn.
+        - "experiment - with ``scale_out``, \u03BBFS gets upstream's concurrency of\
+          \ 4 and a pool that evicts nothing. Without it, warm reads add no NameNode.\
+          \ The included ``-paper`` experiments have it, except ``autoscaling`` and\
+          \ ``faults``, so they measure \u03BBFS again, as a new series."
+        - hadoop_vm_info - add the option ``client_address``, and return ``announced_address``,
+          ``routed_address`` and ``java_offered``.
+        - hopsfs_basic_test - add the option ``private_config``.
+        - ndb_datanode - a blank partition or logical volume can be ``ndb_datanode_data_device``.
+        - ndb_mgmd - preflight rejects a size whose checkpoints and redo log do not
+          fit a data node's device or the free space of its file system, and names
+          one that fits. A node that has data and does not grow is never rejected.
+        - transient_unit - add the option ``properties``.
+      release_summary: This release fits machines that you share with others, and lets
+        ``teardown.yml`` remove a deployment from them.
+        It corrects the
+        throughput, latency and CPU use that experiments report, also for stored results,
+        and keeps secrets out of AWX's inventory and the hosts' journals. It is tested
+        against an emulated AWS and on containers, and has not run on real AWS. Read
+        the porting guide before the next ``site.yml``.
+      security_fixes:
+        - With ansible-core up to 2.21, the drivers' private SSH key and OpenWhisk's
+          system key were written to the drivers' systemd journal, which root and
+          the groups ``adm`` and ``systemd-journal`` can read. They no longer are.
+          If others have such access, clear that journal, and rotate the SSH key with
+          ``renew.yml -e renew_now=ssh_key``.
+        - '``awx.yml`` no longer stores secrets in AWX''s inventory: passwords in
+          ``awx_settings``, the Docker Hub token in ``eks_openwhisk_values`` and other
+          secret parts of settings go into credentials. Run it again, with the token
+          of a system administrator if it asks for one. It names the secrets that
+          it removes; replace those, because AWX''s activity stream keeps them. A
+          password in ``awx_project_url`` is rejected; use ``awx_project_credential``.'
+        - "eks_openwhisk - on your own cluster, OpenWhisk's API is no longer published\
+          \ as plain HTTP on a random node port or on port 80 of a load balancer.\
+          \ Preflight names public node addresses, on which \u03BBFS is open without\
+          \ a key. If you use OpenWhisk's event providers or API gateway, restart\
+          \ their pods after the upgrade."
+    fragments:
+      - auto-scaling-arns.yml
+      - awx-jobs.yml
+      - drivers-on-testbeds.yml
+      - experiment-numbers.yml
+      - journal-secrets.yml
+      - kept-tags.yml
+      - module-errors.yml
+      - namenode-concurrency.yml
+      - ndb-on-shared-hosts.yml
+      - own-kubernetes.yml
+      - own-machines.yml
+      - own-teardown.yml
+      - plans.yml
+      - summary.yml
+    release_date: '2027-01-03'
