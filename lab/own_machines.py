@@ -208,22 +208,24 @@ def _cluster(lab: LabSettings, programs: Path) -> Iterator[ControlPlane]:
     api = Api(plane.endpoint, plane.files)
     plane.start(threading.Event().wait, api)
     failures: list[str] = []
-    parts = _real_nodes(lab, plane, api) if lab.has_real_nodes else _emulated_nodes(lab, plane, api)
+    kubelets = Kubelets(plane, api)
+    parts = _real_nodes(lab, plane, api) if lab.has_real_nodes else _emulated_nodes(lab, plane, api, kubelets)
     reconciler = Reconciler("own", [plane, *parts], api.revision, lambda _subject, text: failures.append(text))
     reconciler.start()
     try:
         yield plane
     finally:
         reconciler.stop()
+        kubelets.update({})  # they listen in this process, whose next lab may get the same addresses
     if failures:
         raise LabError(f"the emulation of the cluster failed: {failures[0]}")
 
 
-def _emulated_nodes(lab: LabSettings, plane: ControlPlane, api: Api) -> list[Part]:
+def _emulated_nodes(lab: LabSettings, plane: ControlPlane, api: Api, kubelets: Kubelets) -> list[Part]:
     """Two nodes of different sizes."""
     sizes = {"kube1": "m5.xlarge", "kube2": "r5.2xlarge"}
     found = {name: str(lab.network[_FIRST_NODE + index]) for index, name in enumerate(sizes)}
-    Kubelets(plane, api).update(found)
+    kubelets.update(found)
     for name, size in sizes.items():
         status = nodes.status(nodes.Node(name, name, "", found[name], "", "", size, "", "", (), ()), packages.VERSION)
         _join(api, name, status)
