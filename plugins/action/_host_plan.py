@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -28,6 +30,7 @@ PLANS: dict[str, tuple[Callable[[Host], Mapping[str, Any]], list[str]]] = {
     "driver_vm": (_driver_plan.host_plan, ["driver_vm"]),
     "driver_vm_record": (_driver_software.record_plan, ["driver_vm"]),
     "driver_vm_software": (_driver_software.software_plan, ["driver_vm"]),
+    "driver_vm_sources": (_driver_software.sources_plan, ["driver_vm"]),
     "ndb_common": (_common_plan.host_plan, ["ndb_common"]),
     "ndb_datanode": (_datanode_plan.host_plan, ["ndb_common", "ndb_datanode"]),
     "ndb_mgmd": (_mgmd_plan.host_plan, ["ndb_common", "ndb_mgmd"]),
@@ -78,17 +81,23 @@ def planned(
     Raises:
         PlanError: a setting is invalid, or the host cannot run the role.
     """
-
-    def lookup(plugin: str, term: str, **options: Any) -> Any:
-        given = {"plugin": plugin, "term": term, "options": options}
-        call = trust_as_template("lookup(_call.plugin, _call.term, **_call.options)")
-        return plain(templar.evaluate_expression(call, local_variables={"_call": given}))
-
     plan, roles = PLANS[name]
     specs = (options_of(ROLES / role / "meta/argument_specs.yml") for role in roles)
-    variables = TaskVariables(templar, {key: spec for options in specs for key, spec in options.items()})
-    host = Host(variables, HostVariables(templar.available_variables["hostvars"]), inspect, lookup, check, reuse)
+    options = {key: spec for one in specs for key, spec in one.items()}
+    variables, hostvars = TaskVariables(templar, options), HostVariables(templar.available_variables["hostvars"])
+
+    def knowing(part: Mapping[str, Any]) -> Host:
+        other = templar.copy_with_new_env(available_variables={**templar.available_variables, f"_{name}_plan": part})
+        return replace(host, variables=TaskVariables(other, options), lookup=partial(_lookup, other))
+
+    host = Host(variables, hostvars, inspect, partial(_lookup, templar), knowing, check, reuse)
     if check:
         host.require(blank_settings(templar.available_variables).values())
-        host.require(variables.problems())
+        host.require(variables.problems(key for key in options if key not in _driver_plan.LATE_SETTINGS))
     return dict(plan(host))
+
+
+def _lookup(templar: Templar, plugin: str, term: str, **options: Any) -> Any:
+    given = {"plugin": plugin, "term": term, "options": options}
+    call = trust_as_template("lookup(_call.plugin, _call.term, **_call.options)")
+    return plain(templar.evaluate_expression(call, local_variables={"_call": given}))

@@ -35,6 +35,7 @@ class Host:
         hostvars: those of every host.
         inspect: runs a module of the collection on the host, given its name and options, and returns its result.
         lookup: Ansible's `lookup`.
+        knowing: given a part of this plan, the same host with variables that see it as the registered one.
         checks: whether the plan rejects what cannot work, as in the phase preflight.
         reuses: whether an earlier inspection in this run may stand in for a new one.
     """
@@ -43,6 +44,7 @@ class Host:
     hostvars: Mapping[str, Mapping[str, Any]]
     inspect: Callable[..., dict[str, Any]]
     lookup: Callable[..., Any]
+    knowing: Callable[[Mapping[str, Any]], Host]
     checks: bool = False
     reuses: bool = False
 

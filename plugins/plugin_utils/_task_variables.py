@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleUndefinedVariable
@@ -46,9 +46,9 @@ class TaskVariables(Mapping[str, Any]):
     def __len__(self) -> int:
         return len(self._templar.available_variables)
 
-    def problems(self) -> Iterator[str]:
-        """One message for each option that is invalid."""
-        for name in self._options:
+    def problems(self, names: Iterable[str]) -> Iterator[str]:
+        """One message for each of these options that is invalid."""
+        for name in names:
             try:
                 self.__getitem__(name)
             except PlanError as error:
@@ -75,6 +75,8 @@ def _converted(name: str, value: Any, spec: Mapping[str, Any]) -> Any:
         raise PlanError(blank_problem(name, spec["type"]))
     if spec["type"] == "list" and isinstance(value, str):
         value = [item.strip() for item in value.split(",") if item.strip()]
+    if spec["type"] == "int" and isinstance(value, float):  # a computed size, such as a third of the memory
+        value = int(value)
     # A path may be on the host, so ~ must not be expanded here
     kind = "str" if spec["type"] == "path" else spec["type"]
     result = ArgumentSpecValidator({name: {**spec, "type": kind}}).validate({name: value})

@@ -20,8 +20,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._driv
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._role_checks import (
     driver_problems,
     installation_problems,
+    properties_problems,
 )
 
+# They may use driver_vm_hadoop_home and the role's other paths, so they are read and checked after the inspection
+LATE_SETTINGS = ("driver_vm_class_path", "driver_vm_library_path", "driver_vm_environment", "driver_vm_properties")
 _CHRONY = "chrony.service"
 _TIME_FILE = "/etc/chrony/sources.d/lambdafs.sources"
 _JARS = ("common/lib/*", "common/*", "hdfs", "hdfs/lib/*", "hdfs/*")
@@ -43,8 +46,12 @@ class _Installation(TypedDict):
     complete: bool  # nothing is to be installed
 
 
-class _Configuration(TypedDict):
+class _Paths(TypedDict):
     conf_dir: str
+    benchmark_dir: str
+
+
+class _Configuration(TypedDict):
     configuration_files: list[str]  # the paths; their content has the database password
     library_path: list[str]
     environment: dict[str, Any]  # for Hadoop's commands. Its scripts ignore CLASSPATH and LD_LIBRARY_PATH
@@ -53,11 +60,10 @@ class _Configuration(TypedDict):
     log_line: dict[str, str]
 
 
-class DriverPlan(SoftwarePlan, _Installation, _Configuration, SshPlan):
+class DriverPlan(SoftwarePlan, _Installation, _Paths, _Configuration, SshPlan):
     """The software and the configuration of one host."""
 
     problems: list[str]  # why Hadoop or Java cannot be installed
-    benchmark_dir: str
     time_files: list[dict[str, Any]]  # for vm_files; empty if another time service runs, or the host has no own clock
     routed: str  # the address that a routing rule is to make λFS's client announce; empty for no rule
     needs_kubeconfig: bool
@@ -68,13 +74,17 @@ def host_plan(host: Host) -> DriverPlan:
     """Plan the installation and the files of one host."""
     software = software_plan(host)
     if host.checks:
-        names = ("install_method", "jdk", "ndb_mgmd_hosts", "ndb_sql_hosts", "zookeeper_hosts", "properties")
+        names = ("install_method", "jdk", "ndb_mgmd_hosts", "ndb_sql_hosts", "zookeeper_hosts")
         host.require(driver_problems(software, {name: host[f"driver_vm_{name}"] for name in names}))
     system = software["system"]
     routed = host["private_ip_address"] if host["driver_vm_announce_private_ip"] and system == "lambdafs" else ""
     installation = _installation(host, software, routed)
     found = installation["found"]
-    configuration, ssh = _configuration(host, software, found), ssh_plan(host)
+    paths = _paths(host, software, found)
+    inspected = host.knowing({"found": found, **paths})
+    if host.checks:
+        host.require(properties_problems(inspected["driver_vm_properties"]))
+    configuration, ssh = _configuration(inspected, software, found, paths["conf_dir"]), ssh_plan(host)
     problems = list(installation_problems(software, found, installation["query"]))
     runs_chrony = _syncs_time(host, found) and found["time_service"] in ("", _CHRONY)
     sources = "".join(f"server {server} iburst\n" for server in host["driver_vm_time_servers"])
@@ -89,12 +99,10 @@ def host_plan(host: Host) -> DriverPlan:
     return {
         **software,
         **installation,
+        **paths,
         **configuration,
         **ssh,
         "problems": problems,
-        "benchmark_dir": software["links"]["benchmark"]
-        if software["software"]["benchmark"]["source"]
-        else host["driver_vm_preinstalled_benchmark_dirs"].get(system, ""),
         "time_files": time_files,
         "routed": routed,
         "needs_kubeconfig": needs_kubeconfig,
@@ -159,9 +167,18 @@ def _installation(host: Host, software: SoftwarePlan, routed: str) -> _Installat
     }
 
 
-def _configuration(host: Host, software: SoftwarePlan, found: Mapping[str, Any]) -> _Configuration:
+def _paths(host: Host, software: SoftwarePlan, found: Mapping[str, Any]) -> _Paths:
+    preinstalled = host["driver_vm_preinstalled_benchmark_dirs"].get(software["system"], "")
+    return {
+        "conf_dir": f"{found['hadoop_home']}/etc/hadoop",
+        "benchmark_dir": software["links"]["benchmark"]
+        if software["software"]["benchmark"]["source"]
+        else preinstalled,
+    }
+
+
+def _configuration(host: Host, software: SoftwarePlan, found: Mapping[str, Any], conf_dir: str) -> _Configuration:
     home, java_home, classes = found["hadoop_home"], found["java_home"], host["driver_vm_class_path"]
-    conf_dir = f"{home}/etc/hadoop"
     client = [f"{software['links']['ndb_client']}/lib"] if software["software"]["ndb_client"]["source"] else []
     libraries = [*client, f"{home}/lib/native", *host["driver_vm_library_path"]]
     own = {
@@ -176,7 +193,6 @@ def _configuration(host: Host, software: SoftwarePlan, found: Mapping[str, Any])
     class_path = ":".join([conf_dir, *(f"{home}/share/hadoop/{jars}" for jars in _JARS), *classes])
     script, prefix = f"{conf_dir}/hadoop-env.sh", "export JAVA_HOME="
     return {
-        "conf_dir": conf_dir,
         "configuration_files": [f"{conf_dir}/{name}" for name in NAMES.values()],
         "library_path": libraries,
         "environment": {**own, **host["driver_vm_environment"]},

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from itertools import product
 from typing import Any, TypedDict
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import Host
+from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import Host, PlanError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_source
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._selection import NONE, software_selection
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import Files
@@ -38,7 +38,7 @@ def software_plan(host: Host) -> SoftwarePlan:
     """Select the software for driver_vm_system."""
     system, top, method = host["driver_vm_system"], host["driver_vm_archive_dir"], host["driver_vm_install_method"]
     location, bundle = _bundle(host)
-    selection = software_selection({name: _given(host, f"{name}_archive") for name in _COMPONENTS}, bundle, _tags(host))
+    selection = _selection(host, bundle)
     software = sources(selection["archives"], selection["bundle"], system)
     links = {
         "hadoop": f"{top}/hadoop-{system}",
@@ -51,7 +51,9 @@ def software_plan(host: Host) -> SoftwarePlan:
     keep = links["hadoop"] if method == "auto" and selection["is_default"] else ""
     # A bundle takes precedence over the image
     method = "archive" if method == "auto" and software["hadoop"]["bundled"] else method
-    homes = {"preinstalled": host["driver_vm_preinstalled_homes"][system], "archive": links["hadoop"]}
+    if system not in (preinstalled := host["driver_vm_preinstalled_homes"]):
+        raise PlanError(f"driver_vm_preinstalled_homes has no key {system}, expected one for each deployed file system")
+    homes = {"preinstalled": preinstalled[system], "archive": links["hadoop"]}
     return {
         "system": system,
         "location": location,
@@ -64,6 +66,12 @@ def software_plan(host: Host) -> SoftwarePlan:
         "archives": list(_archives(host, software, links)),
         "single_files": [file for file in _single_files(host, software) if file["source"]],
     }
+
+
+def sources_plan(host: Host) -> dict[str, Any]:
+    """Only `system` and `software`, for the control node, which may lack the variables in a VM's paths."""
+    system, selection = host["driver_vm_system"], _selection(host, _bundle(host)[1])
+    return {"system": system, "software": sources(selection["archives"], selection["bundle"], system)}
 
 
 def record_plan(host: Host) -> dict[str, Any]:
@@ -80,6 +88,10 @@ def record_plan(host: Host) -> dict[str, Any]:
 def has_tools(host: Host) -> bool:
     """Whether the host gets the tools with which an operator reaches Kubernetes."""
     return host.name in host["driver_vm_drivers"] and host["driver_vm_system"] == "lambdafs"
+
+
+def _selection(host: Host, bundle: Files | None) -> Mapping[str, Any]:
+    return software_selection({name: _given(host, f"{name}_archive") for name in _COMPONENTS}, bundle, _tags(host))
 
 
 def _tags(host: Host) -> Mapping[str, str]:

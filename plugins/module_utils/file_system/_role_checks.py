@@ -18,7 +18,7 @@ def driver_problems(plan: SoftwarePlan, given: Mapping[str, Any]) -> Iterator[st
 
     Args:
         plan: the selected software.
-        given: `install_method`, `jdk`, `ndb_mgmd_hosts`, `ndb_sql_hosts`, `zookeeper_hosts` and `properties`.
+        given: `install_method`, `jdk`, `ndb_mgmd_hosts`, `ndb_sql_hosts` and `zookeeper_hosts`.
     """
     if not (given["ndb_mgmd_hosts"] and given["ndb_sql_hosts"]):
         yield (
@@ -27,8 +27,6 @@ def driver_problems(plan: SoftwarePlan, given: Mapping[str, Any]) -> Iterator[st
         )
     if plan["system"] == "lambdafs" and not given["zookeeper_hosts"]:
         yield "driver_vm_zookeeper_hosts is empty, expected λFS's ZooKeeper servers"
-    if others := [name for name in given["properties"] if name not in NAMES]:
-        yield f"driver_vm_properties contains {', '.join(others)}, expected {', '.join(NAMES)}"
     if given["install_method"] == "archive" and not plan["software"]["hadoop"]["source"]:
         yield (
             f"driver_vm_install_method is archive and driver_vm_{plan['system']}_archive is empty, expected the URL "
@@ -42,6 +40,12 @@ def driver_problems(plan: SoftwarePlan, given: Mapping[str, Any]) -> Iterator[st
             yield f"{setting}_checksum is '{one['checksum']}', expected sha256: and 64 digits, because {setting} is set"
         if "directory" in one and not re.match(r".+\.(tar|tgz|tar\.(gz|bz2|xz|zst))$", one["source"]):
             yield f"{setting} is '{one['source']}', expected the URL or path of a tar archive"
+
+
+def properties_problems(properties: Mapping[str, Any]) -> Iterator[str]:
+    """Check the files that driver_vm_properties names."""
+    if others := [name for name in properties if name not in NAMES]:
+        yield f"driver_vm_properties contains {', '.join(others)}, expected {', '.join(NAMES)}"
 
 
 def installation_problems(plan: SoftwarePlan, found: Mapping[str, Any], query: Mapping[str, Any]) -> Iterator[str]:

@@ -18,9 +18,12 @@ driver_vm_hopsfs_cache: "{{ lambdafs_hopsfs_cache }}"
 driver_vm_properties: {}
 
 # Ports
-driver_vm_zookeeper_port: "{{ hostvars[driver_vm_zookeeper_hosts | first].zookeeper_client_port | default(2181) }}"
-driver_vm_ndb_mgmd_port: "{{ hostvars[driver_vm_ndb_mgmd_hosts | first].ndb_common_mgmd_port | default(1186) }}"
-driver_vm_ndb_sql_port: "{{ hostvars[driver_vm_ndb_sql_hosts | first].ndb_sql_port | default(3306) }}"
+driver_vm_zookeeper_port: >-
+  {{ hostvars[driver_vm_zookeeper_hosts | first | default('')].zookeeper_client_port | default(2181) }}
+driver_vm_ndb_mgmd_port: >-
+  {{ hostvars[driver_vm_ndb_mgmd_hosts | first | default('')].ndb_common_mgmd_port | default(1186) }}
+driver_vm_ndb_sql_port: >-
+  {{ hostvars[driver_vm_ndb_sql_hosts | first | default('')].ndb_sql_port | default(3306) }}
 
 # How Hadoop is installed
 driver_vm_install_method: auto

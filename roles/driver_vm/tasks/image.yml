@@ -3,7 +3,7 @@
 # One at a time, since a user's settings may depend on driver_vm_system
 - name: Select the software archives for each file system
   lambdafs.cluster._host_plan:
-    name: driver_vm_software
+    name: driver_vm_sources
   register: __driver_vm_planned
   loop: [lambdafs, hopsfs]
   loop_control:

@@ -2,9 +2,12 @@
 # Configuration of the serverless NameNodes
 file_system_namenode_properties: {}
 file_system_namenode_prefix: namenode
-file_system_zookeeper_port: "{{ hostvars[__lambdafs_zookeeper_staying | first].zookeeper_client_port | default(2181) }}"
-file_system_ndb_mgmd_port: "{{ hostvars[__lambdafs_ndb_mgmd_hosts | first].ndb_common_mgmd_port | default(1186) }}"
-file_system_ndb_sql_port: "{{ hostvars[__lambdafs_ndb_sql_hosts | first].ndb_sql_port | default(3306) }}"
+file_system_zookeeper_port: >-
+  {{ hostvars[__lambdafs_zookeeper_staying | first | default('')].zookeeper_client_port | default(2181) }}
+file_system_ndb_mgmd_port: >-
+  {{ hostvars[__lambdafs_ndb_mgmd_hosts | first | default('')].ndb_common_mgmd_port | default(1186) }}
+file_system_ndb_sql_port: >-
+  {{ hostvars[__lambdafs_ndb_sql_hosts | first | default('')].ndb_sql_port | default(3306) }}
 
 # Formatting. Setting the confirmation to the cluster name reformats the file system
 file_system_confirm_format: "{{ confirm_format | default('') }}"

@@ -37,6 +37,43 @@ def test_a_host_gets_the_software_that_it_uses(given, archives, files):
     assert (HELM in found["query"]["links"]) is ("helm" in archives)
 
 
+@pytest.mark.parametrize("check", [False, True])
+def test_settings_may_use_the_paths_on_the_host(check):
+    given = {
+        "driver_vm_class_path": [trust_as_template("{{ driver_vm_hadoop_home }}/tools/*")],
+        "driver_vm_library_path": [trust_as_template("{{ driver_vm_java_home }}/lib")],
+        "driver_vm_environment": {"POLICY": trust_as_template("{{ driver_vm_conf_dir }}/policy")},
+        "driver_vm_properties": {"hdfs_site": {"load": trust_as_template("{{ driver_vm_benchmark_dir }}/load")}},
+    }
+    first = roles(**GIVEN | given)
+    del first.variables["_driver_vm_plan"]
+    planned = first.plan("driver_vm", check=check)
+    assert planned["environment"]["HADOOP_CLASSPATH"] == "/opt/hadoop-lambdafs/tools/*"
+    assert planned["library_path"][-1] == "/usr/lib/jvm/java 8/lib"
+    assert "export POLICY=/opt/hadoop-lambdafs/etc/hadoop/policy\n" in planned["profile"]["content"]
+
+
+def test_properties_of_an_unknown_file_are_rejected():
+    with pytest.raises(PlanError, match="contains yarn_site, expected"):
+        roles(driver_vm_properties={"hdfs_site": {}, "yarn_site": {}}, **GIVEN).plan("driver_vm", check=True)
+
+
+def test_hopsfs_needs_no_zookeeper():
+    driver = roles(system="hopsfs", driver_vm_zookeeper_hosts=[], **GIVEN)
+    assert driver.plan("driver_vm", check=True)["problems"] == []
+    assert driver.value("driver_vm_zookeeper_port") == 2181
+
+
+def test_only_the_hosts_of_a_file_system_need_its_paths():
+    given = {"driver_vm_preinstalled_homes": {"lambdafs": "/opt/hops"}, **GIVEN}
+    driver = roles(**given)
+    driver.variables["driver_vm_system"] = "hopsfs"
+    with pytest.raises(PlanError, match="driver_vm_preinstalled_homes has no key hopsfs"):
+        driver.plan("driver_vm")
+    driver.variables["driver_vm_archive_dir"] = trust_as_template("{{ only_on_vms }}/opt")
+    assert driver.plan("driver_vm_sources")["software"]["hadoop"]["setting"] == "driver_vm_hopsfs_archive"
+
+
 def test_only_what_the_host_lacks_is_missing():
     complete = plan(**GIVEN)
     assert not any(complete[key] for key in ("missing_archives", "missing_files", "missing_links", "problems"))

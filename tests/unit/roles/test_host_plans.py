@@ -92,6 +92,11 @@ def test_settings_are_converted_but_a_path_is_left_to_the_host():
     assert (len(plan["files"]), plan["settings"]["dataDir"]) == (2, "~/$HOME")
 
 
+def test_a_computed_size_is_rounded_down():
+    plan = on_server("zookeeper", zookeeper_heap_mb=4096 / 3).plan("zookeeper", check=True)
+    assert " -Xmx1365m " in content_of(plan, "zookeeper.service")
+
+
 def test_template_syntax_in_a_setting_stays_text():
     plan = on_server("ndb_sql", ndb_sql_extra_settings={"init_connect": "{{ 1 + 1 }}"}).plan("ndb_sql")
     assert "\ninit_connect = {{ 1 + 1 }}\n" in content_of(plan, "my.cnf")

@@ -17,7 +17,6 @@ DRIVER = {
     "ndb_mgmd_hosts": ["a"],
     "ndb_sql_hosts": ["a"],
     "zookeeper_hosts": ["b"],
-    "properties": {"hdfs_site": {}},
     "software": {"hadoop": {"source": ""}, "jdk": {"source": ""}},
     "archives": [FILE | {"source": "a.tar.zst", "directory": "/opt/a"}],
     "single_files": [FILE],
@@ -31,7 +30,6 @@ DRIVER = {
         ({"system": "hopsfs", "zookeeper_hosts": []}, []),
         ({"install_method": "archive", "jdk": "archive"}, ["driver_vm_lambdafs_archive", "driver_vm_jdk_archive"]),
         ({"ndb_sql_hosts": [], "zookeeper_hosts": []}, ["driver_vm_ndb_sql_hosts", "driver_vm_zookeeper_hosts"]),
-        ({"properties": {"yarn_site": {}}}, ["yarn_site"]),
         ({"archives": [FILE | {"directory": "/opt/a"}]}, ["a.jar"]),
     ],
 )
