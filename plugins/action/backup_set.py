@@ -12,7 +12,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import read_catalog
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention import of_origin
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention import with_predecessors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._s3 import S3Store
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._secrets import require_secrets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import BackupError, Store
@@ -63,7 +63,8 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             return {"changed": False}
         if state == "started":
             backups = read_catalog(store)
-            require_secrets(Path(given["state_dir"]), given["generated"], of_origin(backups, store.origin), cluster)
+            earlier = with_predecessors(backups, store.origin)
+            require_secrets(Path(given["state_dir"]), given["generated"], earlier, cluster)
             new = plan_backup(backups, given["name"], given["prefix"], time.time())
             if not is_dry:
                 store.clean()

@@ -11,8 +11,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention import (
     collapses,
     in_order,
-    of_origin,
     rotated,
+    with_predecessors,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import TIMED_NAME, BackupError, Store
 
@@ -26,7 +26,7 @@ def describe(backups: Sequence[Backup], cluster: str) -> list[str]:
     """One line for each backup."""
     collapsed: dict[str, Backup] = {}
     for origin in sorted({backup.origin for backup in backups}):
-        collapsed |= collapses(rotated(of_origin(backups, origin), cluster))
+        collapsed |= collapses(rotated(with_predecessors(backups, origin), cluster))
 
     def line(backup: Backup) -> str:
         if backup.problem:
@@ -59,7 +59,7 @@ def choose(backups: Sequence[Backup], name: str, cluster: str, url: str, origin:
     """
     listing = "".join(f"\n{line}" for line in describe(backups, cluster))
     if origin and not name and any(one.origin == origin for one in rotated(backups, cluster)):
-        own = {one.name for one in of_origin(backups, origin)}
+        own = {one.name for one in with_predecessors(backups, origin)}
         backups = [one for one in backups if one.name in own or (one.problem and not one.origin)]
     chosen = next((backup for backup in backups if backup.name == name), None) if name else _last(backups, cluster)
     if chosen is None:

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from itertools import takewhile
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import Backup
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import TIMED_NAME
@@ -14,6 +15,8 @@ _DAY = 86400
 _MISDATED = 14 * 3600
 # A newly formatted file system has a few dozen rows, and their number fluctuates
 _FEWEST_ROWS = 100
+# How release 0.6.0 began the origin on all own machines
+_NO_ACCOUNT = "//"
 
 
 def in_order(backups: Iterable[Backup]) -> list[Backup]:
@@ -25,6 +28,15 @@ def of_origin(backups: Sequence[Backup], origin: str) -> list[Backup]:
     """The backups of this origin. Those that record none count too, unless another deployment shares the store."""
     is_shared = any(one.origin not in ("", origin) for one in backups)
     return [one for one in backups if one.origin == origin or not is_shared]
+
+
+def with_predecessors(backups: Sequence[Backup], origin: str) -> list[Backup]:
+    """`of_origin`, and on own machines the earlier backups of 0.6.0, which may be this deployment's."""
+    own = of_origin(backups, origin)
+    if "/" in origin:
+        return own
+    earlier = takewhile(lambda one: one.origin != origin, in_order(backups))
+    return [*(one for one in earlier if one.origin.startswith(_NO_ACCOUNT)), *own]
 
 
 def rotated(backups: Iterable[Backup], cluster: str) -> list[Backup]:

@@ -25,6 +25,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention
     expired,
     of_origin,
     rotated,
+    with_predecessors,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import (
     SUMS,
@@ -110,7 +111,7 @@ def prune(store: Store, cluster: str, name: str, keep: int, keep_days: int, now:
     new = next((backup for backup in backups if backup.name == name and not backup.problem), None)
     if new is None:
         raise BackupError(f"{store.url}/{name} is not a complete backup, expected one before older ones are removed")
-    series = rotated(of_origin(backups, store.origin), cluster)
+    series = rotated(with_predecessors(backups, store.origin), cluster)
     normal = collapses(series).get(name)
     if normal:
         raise BackupError(
@@ -119,7 +120,8 @@ def prune(store: Store, cluster: str, name: str, keep: int, keep_days: int, now:
             f" -e backup_name={normal.name}. If the rows were deleted on purpose, run once with"
             " -e backup_accept_collapse=true"
         )
-    names = [backup.name for backup in expired(series, keep, keep_days, now) if backup.name != name]
+    own = {backup.name for backup in of_origin(backups, store.origin)} - {name}
+    names = [backup.name for backup in expired(series, keep, keep_days, now) if backup.name in own]
     for old in names:
         store.remove(old)
     return names

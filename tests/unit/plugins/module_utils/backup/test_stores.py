@@ -328,6 +328,26 @@ def test_backups_without_an_origin_expire_where_no_other_deployment_writes(place
     assert prune(ours[0], "own", write(ours, NOW + 1).name, 1, 0, NOW) == [old.name]
 
 
+def test_a_data_loss_is_detected_against_backups_of_0_6_0_on_own_machines(place_of):
+    old, ours = write(place_of("//P"), NOW), place_of("id")
+    empty = write(ours, NOW + 1, rows=1)
+    backups = read_catalog(ours[0])
+    with pytest.raises(BackupError, match=old.name):
+        prune(ours[0], "own", empty.name, 1, 0, NOW)
+    with pytest.raises(BackupError, match="data loss"):
+        choose(backups, "", "own", "", "id")
+    assert ["COLLAPSE" in line for line in describe(backups, "own")] == [False, True]
+
+
+def test_backups_of_0_6_0_on_own_machines_may_be_foreign(place_of):
+    theirs, ours = place_of("//P"), place_of("id")
+    write(theirs, NOW)
+    first, second = write(ours, NOW + 1), write(ours, NOW + 2)
+    write(theirs, NOW + 3)
+    assert prune(ours[0], "own", second.name, 1, 0, NOW) == [first.name]
+    assert choose(read_catalog(ours[0]), "", "own", "", "id") == second
+
+
 def test_cleaning_leaves_the_running_backup_of_a_deployment_of_the_same_name(place_of):
     (ours, _put), (theirs, put) = place_of("1/us-east-1/P"), place_of("1/eu-west-1/P")
     theirs.begin("running")
