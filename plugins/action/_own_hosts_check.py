@@ -14,6 +14,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connec
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inventory import group_problems, tiers_by_host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._job import job_state_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import SETTINGS, needed_paths
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import (
     NO_CLOUD,
     given_problems,
@@ -49,8 +50,10 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         problems = [*_cloud_problems(hostvars, ["localhost", *tiers])]
         problems = problems or [*scope_problems(options["scope"]["playbook"], options["scope"]["tags"])]
         if not problems and not options["is_repeated"]:
-            sources = variables["ansible_inventory_sources"]
-            problems, result["warnings"] = shared_settings(self._loader, COLLECTION, sources, is_own=True)
+            sources, exists = variables["ansible_inventory_sources"], Path(options["directory"], HOSTS_FILE).exists()
+            problems, result["warnings"] = shared_settings(
+                self._loader, COLLECTION, sources, is_own=True, is_deployed=exists
+            )
             problems = problems or [*group_problems(groups), *_settings_problems(hostvars, groups, tiers)]
             if "awx_job_id" in variables:
                 mounts = Path("/proc/self/mounts").read_text(encoding="utf-8", errors="replace")

@@ -67,7 +67,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import software_tags
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import profile_problem
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import unchosen_inventory_problem
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import (
+    may_default_to_aws,
+    unchosen_inventory_problem,
+)
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._remembered_sizing import read_sizing
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.inventory_errors import query_problem, unreadable_file
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import (
@@ -129,7 +132,6 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
         """
         super().parse(inventory, loader, path, cache)
         config = self._read_config_data(path)
-        _reject(unchosen_inventory_problem(COLLECTION, path, sys.argv[1:], os.environ))
         # Plays warn about groups that do not exist
         for group in ("aws_ec2", *(config.get("groups") or {}), *LEFT_OUT, *_RESIZED):
             inventory.add_group(group)
@@ -140,6 +142,9 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
         given = self._given_settings(path)
         variables = combine_vars(defaults, given)
         settings = _Settings(loader=loader, variables=variables)
+        unchosen = unchosen_inventory_problem(COLLECTION, path, sys.argv[1:], os.environ)
+        if unchosen and not may_default_to_aws(COLLECTION, _state_dir(settings), sys.argv[1:]):
+            _reject(unchosen)
         if _value(settings, "lambdafs_cloud") != "aws":
             raise AnsibleParserError(
                 f"lambdafs_cloud is {_value(settings, 'lambdafs_cloud')!r}, expected aws with {path}, which queries "
@@ -153,6 +158,9 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
             _reject(profile_problem(os.environ))
         finder.templar = settings
         self._add_vms(finder, _Loader(loader, path, config), path, cache, sought["region"])
+        if unchosen:
+            _reject("" if inventory.groups["aws_ec2"].get_hosts() else unchosen)
+            self.display.warning(f"This run is for AWS. {unchosen}")
         inventory.set_variable("all", "__lambdafs_inventory", {**sought, "path": path})
         settings.available_variables = variables  # the finder has left those of a host there
         sizing, tags = self._sizing(finder, sought, defaults, _state_dir(settings))

@@ -10,7 +10,9 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import is_of_aws
+from ansible_collections.lambdafs.cluster.plugins.module_utils.state.sync import IDENTITY_FILE
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._variable_files import variables_files, variables_in
 
 _INVENTORY_OPTION = re.compile(r"--inv|-[bkvCDJK]*i")
@@ -42,7 +44,17 @@ def unchosen_inventory_problem(root: Path, aws: str, arguments: Sequence[str], e
     )
 
 
-def shared_settings(loader: Any, root: Path, sources: Collection[str], is_own: bool) -> tuple[list[str], list[str]]:
+def may_default_to_aws(root: Path, state_dir: Path | None, arguments: Sequence[str]) -> bool:
+    """Whether such a run destroys nothing, in a checkout that operates both kinds of deployment as 0.6.0 did."""
+    if state_dir is None or own_inventories(root) != [_root_inventory(root)]:
+        return False
+    is_on_aws = (state_dir / IDENTITY_FILE).exists() and not (state_dir / HOSTS_FILE).exists()
+    return is_on_aws and not any("confirm_" in argument for argument in arguments)
+
+
+def shared_settings(
+    loader: Any, root: Path, sources: Collection[str], is_own: bool, is_deployed: bool
+) -> tuple[list[str], list[str]]:
     """The problems and warnings about settings that `hosts.yml` in the checkout's root shares with AWS.
 
     Args:
@@ -50,6 +62,7 @@ def shared_settings(loader: Any, root: Path, sources: Collection[str], is_own: b
         root: the checkout.
         sources: the run's inventories.
         is_own: whether the run is for the user's own machines.
+        is_deployed: whether its deployment exists, which then already has these settings.
     """
     paths = [Path(source).resolve() for source in sources]
     if is_own:
@@ -60,18 +73,16 @@ def shared_settings(loader: Any, root: Path, sources: Collection[str], is_own: b
     if not (inventory and shared):
         return [], []
     text = inventory.read_text(encoding="utf-8", errors="replace")
-    clashing = [
-        name
-        for name in shared
-        if is_of_aws(name) or re.search(rf"^[^#\n]*\b{re.escape(name)}\s*[:=]", text, re.MULTILINE)
-    ]
-    name = next(iter(clashing or shared))
+    unusable = [name for name in shared if is_of_aws(name)]
+    repeated = [name for name in shared if re.search(rf"^[^#\n]*\b{re.escape(name)}\s*[:=]", text, re.MULTILINE)]
+    name = next(iter(unusable or repeated or shared))
     message = (
         f"{shared[name]} sets {name} both for AWS and for the machines in {inventory.name}; expected each deployment "
         f"to have its own settings: move {inventory.name} into {root / 'inventory/own'}, move the settings "
         "that are meant for it into that file, and pass -i inventory/own"
     )
-    return ([], [message]) if is_own and not clashing else ([message], [])
+    is_problem = (unusable or (repeated and not is_deployed)) if is_own else not is_deployed
+    return ([message], []) if is_problem else ([], [message])
 
 
 def _root_inventory(root: Path) -> Path | None:

@@ -53,12 +53,16 @@ def check_sources(loader: Any, variables: Mapping[str, Any], templar: Any) -> tu
         *hidden_settings(loader, inventories),
         *misplaced_settings(loader, inventories, playbooks),
     ]
+    warnings: list[str] = []
     if not is_own and variables.get("__lambdafs_scope", {}).get("playbook") not in _ENDING_THE_BILL:
-        problems += shared_settings(loader, COLLECTION, inventories, is_own=False)[0]
+        has_vms = bool(variables.get("groups", {}).get("aws_ec2"))
+        shared, warnings = shared_settings(loader, COLLECTION, inventories, is_own=False, is_deployed=has_vms)
+        problems += shared
     overrides = kubernetes_problems(os.environ)
     if overrides and boolean(templar.template(variables.get("lambdafs_eks", True)), strict=False):
         problems += overrides
     return problems, [
+        *warnings,
         *partial_settings(loader, inventories, CONNECTION_SETTINGS),
         *_skipped_files(loader, inventories, playbooks),
         *_overridden_settings(loader, inventories),

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import shutil
+import sys
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
@@ -19,6 +20,7 @@ from ansible.inventory import manager
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.splitter import parse_kv
+from ansible.plugins.loader import inventory_loader
 from ansible.template import Templar
 from ansible.utils import vars as ansible_vars
 from ansible.vars.manager import VariableManager
@@ -264,3 +266,20 @@ def test_a_setting_without_a_value_is_named(monkeypatch: pytest.MonkeyPatch, tmp
 @pytest.mark.parametrize("typed", ["lambdafs_cluster_name = prod", "lambdafs_project=my project"])
 def test_what_is_typed_around_a_value_is_not_dropped(monkeypatch: pytest.MonkeyPatch, typed: str) -> None:
     assert "outside of a value, expected name=value" in refused(monkeypatch, FILE, extra=parse_kv(typed))
+
+
+@pytest.mark.usefixtures("account")
+def test_a_root_inventory_of_own_machines_leaves_only_an_existing_deployment_to_aws(monkeypatch, tmp_path):
+    shutil.copy(ROOT / "examples/own_machines.yml", tmp_path / "hosts.yml")
+    monkeypatch.setattr(
+        sys.modules[type(inventory_loader.get("lambdafs.cluster.deployment")).__module__], "COLLECTION", tmp_path
+    )
+    monkeypatch.setattr(sys, "argv", ["ansible-playbook", "playbooks/backup.yml"])
+    monkeypatch.delenv("ANSIBLE_INVENTORY", raising=False)
+    settings = {"lambdafs_state_dir": str(tmp_path)}
+    with pytest.raises(SystemExit, match="for your machines"):
+        read(monkeypatch, FILE, extra=settings)
+    (tmp_path / "deployment.json").touch()
+    assert len(read(monkeypatch, FILE, extra=settings).groups["aws_ec2"].get_hosts()) == sum(VMS.values())
+    with pytest.raises(SystemExit, match="for your machines"):
+        read(monkeypatch, FILE, extra=settings | {"lambdafs_cluster_name": "removed"})

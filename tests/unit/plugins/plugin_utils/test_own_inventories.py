@@ -7,6 +7,7 @@ import shutil
 import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import (
+    may_default_to_aws,
     shared_settings,
     unchosen_inventory_problem,
 )
@@ -40,8 +41,26 @@ def test_aws_can_still_be_chosen(root, arguments):
     assert unchosen_inventory_problem(root, AWS, arguments, {} if arguments else {"ANSIBLE_INVENTORY": AWS}) == ""
 
 
-def counts(root, source, is_own):
-    problems, warnings = shared_settings(DataLoader(), root, [str(root / source)], is_own)
+@pytest.mark.parametrize(
+    ("file", "records", "arguments", "expected"),
+    [
+        ("hosts.yml", ["deployment.json"], ["playbooks/backup.yml"], True),
+        ("hosts.yml", ["deployment.json"], ["playbooks/teardown.yml", "-econfirm_teardown=lambdafs"], False),
+        ("hosts.yml", ["deployment.json", "hosts.json"], ["site.yml"], False),
+        ("hosts.yml", [], ["site.yml"], False),
+        ("inventory/own/hosts.yml", ["deployment.json"], ["playbooks/backup.yml"], False),
+    ],
+)
+def test_the_commands_of_0_6_0_still_reach_an_existing_deployment_on_aws(root, file, records, arguments, expected):
+    shutil.copy(ROOT / "examples/own_machines.yml", root / file)
+    (root / "state").mkdir()
+    for name in records:
+        (root / "state" / name).touch()
+    assert may_default_to_aws(root, root / "state", arguments) is expected
+
+
+def counts(root, source, is_own, is_deployed=False):
+    problems, warnings = shared_settings(DataLoader(), root, [str(root / source)], is_own, is_deployed)
     assert [text for text in problems + warnings if "inventory/own" not in text or "remove" in text] == []
     return len(problems), len(warnings)
 
@@ -55,5 +74,7 @@ def test_an_inventory_in_the_root_shares_no_setting_silently(root, setting, own)
     assert counts(root, "hosts.yml", True) == counts(root, AWS, False) == (0, 0)
     (root / "group_vars/all/settings.yml").write_text(setting, encoding="utf-8")
     assert (counts(root, "hosts.yml", True), counts(root, AWS, False)) == (own, (1, 0))
+    existing = (1, 0) if "stop_after" in setting else (0, 1)
+    assert (counts(root, "hosts.yml", True, True), counts(root, AWS, False, True)) == (existing, (0, 1))
     (root / "hosts.yml").rename(root / "inventory/own/hosts.yml")
     assert counts(root, "inventory/own", True) == counts(root, AWS, False) == (0, 0)
