@@ -239,9 +239,10 @@ def test_a_missing_scratch_directory_is_an_error_without_a_tree_too(inodes, name
         Workspace(PATH, 0, 0, inodes).reset()
 
 
-def test_the_estimated_memory_of_an_inode_is_slightly_above_the_real_one(inodes, sql):
+def test_the_estimated_memory_of_an_inode_is_above_the_real_one(inodes, sql):
     count, before = 20_000, read_free_memory(inodes.server)
     add_files(sql, rows.ROOT_ID, range(10, 10 + count))
     used = (before - read_free_memory(inodes.server)) / count
     query(sql, "TRUNCATE hdfs_inodes")
-    assert 0.7 * INODE_BYTES < used <= INODE_BYTES
+    # 270 to 285 bytes, depending on the pages that earlier tests have left partly used
+    assert 0.6 * INODE_BYTES < used <= INODE_BYTES

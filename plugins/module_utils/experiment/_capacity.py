@@ -12,7 +12,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import SCA
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import FILES, PLATFORMS, TREE
 
-# Data memory of one replica of an inode with a name of 24 characters, including its indexes; tests/ndb measures it
+# Data memory of one replica of an inode and its indexes, with a margin over what tests/ndb measures
 INODE_BYTES = 400
 # The mean of a Pareto distribution is unbounded near alpha 1
 _MAX_BURST_FACTOR = 10
