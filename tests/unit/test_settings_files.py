@@ -46,7 +46,10 @@ def settings(clone, inventory, *arguments):
     """The variables next to an inventory, read without querying EC2."""
     append(clone / inventory / "hosts", "vm")
     command = ["ansible-inventory", f"--inventory={inventory}/hosts", "--playbook-dir=playbooks", "--host=vm"]
-    return json.loads(run(clone, *command, *arguments))
+    # On standard output, ansible-core 2.22 masks the values of a Vault file
+    output = clone.parent / "settings.json"
+    run(clone, *command, f"--output={output}", *arguments)
+    return json.loads(output.read_text(encoding="utf-8"))
 
 
 @pytest.mark.parametrize("inventory", ["inventory", "inventory/lab"])
