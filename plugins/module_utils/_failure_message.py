@@ -8,9 +8,15 @@ from collections.abc import Callable
 from functools import wraps
 from traceback import walk_tb
 
+try:
+    # Since ansible-core 2.22 a result keeps its secrets until it is displayed, and a task may store the message
+    from ansible.module_utils.secrets import mask_secrets
+except ImportError:
+    mask_secrets = str  # fail_json() removes them
+
 
 def reports_errors(main: Callable[[], None]) -> Callable[[], None]:
-    """Decorate a module's main(). The message passes through its variable `module`, which removes secrets."""
+    """Decorate a module's main(), whose variable `module` reports the failure without its secrets."""
 
     @wraps(main)
     def run() -> None:
@@ -22,6 +28,6 @@ def reports_errors(main: Callable[[], None]) -> Callable[[], None]:
             module = next((value for value in values if hasattr(type(value), "fail_json")), None)
             if module is None:
                 raise
-            module.fail_json(msg=f"unexpected {type(error).__name__}: {error}")
+            module.fail_json(msg=mask_secrets(f"unexpected {type(error).__name__}: {error}"))
 
     return run
