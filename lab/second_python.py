@@ -19,7 +19,7 @@ from lab.settings import cache_root
 _NEWER_LOCK = (3, 12)
 _WRAPPER = """\
 #!/bin/sh
-exec {loader} --argv0 "$0" --library-path {libraries} {root}/usr/bin/python3 "$@"
+exec {loader} --argv0 "$0" {root}/usr/bin/python3 "$@"
 """
 
 
@@ -48,7 +48,12 @@ def ensure(report: Report) -> Path:
 
 def wrapper(root: Path) -> str:
     """The script that starts the Python below `root`."""
+    return _WRAPPER.format(loader=" ".join(loader_command(root)), root=root)
+
+
+def loader_command(root: Path) -> list[str]:
+    """The command that starts a program with the libraries below `root`."""
     # Debian 12 has libraries in both places
     directories = [root / "lib/x86_64-linux-gnu", root / "usr/lib/x86_64-linux-gnu"]
     loader = next(directory / LOADER for directory in directories if (directory / LOADER).exists())
-    return _WRAPPER.format(loader=loader, libraries=":".join(map(str, directories)), root=root)
+    return [str(loader), "--library-path", ":".join(map(str, directories))]

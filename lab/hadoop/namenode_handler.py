@@ -94,10 +94,12 @@ class Pods:
             ActionFailed: no invoker is healthy.
         """
         self._stop_deleted()
-        invokers = ReleaseState.load(self._cluster).healthy_invokers
+        state = ReleaseState.load(self._cluster)
+        invokers = state.healthy_invokers
         if not invokers:
             raise ActionFailed("No invokers available")
-        return self._pools.container(invokers[crc32(invocation.name.encode()) % len(invokers)], invocation)
+        invoker = invokers[crc32(invocation.name.encode()) % len(invokers)]
+        return self._pools.container(invoker, invocation, state.admitted.get(invocation.name, 0))
 
     def _start(self, invoker: Invoker, invocation: Invocation, number: int) -> Path:
         endpoint, action = ReleaseState.load(self._cluster).endpoint, f"{invocation.namespace}/{invocation.name}"

@@ -12,6 +12,7 @@ consequences to the controller's process:
 
 from __future__ import annotations
 
+import json
 import shutil
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -154,6 +155,7 @@ class OpenWhisk:
             is_initialized=now.has_database,
             has_scheduler=not uses_etcd or all(start.etcd == now.etcd for _, start in of("controller", "scheduler")),
             has_route=any(start.service == now.service != "" for _, start in of("nginx")),
+            admitted={action: count for pod, _ in of("nginx") for action, count in _admitted(pod).items()},
         )
         if state != self._published:
             state.save(self._directory)
@@ -167,6 +169,12 @@ def _uid(item: Object) -> str:
 def _pool_mb(invoker: Object) -> int:
     variables = {entry["name"]: entry.get("value") for entry in invoker["spec"]["containers"][0].get("env") or []}
     return units.megabytes(variables.get("CONFIG_whisk_containerPool_userMemory") or "0m")
+
+
+def _admitted(nginx: Object) -> dict[str, int]:
+    variables = {entry["name"]: entry.get("value") for entry in nginx["spec"]["containers"][0].get("env") or []}
+    queue = json.loads(variables.get("QUEUE_ADMITS") or "{}")
+    return {action: limit * queue["concurrency"] for action, limit in queue.get("limits", {}).items()}
 
 
 def _is_ready(pod: Object) -> bool:

@@ -44,14 +44,17 @@ class Pools:
         self._numbers = count(1)
 
     @contextmanager
-    def container(self, invoker: Invoker, invocation: Invocation) -> Iterator[Path]:
+    def container(self, invoker: Invoker, invocation: Invocation, admitted: int = 0) -> Iterator[Path]:
         """The directory of the container that runs an invocation. Waits while the pool is full of busy containers.
+
+        Args:
+            admitted: how many requests of the action a queue in front of the controller admits; 0 without one.
 
         Raises:
             TimeoutError: the runtime did not accept the request, so it hung, and the container was destroyed.
         """
         with self._changed:
-            while (found := self._select(invoker, invocation)) is None:
+            while 0 < admitted <= self._active(invocation) or (found := self._select(invoker, invocation)) is None:
                 self._changed.wait()
             found.active += 1
             found.last_used = next(self._numbers)
@@ -78,6 +81,9 @@ class Pools:
     def runs(self, action: str) -> bool:
         """Whether an action has a container."""
         return any(one.action == action for one in self._containers)
+
+    def _active(self, invocation: Invocation) -> int:
+        return sum(one.active for one in self._containers if one.action == invocation.name)
 
     def _destroy(self, container: Container) -> None:
         with self._changed:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
 from lab.files import write_atomically
@@ -36,6 +36,7 @@ class ReleaseState:
         endpoint: URL of the Kubernetes API server.
         has_scheduler: whether the controller finds the scheduler in etcd, or needs none.
         has_route: whether nginx has the current address of the controller's Service.
+        admitted: for each action that has a queue, how many of its requests reach the controller at a time.
     """
 
     endpoint: str
@@ -44,6 +45,7 @@ class ReleaseState:
     is_initialized: bool
     has_scheduler: bool
     has_route: bool
+    admitted: dict[str, int] = field(default_factory=dict)
 
     @classmethod
     def load(cls, cluster: Path) -> ReleaseState:

@@ -41,6 +41,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan im
     removed_names,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._summary import teardown_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import pending_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import cpu_facts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._failure import failure_message
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._results_dir import results_dir_problem
@@ -247,6 +248,7 @@ class FilterModule:
             "_own_group": select_group,
             "_own_teardown_plan": own_teardown_plan,
             "_peak_instances": peak_instances,
+            "_pending_problems": pending_problems,
             "_pending_sizing": pending_sizing,
             "_playbook_command": command_of_this_run,
             "_public_settings": storable_settings,

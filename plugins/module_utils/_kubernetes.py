@@ -168,14 +168,14 @@ def name_of(item: Object) -> str:
 
 def created(item: Object) -> float:
     """When an object was created, in whole seconds since 1970."""
-    return _seconds(item["metadata"]["creationTimestamp"])
+    return seconds_of(item["metadata"]["creationTimestamp"])
 
 
 def started(pod: Object) -> float | None:
     """When the pod's container last started, or None if it is not running or the pod is terminating."""
     statuses = pod.get("status", {}).get("containerStatuses") or [{}]
     running = statuses[0].get("state", {}).get("running")
-    return _seconds(running["startedAt"]) if running and not pod["metadata"].get("deletionTimestamp") else None
+    return seconds_of(running["startedAt"]) if running and not pod["metadata"].get("deletionTimestamp") else None
 
 
 def is_ready(pod: Object) -> bool:
@@ -195,5 +195,6 @@ def _explanation(body: Any) -> str:
         return ""
 
 
-def _seconds(timestamp: str) -> float:
-    return datetime.strptime(timestamp, "%Y-%m-%dT%H:%M:%S%z").timestamp()
+def seconds_of(timestamp: str) -> float:
+    """A time of the API in seconds since 1970."""
+    return datetime.fromisoformat(timestamp).timestamp()

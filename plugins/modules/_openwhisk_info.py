@@ -59,6 +59,10 @@ has_scheduler:
   description: Whether the release runs OpenWhisk's scheduler.
   returned: success
   type: bool
+queue:
+  description: The C(concurrency) and the C(limits) that the queue enforces. Empty if the release has none.
+  returned: success
+  type: dict
 runtime_images:
   description: The images of the invokers' runtimes.
   returned: success

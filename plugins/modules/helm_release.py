@@ -131,7 +131,10 @@ options:
     type: dict
     default: {}
   values:
-    description: Values of the release.
+    description:
+      - Values of the release.
+      - The value C(lambdafsQueue), as P(lambdafs.cluster.openwhisk_values#filter) returns it, adds the NameNodes' queue
+        to OpenWhisk's chart.
     type: dict
     default: {}
   secret_values:
@@ -200,6 +203,11 @@ revision:
   description: Number of the release's latest revision.
   returned: success
   type: int
+has_queue:
+  description: Whether the NameNodes' queue was added to the chart.
+  returned: success
+  type: bool
+  version_added: 0.8.0
 drift:
   description: Objects of an otherwise up-to-date release that were deleted or edited, and that an upgrade repaired.
   returned: success
@@ -226,6 +234,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import named_secrets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._plain_http import unpublish_http
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._sidecar import QUEUE_KEY, add_queue
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import (
     ChartError,
@@ -316,6 +325,12 @@ def run(module: AnsibleModule) -> Outcome:
     files = [JsonFile(**file) for file in given["json_files"]]
     with tempfile.TemporaryDirectory(dir=module.tmpdir) as directory:
         chart = staged(origin, files, helm, Path(directory))
+        has_queue = add_queue(chart, given["values"])
+        if QUEUE_KEY in given["values"] and not has_queue:
+            module.warn(
+                "the chart has no nginx like that of openwhisk-deploy-kube, expected one to put the queue behind; "
+                "nothing limits the NameNodes of a deployment: choose another eks_openwhisk_chart"
+            )
         source = Source(given["image_registry"], given["image_digests"])
         plain = with_images(chart, files, given["values"], source)
         remove_templates(chart, given["skip_templates"])
@@ -339,7 +354,7 @@ def run(module: AnsibleModule) -> Outcome:
             cluster.wait_for_deletions,
         )
         outcome = ensure(helm, cluster, wanted, module.check_mode)
-        return replace(outcome, chart=title(chart))
+        return replace(outcome, chart=title(chart), has_queue=has_queue)
 
 
 @reports_errors
@@ -364,6 +379,7 @@ def main() -> None:
         revision=outcome.revision,
         replaced=outcome.replaced,
         drift=outcome.drift,
+        has_queue=outcome.has_queue,
         diff={"before": outcome.before, "after": outcome.after},
     )
 

@@ -11,7 +11,8 @@ short_description: Check that the NameNode deployments fit on the invoker nodes
 description:
   - Gets the CPU and memory of an instance type from EC2 and subtracts what the EKS node, its add-ons and an invoker
     need. Fails unless one NameNode of every deployment can run at the same time.
-  - Warns if the NameNodes can evict each other from an invoker's memory pool, or can use up NDB's API slots.
+  - Computes the most NameNodes of each deployment. Fails if the given limits do not fit, and warns if OpenWhisk can
+    exceed them.
 author:
   - lambdafs.cluster developers (@lambdafs)
 options:
@@ -87,11 +88,36 @@ options:
     version_added: 0.5.0
   concurrency:
     description:
-      - Concurrent HTTP requests of a NameNode. V(0) selects the lowest number that is safe under load, up to V(50).
+      - Concurrent HTTP requests of a NameNode. V(0) selects V(4).
       - The module warns about more than V(50), because requests to the default NameNode image can then hang.
     type: int
     default: 0
     version_added: 0.6.0
+  limit:
+    description: The most NameNodes of a deployment. With V(0), the deployments share the capacity.
+    type: int
+    default: 0
+    version_added: 0.8.0
+  write_limit:
+    description: The same for a write-only deployment. V(0) selects O(limit), or a share if that is V(0) too.
+    type: int
+    default: 0
+    version_added: 0.8.0
+  write_only_deployments:
+    description: How many of the deployments in use are write-only. At least one is left for reads.
+    type: int
+    default: 0
+    version_added: 0.8.0
+  used_deployments:
+    description: How many deployments the clients use. V(0) means all.
+    type: int
+    default: 0
+    version_added: 0.8.0
+  mixed_load:
+    description: Whether reading and write-only deployments can be busy at once. If not, each kind may use all the room.
+    type: bool
+    default: true
+    version_added: 0.8.0
   max_concurrency:
     description: The highest concurrency that OpenWhisk allows.
     type: int
@@ -143,7 +169,19 @@ concurrency:
   returned: success
   type: int
   version_added: 0.6.0
-  sample: 22
+  sample: 4
+room:
+  description: Number of NameNodes that the nodes, the invokers' pools and O(api_slots) hold.
+  returned: success
+  type: int
+  version_added: 0.8.0
+  sample: 40
+queue:
+  description: The C(concurrency), and in C(limits) the most NameNodes of each action.
+  returned: success
+  type: dict
+  version_added: 0.8.0
+  sample: {concurrency: 4, limits: {namenode0: 2, namenode1: 3}}
 node_selector:
   description: Labels that keep pods off the O(cluster_nodes) of another platform. Empty if no untainted node has one.
   returned: with O(cluster_nodes)
@@ -186,6 +224,11 @@ ARGUMENT_SPEC = {
     "prefix": {"type": "str", "default": "namenode"},
     "scheduler": {"type": "bool", "default": False},
     "concurrency": {"type": "int", "default": 0},
+    "limit": {"type": "int", "default": 0},
+    "write_limit": {"type": "int", "default": 0},
+    "write_only_deployments": {"type": "int", "default": 0},
+    "used_deployments": {"type": "int", "default": 0},
+    "mixed_load": {"type": "bool", "default": True},
     "max_concurrency": {"type": "int", "default": 100},
     "api_slots": {"type": "int"},
     "offers_file": {"type": "path"},

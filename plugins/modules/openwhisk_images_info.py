@@ -120,6 +120,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import isolated
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._sidecar import add_queue
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import (
     ChartError,
     ChartSource,
@@ -182,6 +183,7 @@ def rendered(module: AnsibleModule) -> str:
         files = [JsonFile(**file) for file in given["json_files"]]
         origin = ChartSource(chart, given["repository"], given["version"], given["checksum"])
         staged_chart = staged(origin, files, helm, stage)
+        add_queue(staged_chart, given["values"])
         source = Source(given["image_registry"], given["image_digests"])
         values = with_images(staged_chart, files, given["values"], source)
         return helm.template(staged_chart, values, given["kubernetes_version"])

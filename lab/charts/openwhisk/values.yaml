@@ -38,6 +38,10 @@ k8s:
     hasDefaultStorageClass: true
     explicitStorageClass: null
 
+docker:
+  registry:
+    name: ""
+
 utility:
   imageName: openwhisk/ow-utils
   imageTag: ef725a6
@@ -75,6 +79,7 @@ nginx:
 controller:
   imageName: lab.local/openwhisk-controller
   imageTag: "1"
+  port: 8080
   replicaCount: 1
 
 scheduler:

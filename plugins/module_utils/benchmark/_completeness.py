@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import NUMBERS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import (
     lines_of,
@@ -49,6 +50,20 @@ def completeness_problems(directory: Path, manifest: Mapping[str, Any]) -> list[
     if plan.get("saving") and not outcome.get("latency_ms"):
         problems.append("the utility saved no latencies, expected those of its requests")
     return problems
+
+
+def pending_problems(query: Mapping[str, Any]) -> list[str]:
+    """Why a run is invalid, given the result of `_openwhisk_namenodes_info`. Requests to a pending pod stall."""
+    if query.get("skipped"):
+        return []
+    if "stayed_pending" not in query:
+        return [f"the NameNodes' pods could not be listed ({query.get('msg')}), expected proof that none was pending"]
+    if not query["stayed_pending"]:
+        return []
+    return [
+        f"the pods {abridged(query['stayed_pending'], 3)} stayed pending, expected every NameNode to start: lower"
+        " eks_openwhisk_namenode_limit or add invoker nodes, and run site.yml"
+    ]
 
 
 def _vm_problems(file: Path, manifest: Mapping[str, Any], trials: int) -> Iterator[str]:

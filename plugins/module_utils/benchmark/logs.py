@@ -9,6 +9,7 @@ table has only the throughput of the successful operations. The Spotify workload
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -19,6 +20,8 @@ DEFAULT_MAX_FAILED_PERCENT = 1.0
 _LEADER_LOG = "leader.log"
 # The branch for HopsFS prints the failures as a Java double: 65536.0, or 1.2E7
 _COUNT = re.compile(r"Number of (successful|failed) operations: ([0-9.E]+)")
+# λFS's client logs this, and then returns an empty result, which the utility can count as a success
+_ERROR_STATUS = re.compile(r"Received HTTP response code (\d+) for batched HTTP request")
 
 
 def log_files(directory: Path) -> list[Path]:
@@ -45,10 +48,14 @@ def check_logs(directory: Path, warmup_trials: int, max_failed_percent: float) -
         `operations`, with `successful` and `failed`, or empty if no log has counts; and `problems`.
     """
     operations: dict[str, int] = {}
+    statuses: Counter[str] = Counter()
     for file in log_files(directory):
         counts: dict[str, list[int]] = {}
-        for match in filter(None, map(_COUNT.search, lines_of(file))):
-            counts.setdefault(match[1], []).append(int(read_number(match[2]) or 0))
+        for line in lines_of(file):
+            if match := _COUNT.search(line):
+                counts.setdefault(match[1], []).append(int(read_number(match[2]) or 0))
+            elif match := _ERROR_STATUS.search(line):
+                statuses[match[1]] += 1
         for kind, trials in counts.items():
             operations[kind] = operations.get(kind, 0) + sum(trials[warmup_trials:])
     failed, total = operations.get("failed", 0), sum(operations.values())
@@ -60,4 +67,9 @@ def check_logs(directory: Path, warmup_trials: int, max_failed_percent: float) -
         )
     elif any(trial.throughput <= 0 for trial in measured_trials(directory, warmup_trials)):
         problems.append("no operation of a trial succeeded")
+    if statuses:
+        problems.append(
+            f"{statuses.total()} HTTP requests got the status {' or '.join(sorted(statuses))}, expected none, because"
+            " λFS takes an error for an empty result: see the NameNodes' logs, and run verify.yml"
+        )
     return {"operations": operations, "problems": problems}

@@ -17,20 +17,18 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
     WRITE_ONLY_DEPLOYMENTS,
     deployment_properties,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import UPSTREAM_CONCURRENCY
 
 Definition = Mapping[str, Any]
 
 HOPSFS_CACHE = "hopsfs_cache"
 DEPLOYMENTS, HOPSFS_NAMENODES = "namenode_deployments", "hopsfs_namenodes"
-NAMENODE_LIMIT = "eks_openwhisk_concurrent_invocations"
+LIMIT, WRITE_LIMIT = "eks_openwhisk_namenode_limit", "eks_openwhisk_namenode_write_limit"
+TOTAL_LIMIT = "eks_openwhisk_concurrent_invocations"
 NAMENODE_MEMORY = "eks_openwhisk_namenode_memory_mb"
 # The key in a definition's `deployment` and in a run's labels; true where it is missing
 SCHEDULER = "scheduler"
 CONCURRENCY, POOL_MEMORY = "eks_openwhisk_namenode_concurrency", "eks_openwhisk_pool_memory_mb"
 SCALE_OUT = "scale_out"
-# Room for a thousand NameNodes, so that OpenWhisk evicts none, however many wait for a node
-_OPEN_POOL_MB = 20_000_000
 
 
 @dataclass(frozen=True)
@@ -77,9 +75,10 @@ DEPLOYMENT_AXES: Mapping[str, Axis] = {
     CONCURRENCY: Axis(
         "concurrent HTTP requests of a NameNode", (LAMBDAFS,), ("deployment", "concurrency"), is_variable=True
     ),
+    LIMIT: Axis("limit on the NameNodes of a deployment", (LAMBDAFS,), ("deployment", "limit"), is_variable=True),
     # OpenWhisk's scheduler applies this limit to the containers of a namespace. Without it, the controller limits the
     # requests in flight instead, and nothing counts the NameNodes, which serve most requests over TCP
-    NAMENODE_LIMIT: Axis(
+    TOTAL_LIMIT: Axis(
         "auto-scaling limit (NameNodes in total)", (LAMBDAFS,), ("deployment", "namenode_limit"), is_variable=True
     ),
     "cache_entries": Axis(
@@ -131,17 +130,15 @@ def _with_value(definition: Definition, name: str, value: Any) -> Definition:
     for parent in parents:
         target = target.setdefault(parent, {})
     target[key] = value
-    if name == NAMENODE_LIMIT:
+    if name == TOTAL_LIMIT:
         point["deployment"][SCHEDULER] = True
     return point
 
 
-def scale_out_variables(definition: Definition, system: str) -> dict[str, int]:
-    """The variables of the role eks_openwhisk for the key `scale_out`. The scheduler adds NameNodes without them."""
-    uses_scheduler = definition["deployment"].get(SCHEDULER, True) or axis_of(definition)[0] == NAMENODE_LIMIT
-    if system != LAMBDAFS or uses_scheduler or not definition.get(SCALE_OUT):
-        return {}
-    return {CONCURRENCY: UPSTREAM_CONCURRENCY, POOL_MEMORY: _OPEN_POOL_MB}
+def scales_out(definition: Definition, system: str) -> bool:
+    """Whether the key `scale_out` applies. The scheduler adds NameNodes regardless of the limits."""
+    uses_scheduler = definition["deployment"].get(SCHEDULER, True) or axis_of(definition)[0] == TOTAL_LIMIT
+    return system == LAMBDAFS and not uses_scheduler and bool(definition.get(SCALE_OUT))
 
 
 def changes_of(definition: Definition, system: str, value: Any) -> dict[str, Any]:
@@ -153,16 +150,19 @@ def changes_of(definition: Definition, system: str, value: Any) -> dict[str, Any
     """
     name, _values = axis_of(definition)
     axis = DEPLOYMENT_AXES.get(name)
-    scale_out = scale_out_variables(definition, system)
-    variables: dict[str, Any] = scale_out | ({name: value} if axis and axis.is_variable else {})
-    if name == NAMENODE_LIMIT:
+    variables: dict[str, Any] = {name: value} if axis and axis.is_variable else {}
+    if scale_out := scales_out(definition, system):
+        # Only the deployments that an operation loads share the room
+        variables["_eks_openwhisk_mixed_load"] = "random_workload" in definition["operations"]
+        variables["_eks_openwhisk_used_deployments"] = value if name == DEPLOYMENTS else 0
+    if name == TOTAL_LIMIT:
         # The scheduler does not count a paused container, but on Kubernetes its NameNode keeps serving over TCP
         variables["eks_openwhisk_pause_grace"] = "24 hours"
         if not definition["deployment"].get(SCHEDULER, True):
             variables["eks_openwhisk_scheduler"] = True
     return {
-        "reconfigure": axis is not None or bool(scale_out),
+        "reconfigure": axis is not None or scale_out,
         "properties": dict(axis.properties(definition, system, value)) if axis else {},
         "variables": variables,
-        "starts_namenodes": name == NAMENODE_LIMIT or bool(scale_out),
+        "starts_namenodes": name == TOTAL_LIMIT or scale_out,
     }

@@ -12,8 +12,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_l
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
     CONCURRENCY,
-    NAMENODE_LIMIT,
+    LIMIT,
     NAMENODE_MEMORY,
+    TOTAL_LIMIT,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import saturation_notes
@@ -93,7 +94,7 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
         yield "A NameNode's memory does not change its Java heap, which the image sets: 7,500 MB in the default one."
     if len({row.namenode_concurrency is None for row in rows if row.system == LAMBDAFS}) > 1:
         yield "Runs without namenode_concurrency in results.csv had other defaults, at which λFS can thrash."
-    yield from _limit_notes([row for row in rows if row.axis == NAMENODE_LIMIT])
+    yield from _limit_notes([row for row in rows if row.axis in (LIMIT, TOTAL_LIMIT)])
     if any(row.cache_hit_rate is not None for row in rows):
         yield "cache_hit_rate in results.csv counts inode lookups, of which an operation makes many, not operations."
     write_only = sorted({row.write_only_deployments or 0 for row in rows if row.operation in _CREATING} - {0})
@@ -141,8 +142,8 @@ def _limit_notes(rows: Sequence[Row]) -> Iterator[str]:
         if row.axis_value and row.live_namenodes is not None:
             live.setdefault(row.axis_value, []).append(row.live_namenodes)
     if live:
-        means = ", ".join(f"{fmean(counts):.1f} of {limit:g}" for limit, counts in sorted(live.items()))
-        yield f"Live NameNodes at each limit: {means}."
+        means = ", ".join(f"{fmean(counts):.1f} at {limit:g}" for limit, counts in sorted(live.items()))
+        yield f"Live NameNodes in all, by the limit: {means}."
 
 
 def latency_notes(rows: Sequence[Row]) -> Iterator[str]:

@@ -10,7 +10,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import _setup
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import HOPSFS_CACHE, NAMENODE_LIMIT
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import HOPSFS_CACHE, LIMIT, TOTAL_LIMIT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import OPERATION_NAMES, SYSTEM_NAMES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PAPER_SEED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
@@ -150,7 +150,7 @@ _FIGURES = {
             ratios=_throughputs(LAMBDAFS, reads_v2="3.53 to 3.80", stat="3.53 to 3.80", list_dirs="14.37"),
             condition={_setup.INVOKER_VCPUS: "512"},
             meaning="those of no limit to one NameNode for each deployment",
-            design="The paper limits each deployment (1, 2 to 3, or any number of NameNodes), not their total.",
+            design="The paper's limits are 1, 2 to 3, and any number of NameNodes for each deployment.",
         ),
         PaperFigure("15", (_WORKLOAD,), {**_SPOTIFY, _setup.KILLS: "0 to 30"}, systems=(LAMBDAFS,)),
     )
@@ -159,7 +159,7 @@ _FIGURES = {
 
 def paper_figure(row: Row) -> PaperFigure:
     """The figure that a run's experiment names, or else the one that is most like the run."""
-    number = row.paper_figure or (8 if row.operation == _WORKLOAD else 14 if row.axis == NAMENODE_LIMIT else 11)
+    number = row.paper_figure or (8 if row.operation == _WORKLOAD else 14 if row.axis in (LIMIT, TOTAL_LIMIT) else 11)
     if number == 8:
         return _FIGURES["8b" if row.setup.load.get(_setup.RATE) == _HIGH_RATE else "8a"]
     return _FIGURES[str(number)]

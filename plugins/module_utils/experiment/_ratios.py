@@ -18,7 +18,7 @@ else:
     HAS_SCIPY = True
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import HOPSFS_CACHE, NAMENODE_LIMIT
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import HOPSFS_CACHE, LIMIT, TOTAL_LIMIT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import (
     LATENCY,
     THROUGHPUT,
@@ -74,7 +74,7 @@ def comparisons_of(rows: Sequence[Row]) -> list[Comparison]:
     for line in _grouped(alone, lambda row: (row.series(), row.operation)):
         first, *others = _grouped(line, lambda row: getattr(row, size))
         # The nearest to the paper's "no auto-scaling" and "auto-scaling" are these two limits
-        lacks_scaling = first[0].axis == NAMENODE_LIMIT and first[0].axis_value == first[0].namenodes
+        lacks_scaling = (first[0].axis, first[0].axis_value) in ((LIMIT, 1), (TOTAL_LIMIT, first[0].namenodes))
         found += [_compare(runs, first, has_paper=lacks_scaling and runs is others[-1]) for runs in others]
     return found
 

@@ -18,20 +18,19 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
     CONCURRENCY,
-    NAMENODE_LIMIT,
+    LIMIT,
     NAMENODE_MEMORY,
     POOL_MEMORY,
+    SCALE_OUT,
+    TOTAL_LIMIT,
+    WRITE_LIMIT,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import (
-    MAX_CONCURRENCY,
-    UPSTREAM_CONCURRENCY,
-)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import MAX_CONCURRENCY
 
 # The key in a definition's `deployment` and in a run's labels
 TUNING = "tuning"
 IDLE_CONTAINER = "eks_openwhisk_idle_container"
-IS_DERIVED = "derives_concurrency"
-# The default concurrency follows the size of a NameNode, and so changes along these axes
+# In release 0.6.0, the default concurrency followed the size of a NameNode, and so changed along these axes
 _SIZE_AXES = ("eks_openwhisk_namenode_millicpus", NAMENODE_MEMORY)
 _PAUSE_GRACE = "eks_openwhisk_pause_grace"
 _ROLES = Path(__file__).resolve().parents[3] / "roles"
@@ -49,7 +48,10 @@ UNLABELED: Mapping[str, Mapping[str, Any]] = {
     LAMBDAFS: {
         CONCURRENCY: 0,
         IDLE_CONTAINER: "60 minutes",
+        LIMIT: "none",
         POOL_MEMORY: 0,
+        SCALE_OUT: False,
+        WRITE_LIMIT: 0,
         _PAUSE_GRACE: "10 seconds",
         "benchmark_commander_executes": True,
         "eks_openwhisk_controller_replicas": 1,
@@ -62,11 +64,13 @@ UNLABELED: Mapping[str, Mapping[str, Any]] = {
 }
 
 
-def deployment_tuning(variables: Mapping[str, Any], concurrency: int | None = None) -> dict[str, Any]:
-    """The value of each setting, from the control node's variables and the `concurrency` in effect."""
-    names = sorted({name for own in UNLABELED.values() for name in own})
+def deployment_tuning(variables: Mapping[str, Any], capacity: Mapping[str, Any]) -> dict[str, Any]:
+    """The value of each setting, from the control node's variables and the result of `openwhisk_capacity_info`."""
+    names = sorted({name for own in UNLABELED.values() for name in own} - {SCALE_OUT})
     values = {name: _value(variables, name) for name in names}
-    return values | {CONCURRENCY: concurrency or values[CONCURRENCY], IS_DERIVED: _text(values[CONCURRENCY], 0) == "0"}
+    if _text(values[LIMIT], 0) == "0":
+        values[LIMIT] = f"a share of {capacity.get('room')}"
+    return values | {CONCURRENCY: capacity.get("concurrency") or values[CONCURRENCY]}
 
 
 def _value(variables: Mapping[str, Any], name: str) -> Any:
@@ -86,9 +90,7 @@ def _role_defaults() -> dict[str, Any]:
 
 def tuning_label(values: Mapping[str, Any], platform: str, axis: str) -> dict[str, str]:
     """The settings that identify a run of a file system, without those that the experiment's axis controls."""
-    controlled = (axis, _PAUSE_GRACE) if axis == NAMENODE_LIMIT else (axis,)
-    if values.get(IS_DERIVED) and axis in (NAMENODE_LIMIT, *_SIZE_AXES):  # not what it is derived as at each point
-        values = {**values, CONCURRENCY: UPSTREAM_CONCURRENCY if axis == NAMENODE_LIMIT else 0}
+    controlled = (axis, _PAUSE_GRACE) if axis == TOTAL_LIMIT else (axis,)
     texts = (
         (name, _text(values.get(name, default), default), _text(default, default))
         for name, default in UNLABELED.get(platform, {}).items()

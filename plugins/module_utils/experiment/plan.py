@@ -12,21 +12,18 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS, SYSTEMS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import BENCHMARKS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
+    SCALE_OUT,
     SCHEDULER,
     axis_of,
     changes_of,
     points_of,
-    scale_out_variables,
+    scales_out,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import (
     created_inodes,
     prepared_inodes,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import (
-    IS_DERIVED,
-    TUNING,
-    tuning_label,
-)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import TUNING, tuning_label
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import (
     FILES,
     LIMITS,
@@ -74,9 +71,7 @@ def run_of(definition: Definition, system: str, benchmark: str, settings: Mappin
     # Likewise a run with OpenWhisk's scheduler, and one of HopsFS
     deployment = dict(definition["deployment"])
     lacks_scheduler = not deployment.pop(SCHEDULER, True) and system == LAMBDAFS
-    tuned = deployment.pop(TUNING, {})
-    if scale_out := scale_out_variables(definition, system):
-        tuned = {**tuned, **scale_out, IS_DERIVED: False}
+    tuned = {**deployment.pop(TUNING, {}), SCALE_OUT: scales_out(definition, system)}
     tuning = tuning_label(tuned, PLATFORMS[system], axis_of(definition)[0])
     return {
         "benchmark": benchmark,

@@ -129,6 +129,8 @@ class Row:
     peak_namenodes: int | None = None
     scaled_out: bool | None = None
     namenode_vcpus: float | None = None
+    namenode_limit: int | None = None
+    namenode_write_limit: int | None = None
     setup: Setup = field(default_factory=Setup, compare=False)
 
     def series(self) -> tuple[str, ...]:
@@ -273,8 +275,10 @@ def _conditions(platform: str, result: Result) -> dict[str, Any]:
     load = load_of_run(result.folder) if result.manifest["labels"]["benchmark"] == "random_workload" else []
     mix = result.manifest["labels"]["settings"].get("workload_percentages")
     concurrency = result.manifest.get("experiment", {}).get("namenode_concurrency")
+    limits = result.manifest.get("experiment", {}).get("namenode_limits") if platform == LAMBDAFS else None
     setup = setup_of(result.manifest)
     return {
+        **_limit_columns(limits or [], result.outcome.get("properties", {})),
         **_peak(platform, result, setup),
         "settings": "; ".join(f"{name}={value}" for name, value in setup.tuning.items()),
         "namenode_concurrency": concurrency if platform == LAMBDAFS else None,
@@ -288,6 +292,12 @@ def _conditions(platform: str, result: Result) -> dict[str, Any]:
         "seed": workload.get(SEED, "0") if workload else "",
         "offered_ops_per_s": round(fmean(second.offered for second in load), 3) if load else None,
     }
+
+
+def _limit_columns(limits: Sequence[int], properties: Mapping[str, str]) -> dict[str, Any]:
+    """The limits of the first deployment in use, which reads, and of the last, which takes the writes."""
+    used = limits[: int(properties.get("serverless.deployments.max") or len(limits))]
+    return {"namenode_limit": used[0], "namenode_write_limit": used[-1]} if used else {}
 
 
 def _peak(platform: str, result: Result, setup: Setup) -> dict[str, Any]:

@@ -83,6 +83,7 @@ class Outcome:
     chart: str = ""
     """Name and version of the chart."""
     drift: list[str] = field(default_factory=list)
+    has_queue: bool = False
 
 
 def is_current(live: Revision, wanted: Wanted) -> bool:

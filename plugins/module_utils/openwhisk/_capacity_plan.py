@@ -1,18 +1,25 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Sizes the invokers' pools and the NameNodes' concurrency for the invoker nodes."""
+"""Sizes the invokers' pools and the NameNodes' limits for the invoker nodes."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import (
+    write_only_deployments,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._limits import (
+    Load,
+    limits_problem,
+    shared_limits,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import (
     MAX_CONCURRENCY,
     UPSTREAM_CONCURRENCY,
     Pools,
     placement_warning,
-    safe_concurrency,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import (
     Nodes,
@@ -36,9 +43,9 @@ def capacity_plan(
         shortage: returns why the deployments do not fit on the nodes.
 
     Raises:
-        ValueError: an argument is invalid, or the nodes do not hold one NameNode of each deployment.
+        ValueError: an argument is invalid, or the nodes hold too few NameNodes.
     """
-    for name, least in (("memory_mb", 1), ("millicpus", 1), ("concurrency", 0)):
+    for name, least in (("memory_mb", 1), ("millicpus", 1), ("concurrency", 0), ("limit", 0), ("write_limit", 0)):
         if given[name] < least:
             raise ValueError(f"{name} is {given[name]}, expected {least} or more")
     nodes = read_nodes()
@@ -50,32 +57,52 @@ def capacity_plan(
     actions = [f"{given['prefix']}{number}" for number in range(given["deployments"])]
     slots = (given["pool_memory_mb"] or pool) // pod.memory_mib - cells
     pools = Pools.of(actions, invokers, slots, given["scheduler"])
-    # The scheduler adds NameNodes regardless of their concurrency
-    safe = safe_concurrency(pools, given["max_concurrency"]) if not given["scheduler"] else 0
-    concurrency = given["concurrency"] or safe or min(UPSTREAM_CONCURRENCY, given["max_concurrency"])
-    warnings = [placement_warning(pools)]
-    if concurrency < safe:
-        warnings.append(
-            f"eks_openwhisk_namenode_concurrency is {concurrency}, expected {safe} or more for {len(actions)} "
-            f"deployments in pools of {slots} NameNodes; under load, they can evict each other: set it to 0"
-        )
-    if concurrency > MAX_CONCURRENCY:
-        warnings.append(
-            f"eks_openwhisk_namenode_concurrency is {concurrency}, expected at most {MAX_CONCURRENCY} for the default "
-            "NameNode image; under load, further requests hang and OpenWhisk destroys the NameNode: set it to 0, "
-            "unless your image accepts more"
-        )
-    most = min(nodes.holds(pod), slots * invokers)
-    if given["api_slots"] is not None and most > given["api_slots"]:
-        warnings.append(
-            f"the invoker nodes can run {most} NameNodes, expected at most the {given['api_slots']} API slots that "
-            "NDB has left for them; the others would fail to start: lower lambdafs_eks_invoker_count, or "
-            f"ndb_mgmd_reserved_datanodes by {most - given['api_slots']}"
-        )
+    most = min(nodes.holds(pod) - cells * invokers, slots * invokers)
+    room = most if given["api_slots"] is None else min(most, given["api_slots"])
+    concurrency = given["concurrency"] or min(UPSTREAM_CONCURRENCY, given["max_concurrency"])
     result = {
         "namenodes": nodes.holds(pod),
+        "room": room,
         "pool_memory_mb": pool,
         "concurrency": concurrency,
+        "queue": {"concurrency": concurrency, "limits": dict(zip(actions, _limits(given, room, pools), strict=True))},
         "namenode_size": {"memory_mb": pod.memory_mib, "millicpus": pod.millicpus},
     }
-    return result, [warning for warning in warnings if warning]
+    return result, [warning for warning in (placement_warning(pools), *_warnings(given, most)) if warning]
+
+
+def _limits(given: Mapping[str, Any], room: int, pools: Pools) -> list[int]:
+    """The limit of each deployment. The last ones in use are write-only, and those after them get no requests."""
+    used = min(given["used_deployments"] or given["deployments"], given["deployments"])
+    writing = max(write_only_deployments(used, given["write_only_deployments"]), 0)
+    load = Load(used - writing, writing, given["mixed_load"])
+    limit, write_limit = shared_limits(load, min(room, pools.even_room), given["limit"], given["write_limit"])
+    if too_high := limits_problem(load, room, limit, write_limit):
+        raise ValueError(too_high)
+    return [limit] * load.reading + [write_limit] * load.writing + [1] * (given["deployments"] - used)
+
+
+def _warnings(given: Mapping[str, Any], most: int) -> Iterator[str]:
+    """`most` is the number of NameNodes that the nodes and pools hold."""
+    if given["scheduler"]:
+        yield (
+            "OpenWhisk's scheduler starts a NameNode for each waiting request, so a deployment can exceed its limit "
+            "and fill the pool; to enforce the limits, set eks_openwhisk_scheduler to false"
+        )
+    elif given["invokers"] > 1:
+        yield (
+            f"{given['invokers']} invokers each start their own NameNodes, so a deployment can exceed its limit or be "
+            "evicted; to enforce the limits, set eks_openwhisk_invoker_replicas to 1"
+        )
+    if given["concurrency"] > MAX_CONCURRENCY:
+        yield (
+            f"eks_openwhisk_namenode_concurrency is {given['concurrency']}, expected at most {MAX_CONCURRENCY} for the "
+            "default NameNode image; under load, further requests hang and OpenWhisk destroys the NameNode: set it to "
+            "0, unless your image accepts more"
+        )
+    if given["api_slots"] is not None and most > given["api_slots"]:
+        yield (
+            f"the invoker nodes can run {most} NameNodes, expected at most the {given['api_slots']} API slots that "
+            "NDB has left for them; the limits leave the other room unused: lower lambdafs_eks_invoker_count, or "
+            f"ndb_mgmd_reserved_datanodes by {most - given['api_slots']}"
+        )

@@ -14,12 +14,18 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes impor
     name_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import runtime_images
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import COUCHDB, INVOKER, SCHEDULER
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import (
+    COUCHDB,
+    INVOKER,
+    NGINX,
+    SCHEDULER,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._database import read_state
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._recovery import (
     needs_recovery,
     read_components,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._scaling import live_queue
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import CONFIGURATION
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
@@ -43,6 +49,7 @@ def inspect(release: Release, node_group: str | None, timeout: float) -> dict[st
         "services": [service] if service else [],
         "unlabeled_nodes": [name_of(node) for node in unlabeled],
         "has_scheduler": SCHEDULER in components.workloads,
+        "queue": live_queue(components.workloads.get(NGINX, {})),
         "runtime_images": runtime_images(components.workloads.get(INVOKER, {})),
         "invokers_created": [pod["metadata"]["creationTimestamp"] for pod in components.of(INVOKER)],
         "database": read_state(release, components.of(COUCHDB))[0],

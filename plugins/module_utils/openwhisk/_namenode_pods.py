@@ -42,9 +42,18 @@ class Cutoffs:
         """Whether an action's pod is an outdated NameNode. With the scheduler, only its name shows the action."""
         if len(name_of(pod)) >= _TRUNCATED:
             return created(pod) < max(self.updated.values(), default=0)
-        action = re.sub(r"\W", "", self.prefix).replace("_", "-").lower()
-        found = re.search(rf"-whisksystem-{action}(0|[1-9][0-9]*)$", name_of(pod))
-        return found is not None and (int(found[1]) >= self.count or created(pod) < self.updated.get(int(found[1]), 0))
+        number = deployment_of(pod, self.prefix)
+        return number is not None and (number >= self.count or created(pod) < self.updated.get(number, 0))
+
+
+def deployment_of(pod: Object, prefix: str) -> int | None:
+    """The number of the deployment that an action's pod belongs to, or None. A label shows it if the name is cut."""
+    if len(name_of(pod)) >= _TRUNCATED:
+        action, pattern = pod["metadata"].get("labels", {}).get("openwhisk/action", ""), f"^{re.escape(prefix)}"
+    else:
+        action, pattern = name_of(pod), "-whisksystem-" + re.sub(r"\W", "", prefix).replace("_", "-").lower()
+    found = re.search(f"{pattern}(0|[1-9][0-9]*)$", action)
+    return int(found[1]) if found else None
 
 
 def cutoffs_of(prefix: str, count: int, deployments: Sequence[Object], invokers: Sequence[Object]) -> Cutoffs:

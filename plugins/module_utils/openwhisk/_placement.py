@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""How OpenWhisk assigns deployments to the invokers' pools, and what keeps their NameNodes from evicting each other."""
+"""How OpenWhisk assigns deployments to the invokers' pools."""
 
 from __future__ import annotations
 
@@ -17,8 +17,6 @@ Its runtime has 25 threads and a queue of 30, and further requests hang. The mar
 response, so that OpenWhisk sends the next request, but are not yet free.
 """
 _NAMESPACE = "whisk.system"
-# A client process has at most 50 HTTP connections, and the included experiments run at most nine processes
-_PEAK_REQUESTS = 450
 
 
 def home_invoker(action: str, invokers: int) -> int:
@@ -48,39 +46,21 @@ class Pools:
         return cls(slots, [homes[invoker] for invoker in range(invokers)])
 
     @property
-    def spare(self) -> int:
-        """The NameNodes that the fullest pool holds in addition to one of each of its deployments."""
-        return self.slots - max(self.deployments)
-
-
-def safe_concurrency(pools: Pools, limit: int) -> int:
-    """The lowest concurrency at which a burst of HTTP requests asks for no more NameNodes than a pool holds.
-
-    OpenWhisk starts a NameNode whenever the others of a deployment each have that many requests, and a full pool evicts
-    one for it. Every client soon waits for a deployment that has lost its NameNode, so one may get all requests.
-    The result never exceeds what a NameNode accepts, even if the pool is then too small.
-
-    Args:
-        limit: the highest concurrency that the platform allows.
-    """
-    return min(max(-(-_PEAK_REQUESTS // (max(pools.spare, 0) + 1)), UPSTREAM_CONCURRENCY), limit, MAX_CONCURRENCY)
+    def even_room(self) -> int:
+        """The NameNodes that all pools hold if each deployment has as many as those of the fullest pool can."""
+        return self.slots * sum(self.deployments) // max(*self.deployments, 1)
 
 
 def placement_warning(pools: Pools) -> str:
-    """Why some deployments have too little room in their invoker's pool, or an empty string."""
-    found = f"one of {len(pools.deployments)} invokers gets {max(pools.deployments)} NameNode deployments"
-    if pools.spare < 0:
-        return (
-            f"{found}, expected at most the {pools.slots} that its pool holds, so their NameNodes will evict each "
-            "other; leave eks_openwhisk_pool_memory_mb at 0, and raise lambdafs_eks_invoker_count or set "
-            "eks_openwhisk_invoker_replicas to 1"
-        )
-    if pools.spare == 0 and min(pools.deployments) < pools.slots:
-        return (
-            f"{found}, which fill its pool, expected room for another NameNode as in the other pools; those "
-            "deployments cannot scale out, which biases measurements: set eks_openwhisk_invoker_replicas to 1"
-        )
-    return ""
+    """Why some deployments have no room in their invoker's pool, or an empty string."""
+    if max(pools.deployments) <= pools.slots:
+        return ""
+    return (
+        f"one of {len(pools.deployments)} invokers gets {max(pools.deployments)} NameNode deployments, expected at "
+        f"most the {pools.slots} that its pool holds, so their NameNodes will evict each other; leave "
+        "eks_openwhisk_pool_memory_mb at 0, and raise lambdafs_eks_invoker_count or set "
+        "eks_openwhisk_invoker_replicas to 1"
+    )
 
 
 def _java_hash(text: str) -> int:

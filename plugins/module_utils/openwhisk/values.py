@@ -9,6 +9,11 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.subnet_plan import ROLE_TAGS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._queue import (
+    PATIENCE_SECONDS,
+    controller_options,
+    queue_values,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import invoker_options
 
 Settings = Mapping[str, Any]
@@ -27,8 +32,7 @@ ETCD_TAG = "v3.4.33"
 """OpenWhisk's own choice; the chart's v3.4.0 is published in a form that containerd 2.1 and newer refuse."""
 # OpenWhisk's own default. With the chart's 1 s, a pause for garbage collection unregisters a scheduler or invoker
 _ETCD_LEASE_SECONDS = 10
-# Longer than the 60 s that a blocking invocation may take and the 75 s that the chart's nginx waits for one
-IDLE_SECONDS = 120
+IDLE_SECONDS = PATIENCE_SECONDS
 # With Akka's defaults of 3 to 20 s, a component exits if it starts on a busy node
 _JVM_OPTIONS = " ".join(
     f"-Dakka.{name}-timeout=120s" for name in ("logger-startup", "actor.creation", "remote.artery.bind.bind")
@@ -43,7 +47,7 @@ def openwhisk_values(settings: Settings, own: Mapping[str, Any] | None = None) -
         own: values in the chart's own names.
     """
     settings = DEFAULTS | dict(settings)
-    return merged(
+    values = merged(
         _ingress(settings),
         _limits(settings),
         _invoker(settings),
@@ -54,6 +58,15 @@ def openwhisk_values(settings: Settings, own: Mapping[str, Any] | None = None) -
         {component: {"jvmOptions": _JVM_OPTIONS} for component in ("controller", "scheduler", "invoker")},
         own or {},
     )
+    return _with_queue(values, settings) if settings.get("queue") else values
+
+
+def _with_queue(values: Values, settings: Settings) -> Values:
+    """The user's own values take precedence, but their controller options do not drop those of the queue."""
+    timeout, replicas = settings["namenode_timeout_ms"], int(values["nginx"]["replicaCount"])
+    queue = queue_values(settings["queue"]["limits"], settings["queue"]["concurrency"], replicas, timeout)
+    options = f"{controller_options(timeout)} {values['controller']['options'] or ''}"
+    return merged(queue, values, {"controller": {"options": options}})
 
 
 def _ingress(settings: Settings) -> Values:

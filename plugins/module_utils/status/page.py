@@ -222,10 +222,22 @@ def openwhisk_part(report: Report) -> list[Part]:
         ("release", f"{release['name']} in {release['namespace']}, revision {release['revision']} {release['status']}"),
         ("chart", release["chart"]),
         ("API", platform["api_host"]),
+        *_namenode_rows(platform.get("namenodes", {})),
         ("note", platform["note"]),
     ]
     shown = [row for row in rows if row[1]]
     return [Part("OpenWhisk", registered_text(platform), ("part", "value"), shown, headed=False)]
+
+
+def _namenode_rows(namenodes: Mapping[str, Mapping[str, int]]) -> list[tuple[str, str]]:
+    """Return one row for the deployments that have the same number of running NameNodes and the same limit."""
+    numbers: dict[tuple[int, int], list[str]] = {}
+    for number, counts in enumerate(namenodes.values()):
+        numbers.setdefault((counts["running"], counts["limit"]), []).append(str(number))
+    return [
+        ("NameNodes", f"{running} of at most {limit} in deployment{'s' * (len(own) > 1)} {', '.join(own)}")
+        for (running, limit), own in sorted(numbers.items(), reverse=True)
+    ]
 
 
 def registered_text(platform: Report) -> str:

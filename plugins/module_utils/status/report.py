@@ -334,6 +334,7 @@ def openwhisk_report(answer: Mapping[str, Any]) -> Report:
             {key: deployment[key] for key in ("name", "version", "kind", "memory", "concurrency")}
             for deployment in deployments
         ],
+        "namenodes": dict(answer.get("namenodes") or {}),
         "note": one_line(answer.get("problem", "")),
         "stopped": bool(answer.get("stopped")),
     }

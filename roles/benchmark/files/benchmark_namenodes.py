@@ -64,7 +64,7 @@ def turnover(
     replaced, limit = sum((joined & left).values()), max(math.ceil(deployments * seconds / _THRASHING_SECONDS), 2)
     problem = (
         f"the NameNodes thrashed: in {seconds:.0f} s, {replaced} were evicted or crashed and had to be replaced,"
-        f" expected fewer than {limit}; add invoker nodes and run site.yml, or see Thrashing in docs/openwhisk.md"
+        f" expected fewer than {limit}; see their logs, and the warnings of site.yml --tags preflight"
     )
     return counts, [problem] if replaced >= limit else []
 

@@ -63,6 +63,20 @@
     __benchmark_periods: "{{ __benchmark_leader_outcome.periods | default([]) }}"
   when: __benchmark_plan.done | length > 0
 
+- name: Find the pods of λFS's NameNodes that stayed pending
+  lambdafs.cluster._openwhisk_namenodes_info:
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
+    namespace: "{{ lambdafs_openwhisk_namespace }}"
+    release: "{{ lambdafs_openwhisk_release }}"
+    since: "{{ (__benchmark_begin | to_datetime('%Y-%m-%dT%H%M%S%z')).timestamp() }}"
+    timeout: 30
+  register: __benchmark_pods
+  failed_when: false # the run is then invalid, but its manifest is still written
+  connection: local
+  delegate_to: localhost
+  become: false
+  when: benchmark_system == 'lambdafs' and lambdafs_eks | bool and __benchmark_plan.done | length > 0
+
 - name: Write the manifest
   ansible.builtin.copy:
     content: |

@@ -150,7 +150,7 @@ __benchmark_busy: >-
 __benchmark_outcome: >-
   {{ __benchmark_leader_outcome
      | combine({'operations': __benchmark_logs.operations, 'problems': __benchmark_logs.problems, 'completeness_checked': true},
-               list_merge='append') }}
+               {'problems': __benchmark_pods | lambdafs.cluster._pending_problems}, list_merge='append') }}
 __benchmark_leader_outcome: >-
   {{ (__benchmark_outcome_file.content | b64decode | from_json) if __benchmark_outcome_file.content is defined
      else {'phase': 'not started', 'problems': ['the leader was not started']} }}

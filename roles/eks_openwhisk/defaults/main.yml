@@ -95,6 +95,8 @@ eks_openwhisk_namenode_kind: generic-namenode:10
 eks_openwhisk_namenode_memory_mb: "{{ __lambdafs_sized.namenode_memory_mb }}"
 eks_openwhisk_namenode_millicpus: "{{ __lambdafs_sized.namenode_millicpus }}"
 eks_openwhisk_namenode_concurrency: 0
+eks_openwhisk_namenode_limit: 0
+eks_openwhisk_namenode_write_limit: 0
 eks_openwhisk_namenode_timeout_ms: 120000
 eks_openwhisk_namenode_logs_mb: 15
 eks_openwhisk_namenode_prune: "{{ lambdafs_namenode_prune }}"

@@ -275,7 +275,7 @@ argument_specs:
         default: 0
         description:
           - Memory that an invoker allocates to containers, in MB. V(0) uses its share of the invoker nodes' memory.
-          - With a far larger pool, λFS scales out under warm load, and stalls when the nodes are full.
+          - A smaller pool lowers the default O(eks_openwhisk_namenode_limit).
       eks_openwhisk_idle_container:
         type: str
         default: 60 minutes
@@ -312,7 +312,7 @@ argument_specs:
         default: false
         description:
           - Whether OpenWhisk's scheduler, which needs etcd, distributes the invocations instead of the controller.
-          - It ignores O(eks_openwhisk_namenode_concurrency) when it adds NameNodes, and does not work with the images
+          - It can exceed O(eks_openwhisk_namenode_limit), and does not work with the images
             C(scusemua/invoker).
       eks_openwhisk_event_providers:
         type: bool
@@ -398,8 +398,18 @@ argument_specs:
         default: 0
         description:
           - Concurrent HTTP requests that one NameNode serves before OpenWhisk starts another.
-          - V(0) selects the lowest number at which NameNodes do not evict each other under load, or V(4) with the scheduler.
-          - The default image accepts V(50). A higher number is never selected, and is used with a warning if you set it.
+          - V(0) selects V(4), as upstream does. The default image accepts V(50); a higher number is used with a warning.
+      eks_openwhisk_namenode_limit:
+        type: int
+        default: 0
+        description:
+          - The most NameNodes of one deployment. With V(0), the deployments share the room on the invoker nodes equally.
+      eks_openwhisk_namenode_write_limit:
+        type: int
+        default: 0
+        description:
+          - The most NameNodes of a write-only deployment.
+          - V(0) selects O(eks_openwhisk_namenode_limit) or, if that is V(0) too, a share of the room that the others leave.
       eks_openwhisk_namenode_timeout_ms:
         type: int
         default: 120000

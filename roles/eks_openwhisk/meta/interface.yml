@@ -1,12 +1,16 @@
 ---
+inputs:
+  _eks_openwhisk_mixed_load: whether reading and write-only deployments can be busy at once; true by default
+  _eks_openwhisk_used_deployments: the number of NameNode deployments that share the capacity; all by default
 results:
-  _eks_openwhisk_capacity: the result of the capacity check, with the pool memory and the size and concurrency of a NameNode
+  _eks_openwhisk_capacity: the result of the capacity check, with the pool memory, the limits, and a NameNode's size and concurrency
   _eks_openwhisk_certificate_info: the properties of the TLS certificate; defined after inspect_certificate.yml
   _eks_openwhisk_found_host: the host of the OpenWhisk API, from the Kubernetes Service
   _eks_openwhisk_git: the result of the chart's checkout
   _eks_openwhisk_jar_is_url: whether eks_openwhisk_namenode_jar is a URL
   _eks_openwhisk_jars: the registered deployments and the expected checksum of their jar; defined after inspect_jars.yml
   _eks_openwhisk_listed_releases: the result of helm list
+  _eks_openwhisk_namenodes: the running NameNodes and the limit of each deployment; defined after status.yml
   _eks_openwhisk_own_certificate: whether the user supplies the TLS certificate
   _eks_openwhisk_registered: the NameNode deployments that OpenWhisk has as actions
   _eks_openwhisk_release: the comparison of the Helm release with the settings

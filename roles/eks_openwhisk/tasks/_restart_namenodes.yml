@@ -3,7 +3,10 @@
 - name: Find the OpenWhisk API
   ansible.builtin.import_tasks: find.yml
 
-- name: Compute the NameNodes' concurrency unless it is known
+- name: Inspect the cluster
+  ansible.builtin.import_tasks: inspect_cluster.yml
+
+- name: Compute the NameNodes' limits unless they are known
   ansible.builtin.include_tasks: capacity.yml
   when: _eks_openwhisk_capacity is not defined
 

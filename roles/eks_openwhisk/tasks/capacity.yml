@@ -14,10 +14,17 @@
     runtimes: "{{ eks_openwhisk_runtimes }}"
     invokers: "{{ eks_openwhisk_invoker_replicas }}"
     invoker_memory_mb: "{{ eks_openwhisk_invoker_heap_mb }}"
-    pool_memory_mb: "{{ eks_openwhisk_pool_memory_mb }}"
+    pool_memory_mb: >-
+      {{ eks_openwhisk_values.whisk.containerPool.userMemory | default(eks_openwhisk_pool_memory_mb | int ~ 'M')
+         | human_to_bytes // 2 ** 20 }}
     prefix: "{{ eks_openwhisk_namenode_prefix }}"
     scheduler: "{{ __eks_openwhisk_values.scheduler.enabled }}"
     concurrency: "{{ eks_openwhisk_namenode_concurrency }}"
+    limit: "{{ eks_openwhisk_namenode_limit }}"
+    write_limit: "{{ eks_openwhisk_namenode_write_limit }}"
+    write_only_deployments: "{{ lambdafs_write_only_deployments }}"
+    used_deployments: "{{ _eks_openwhisk_used_deployments | default(0) }}"
+    mixed_load: "{{ _eks_openwhisk_mixed_load | default(true) }}"
     max_concurrency: "{{ eks_openwhisk_concurrency_limits.max }}"
     api_slots: "{{ __eks_openwhisk_api_slots }}"
     offers_file: "{{ __lambdafs_offers_file }}"

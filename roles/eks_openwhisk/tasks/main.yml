@@ -14,53 +14,16 @@
       tags: [openwhisk, install, configure, service, health, namenodes]
 
     - name: Install OpenWhisk
+      ansible.builtin.import_tasks: _install.yml
       tags: [openwhisk, install]
-      block:
-        - name: Record the Kubernetes cluster
-          lambdafs.cluster.vm_files:
-            files:
-              - path: "{{ __eks_openwhisk_dir }}"
-                state: directory
-                mode: "0700"
-              - "{{ __eks_openwhisk_identified.record | combine({'mode': '0600'}) }}"
-          when: not __lambdafs_on_aws
 
-        - name: Save the OpenWhisk credentials on the control node
-          lambdafs.cluster.vm_files:
-            files:
-              - path: "{{ __eks_openwhisk_dir }}"
-                state: directory
-                mode: "0700"
-              - path: "{{ __eks_openwhisk_keys_file }}"
-                content: "{{ __eks_openwhisk_keys | to_json(sort_keys=true) }}\n"
-                mode: "0600"
-                secret: true
-          no_log: true
-
-        - name: Create the TLS certificate
-          ansible.builtin.import_tasks: certificate.yml
-
-        - name: Inspect the cluster
-          ansible.builtin.import_tasks: inspect_cluster.yml
-
-        - name: Create the node labels, namespace and Secrets that the release needs
-          ansible.builtin.include_tasks: prepare.yml
-          when:
-            - __eks_openwhisk_has_cluster
-            - >-
-              __eks_openwhisk_cluster.unlabeled_nodes | length > 0 or not __eks_openwhisk_cluster.has_configuration
-              or __eks_openwhisk_tls_differs
-
-        - name: Install or upgrade OpenWhisk
-          ansible.builtin.import_tasks: chart.yml
-
-        - name: Initialize an empty database, and restart the pods that need it
-          ansible.builtin.include_tasks: after_release.yml
-          when:
-            - __eks_openwhisk_has_cluster
-            - >-
-              _eks_openwhisk_release is changed or __eks_openwhisk_cluster.needs_recovery or __eks_openwhisk_iam is skipped
-              or __eks_openwhisk_has_old_invokers
+    - name: Update the queue in a run that has skipped the installation
+      ansible.builtin.include_tasks:
+        file: _update_queue.yml
+        apply:
+          tags: [service, namenodes]
+      when: __eks_openwhisk_has_cluster and _eks_openwhisk_release is not defined
+      tags: [service, namenodes]
 
     - name: Find the host name of the OpenWhisk API
       ansible.builtin.import_tasks: api_host.yml

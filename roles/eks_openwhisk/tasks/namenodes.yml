@@ -61,12 +61,13 @@
         main_class: "{{ eks_openwhisk_namenode_main }}"
         kind: "{{ eks_openwhisk_namenode_kind }}"
         memory: "{{ eks_openwhisk_namenode_memory_mb }}"
-        concurrency: "{{ _eks_openwhisk_capacity.concurrency }}"
+        concurrency: "{{ __eks_openwhisk_concurrency }}"
         timeout: "{{ eks_openwhisk_namenode_timeout_ms }}"
         log_limit: "{{ eks_openwhisk_namenode_logs_mb }}"
-        # A new configuration updates the action, which marks the running NameNodes as outdated
+        # A new configuration or limit updates the action, which marks the running NameNodes as outdated
         annotations:
           lambdafs.cluster/configuration: "{{ __eks_openwhisk_configuration_version }}"
+          lambdafs.cluster/limits: "{{ _eks_openwhisk_capacity.queue.limits.values() | unique | join(', ') }}"
       register: __eks_openwhisk_registration
       when: _driver_vm_jar.jar | length > 0
 

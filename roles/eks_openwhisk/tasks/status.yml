@@ -35,6 +35,15 @@
         kind: Node
       register: _eks_openwhisk_status_nodes
 
+    - name: Count the NameNodes of each deployment
+      lambdafs.cluster._openwhisk_namenodes_info:
+        kubeconfig: "{{ __lambdafs_kubeconfig }}"
+        namespace: "{{ lambdafs_openwhisk_namespace }}"
+        release: "{{ lambdafs_openwhisk_release }}"
+        prefix: "{{ eks_openwhisk_namenode_prefix }}"
+        timeout: 30
+      register: _eks_openwhisk_namenodes
+
     - name: List the registered NameNode deployments
       lambdafs.cluster.whisk_deployments_info:
         api_host: "{{ eks_openwhisk_api_host or _eks_openwhisk_found_host }}"

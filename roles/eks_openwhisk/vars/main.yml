@@ -100,6 +100,9 @@ __eks_openwhisk_settings:
   pod_start_timeout: "{{ eks_openwhisk_pod_start_timeout | int }}"
   namenode_memory_mb: "{{ eks_openwhisk_namenode_memory_mb | int }}"
   namenode_millicpus: "{{ eks_openwhisk_namenode_millicpus | int }}"
+  # queue_values in module_utils/openwhisk/_queue.py builds haproxy.cfg from these two
+  queue: "{{ _eks_openwhisk_capacity.queue | default(none) }}"
+  namenode_timeout_ms: "{{ eks_openwhisk_namenode_timeout_ms | int }}"
   controller_replicas: "{{ eks_openwhisk_controller_replicas | int }}"
   controller_heap_mb: "{{ eks_openwhisk_controller_heap_mb | int }}"
   nginx_replicas: "{{ eks_openwhisk_nginx_replicas | int }}"
@@ -193,10 +196,7 @@ __eks_openwhisk_invoker: "{{ lambdafs_openwhisk_release }}-invoker"
 __eks_openwhisk_controller: "{{ lambdafs_openwhisk_release }}-controller"
 __eks_openwhisk_scheduler: "{{ lambdafs_openwhisk_release }}-scheduler"
 # StatefulSets whose pods are restarted when they are too old or predate a requested restart
-__eks_openwhisk_restarting: >-
-  {{ ([__eks_openwhisk_controller] if __eks_openwhisk_overcommits else []) + [__eks_openwhisk_invoker] }}
-# Requests to pending NameNodes time out for minutes after an invoker's restart, and the controller then takes it for unresponsive
-__eks_openwhisk_overcommits: "{{ eks_openwhisk_pool_memory_mb | int > _eks_openwhisk_capacity.pool_memory_mb }}"
+__eks_openwhisk_restarting: ["{{ __eks_openwhisk_invoker }}"]
 __eks_openwhisk_oldest: >-
   {{ '%Y-%m-%dT%H:%M:%SZ' | strftime([now().timestamp() - eks_openwhisk_invoker_days | int * 86400,
                                       eks_openwhisk_restart_asked | int] | max, utc=true) }}
@@ -252,6 +252,11 @@ __eks_openwhisk_api_slots: >-
   {{ (lambdafs_ndb_sql_count | int or lambdafs_ndb_mgmd_count | int)
      | lambdafs.cluster._ndb_api_slots(ndb_mgmd_reserved_datanodes | default(none))
      - lambdafs_hopsfs_namenode_count | lambdafs.cluster._or_empty | int }}
+# That of the queue. Without one, only the highest concurrency keeps NameNodes from evicting each other
+__eks_openwhisk_concurrency: >-
+  {{ _eks_openwhisk_capacity.concurrency if (_eks_openwhisk_release | default({})).has_queue | default(false)
+     else (__eks_openwhisk_cluster | default({})).queue.concurrency
+          | default(eks_openwhisk_namenode_concurrency | int or [50, eks_openwhisk_concurrency_limits.max | int] | min) }}
 __eks_openwhisk_responds: "{{ (__eks_openwhisk_api.status | default(0)) == 200 }}"
 _eks_openwhisk_jar_is_url: "{{ eks_openwhisk_namenode_jar | lambdafs.cluster._or_empty is match('https?://') }}"
 __eks_openwhisk_jar_settings:

@@ -1,10 +1,10 @@
 ---
-# Throughput and latency by the limit on λFS's NameNodes, for lambdafs_size=paper
+# Throughput and latency by the limit on the NameNodes of a deployment, for lambdafs_size=paper
 paper_figure: 14
 systems: lambdafs
 clients: 8
 axis:
-  eks_openwhisk_concurrent_invocations: [20, 30, 40]
+  eks_openwhisk_namenode_limit: [1, 2]
 repetitions: 3
 warmups: 0
 settings:

@@ -1,10 +1,11 @@
 ---
-# Throughput and latency by the limit on λFS's NameNodes, for lambdafs_size=trial
+# Throughput and latency by the limit on the NameNodes of a deployment, for lambdafs_size=trial
 paper_figure: 14
 systems: lambdafs
+scale_out: true
 clients: 2
 axis:
-  eks_openwhisk_concurrent_invocations: [4, 5]
+  eks_openwhisk_namenode_limit: [1, 2]
 repetitions: 3
 warmups: 0
 settings:

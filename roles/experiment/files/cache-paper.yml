@@ -1,7 +1,6 @@
 ---
 # Throughput and latency by the size of a NameNode's metadata cache, for lambdafs_size=paper
 systems: [lambdafs, hopsfs_cache]
-scale_out: true
 clients: 8
 axis:
   cache_entries: [100, 1000, 10000, 100000]

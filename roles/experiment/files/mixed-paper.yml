@@ -2,7 +2,6 @@
 # The Spotify workload, for lambdafs_size=paper
 paper_figure: 8
 systems: [lambdafs, hopsfs, hopsfs_cache]
-scale_out: true
 clients: 7
 repetitions: 3
 warmups: 0

@@ -4,7 +4,8 @@ systems: lambdafs
 scale_out: true
 clients: 8
 axis:
-  eks_openwhisk_namenode_millicpus: [1000, 2000, 3000, 5000]
+  # Above 3100, a node holds fewer than five NameNodes, so their limits would change too
+  eks_openwhisk_namenode_millicpus: [750, 1500, 2250, 3000]
 repetitions: 3
 warmups: 0
 settings:

@@ -17,6 +17,7 @@
       build: "{{ __experiment_inspection.build }}"
       namespace_inodes: "{{ __experiment_namespace.inodes }}"
       namenode_concurrency: "{{ __experiment_capacity.concurrency | default(none) }}"
+      namenode_limits: "{{ (__experiment_capacity.queue.limits | default({})).values() | list }}"
       instance_types: "{{ hostvars['localhost']._preflight_account.instance_types | default({}) }}"
     benchmark_system: "{{ __experiment_platform }}"
     benchmark_followers: "{{ __experiment_followers }}"

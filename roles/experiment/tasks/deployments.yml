@@ -36,7 +36,7 @@
   become: true
   when: __experiment_size.properties | length > 0
 
-# Under load, the first deployments would use up the limit or the nodes, and the others would get no NameNode
+# Under load, the first deployments would use up a limit on the total, and the others would get no NameNode
 - name: Start one NameNode of each deployment
   ansible.builtin.include_role:
     name: lambdafs.cluster.file_system

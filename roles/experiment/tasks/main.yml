@@ -71,17 +71,30 @@
     quiet: true
   when: __experiment_namenode_limits | length > 0
 
-- name: Check that OpenWhisk runs in the mode that the results are labeled with
-  ansible.builtin.assert:
-    that: __experiment_live_modes is subset([__experiment_sizing.scheduler])
-    fail_msg: >-
-      OpenWhisk runs {{ __experiment_sizing.scheduler | ternary('without', 'with') }} its scheduler, expected the mode of
-      eks_openwhisk_scheduler={{ __experiment_sizing.scheduler | lower }}: run site.yml first, or change that setting
-    quiet: true
-  vars:
-    __experiment_live_modes: >-
-      {{ __experiment_drivers | map('extract', hostvars, ['__experiment_openwhisk', 'has_scheduler']) | select('defined') }}
+- name: Check that OpenWhisk runs as the results are labeled
   when: "'lambdafs' in _experiment_wanted and __experiment_release_marker is not file and not __experiment_ran_elsewhere"
+  vars:
+    __experiment_live: >-
+      {{ __experiment_drivers | map('extract', hostvars, '__experiment_openwhisk') | select('defined') | reject('skipped') }}
+  block:
+    - name: Check that OpenWhisk runs in the mode that the results are labeled with
+      ansible.builtin.assert:
+        that: __experiment_live | map(attribute='has_scheduler') is subset([__experiment_sizing.scheduler])
+        fail_msg: >-
+          OpenWhisk runs {{ __experiment_sizing.scheduler | ternary('without', 'with') }} its scheduler, expected the mode of
+          eks_openwhisk_scheduler={{ __experiment_sizing.scheduler | lower }}: run site.yml first, or change that setting
+        quiet: true
+
+    - name: Check that the queue has the limits that the results are labeled with
+      ansible.builtin.assert:
+        that: item.queue == _eks_openwhisk_capacity.queue
+        fail_msg: >-
+          OpenWhisk's queue is {{ item.queue | to_json if item.queue else 'missing' }}, expected the concurrency and limits of
+          eks_openwhisk_namenode_concurrency and eks_openwhisk_namenode_limit: run site.yml first
+        quiet: true
+      loop: "{{ __experiment_live }}"
+      loop_control:
+        label: "{{ lambdafs_openwhisk_release }}"
 
 - name: List the billable resources
   lambdafs.cluster.aws_deployment_info:

@@ -17,15 +17,6 @@
   loop_control:
     label: "{{ item.key }}"
 
-- name: Check that the chart's values do not override the pool
-  ansible.builtin.assert:
-    that: eks_openwhisk_values.whisk.containerPool.userMemory is not defined
-    fail_msg: >-
-      eks_openwhisk_values sets whisk.containerPool.userMemory, expected scale_out to control the pool: move your value to
-      eks_openwhisk_pool_memory_mb
-    quiet: true
-  when: __experiment_variables.eks_openwhisk_pool_memory_mb is defined
-
 - name: Check that OpenWhisk accepts them and that the NameNodes fit on the invoker nodes
   ansible.builtin.include_role:
     name: lambdafs.cluster.eks_openwhisk

@@ -22,7 +22,7 @@ __experiment_sizing:
   # The control node's, because an axis changes the driver's
   tuning: >-
     {{ hostvars['localhost']
-       | lambdafs.cluster._deployment_tuning(hostvars['localhost']._eks_openwhisk_capacity.concurrency | default(none)) }}
+       | lambdafs.cluster._deployment_tuning(hostvars['localhost']._eks_openwhisk_capacity | default({})) }}
   scheduler: >-
     {{ hostvars['localhost'].eks_openwhisk_values.scheduler.enabled
        | default(hostvars['localhost'].eks_openwhisk_scheduler | default(false)) | bool }}

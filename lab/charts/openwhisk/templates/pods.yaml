@@ -78,33 +78,6 @@ spec:
           requests:
             storage: {{ .Values.kafka.persistence.size }}
 {{- end }}
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: {{ .Release.Name }}-nginx
-  labels:
-    name: {{ .Release.Name }}-nginx
-{{ include "openwhisk.labels" . | indent 4 }}
-spec:
-  replicas: {{ .Values.nginx.replicaCount }}
-  selector:
-    matchLabels:
-      name: {{ .Release.Name }}-nginx
-  template:
-    metadata:
-      labels:
-        name: {{ .Release.Name }}-nginx
-{{ include "openwhisk.labels" . | indent 8 }}
-    spec:
-{{ include "openwhisk.waitFor" (dict "Values" .Values "components" (list "controller")) | indent 6 }}
-      containers:
-        - name: nginx
-          image: "{{ .Values.nginx.imageName }}:{{ .Values.nginx.imageTag }}"
-          env:
-            # As the real nginx, it exits if this is the name of no Service
-            - name: RESOLVER
-              value: {{ .Values.k8s.dns | quote }}
 {{- if .Values.scheduler.enabled }}
 ---
 apiVersion: apps/v1

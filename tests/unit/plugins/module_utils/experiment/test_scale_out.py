@@ -1,36 +1,41 @@
-"""The key scale_out, with which λFS adds NameNodes under load."""
+"""The key scale_out, and the room that the included experiments have for NameNodes."""
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import read_experiment
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import plan_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import room_for_actions
 
 from tests.repository import ROOT
 from tests.unit.plugins.module_utils.experiment.test_file import problems
+from tests.unit.plugins.module_utils.openwhisk.test_capacity import instance
+from tests.unit.plugins.module_utils.openwhisk.test_capacity_plan import limits, plan
 from tests.unit.roles.role_templates import Roles
 
-CONCURRENCY, POOL = "eks_openwhisk_namenode_concurrency", "eks_openwhisk_pool_memory_mb"
 BASE = "clients: 1\noperations: reads_v2\nscale_out: true\n"
-PAPER_NAMENODE_MB = 20000
+MIXED, USED = "_eks_openwhisk_mixed_load", "_eks_openwhisk_used_deployments"
+INSTANCES = {"r5.4xlarge": instance(16, 128, 8, 30), "r5.2xlarge": instance(8, 64, 4, 15)}
+INCLUDED = sorted(
+    path
+    for path in ROOT.glob("roles/experiment/files/*.yml")
+    if "lambdafs" in path.read_text().split("systems")[1].split("\n")[0]
+)
 
 
 def points(text, system="lambdafs", scheduler=False):
-    deployment = {"scheduler": scheduler, "tuning": {CONCURRENCY: 22}}
+    deployment = {"scheduler": scheduler, "tuning": {}}
     return plan_of(read_experiment(text.encode(), "x.yml") | {"deployment": deployment}, [])["systems"][system]["sizes"]
 
 
-def test_each_point_starts_from_one_namenode_per_deployment_in_a_pool_that_evicts_none():
-    found = points(BASE + "axis: {threads: [1, 2]}")
-    assert len(found) == 2
+def test_each_point_starts_from_one_namenode_per_deployment_and_shares_the_room_among_the_loaded_ones():
+    found = points(BASE + "systems: lambdafs\nnamenode_deployments: [1, 2]")
+    assert [point["variables"] for point in found] == [{MIXED: False, USED: 2}, {MIXED: False, USED: 1}]
     for point in found:
         assert point["reconfigure"] and point["starts_namenodes"]
-        assert point["variables"][CONCURRENCY] == 4 and point["variables"][POOL] >= 1000 * PAPER_NAMENODE_MB
-        labeled = {name: str(value) for name, value in point["variables"].items()}
-        assert all(run["labels"]["tuning"] == labeled for run in point["runs"])
+        assert all(run["labels"]["tuning"] == {"scale_out": "true"} for run in point["runs"])
 
 
-def test_an_axis_sets_the_concurrency():
-    found = points(BASE + f"systems: lambdafs\naxis: {{{CONCURRENCY}: [8, 16]}}")
-    assert [(point["variables"][CONCURRENCY], POOL in point["variables"]) for point in found] == [(16, True), (8, True)]
+def test_the_spotify_workload_loads_all_deployments_at_once():
+    assert points(BASE.replace("reads_v2", "[reads_v2, random_workload]"))[0]["variables"][MIXED] is True
 
 
 @pytest.mark.parametrize(
@@ -50,13 +55,30 @@ def test_text_is_rejected():
     assert "scale_out" in str(problems(BASE.replace("true", "'no'")))
 
 
-@pytest.mark.parametrize("name", ["clients", "mixed", "operations", "threads"])
-def test_the_comparisons_with_hopsfs_at_the_size_of_the_paper_scale_out(name):
-    text = (ROOT / f"roles/experiment/files/{name}-paper.yml").read_text(encoding="utf-8")
-    assert all(point["variables"][CONCURRENCY] == 4 for point in points(text))
+def capacity_at(point, size):
+    variables = point["variables"]
+    value = Roles("settings", lambdafs_size=size).value
+    return plan(
+        value("lambdafs_eks_invoker_count"),
+        {"lambdafs_size": size, **variables},
+        room_for_actions(INSTANCES[value("lambdafs_eks_invoker_instance_type")], 2048),
+        mixed_load=variables.get(MIXED, True),
+        used_deployments=variables.get(USED, 0),
+    )
 
 
-@pytest.mark.parametrize(("pool", "restarted"), [(0, ["owdev-invoker"]), (9000, ["owdev-controller", "owdev-invoker"])])
-def test_the_controller_forgets_the_requests_to_namenodes_that_no_node_had_room_for(pool, restarted):
-    role = Roles("settings", "eks_openwhisk", _eks_openwhisk_capacity={"pool_memory_mb": 8192}, **{POOL: pool})
-    assert role.value("__eks_openwhisk_restarting") == restarted
+@pytest.mark.parametrize("file", INCLUDED, ids=lambda file: file.stem)
+def test_every_included_experiment_fits_its_nodes(file):
+    name, size = file.stem.rsplit("-", 1)
+    text = file.read_text(encoding="utf-8")
+    operations = read_experiment(text.encode(), file.name)["operations"]
+    plans = [(point, *capacity_at(point, size)) for point in points(text)]
+    assert plans and len({result["room"] for _, result, _ in plans}) == 1
+    for point, result, warnings in plans:
+        used = limits(result)[: point["properties"].get("serverless.deployments.max")]
+        first_writer = max(len(used) - 2, 1)
+        reading, writing = sum(used[:first_writer]), sum(used[first_writer:])
+        busy = reading + writing if "random_workload" in operations else max(reading, writing)
+        assert busy <= result["room"] and warnings == []
+        if size == "paper" and name != "autoscaling":
+            assert min(used) >= 2 and ("write" not in operations or writing >= result["room"] // 2)

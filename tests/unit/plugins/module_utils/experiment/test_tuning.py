@@ -5,18 +5,19 @@ from __future__ import annotations
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import (
     CONCURRENCY,
+    LIMIT,
     deployment_tuning,
     stored_tuning,
     tuning_label,
 )
 
 
-def label(platform, axis="", concurrency=None, **variables):
-    return tuning_label(deployment_tuning(variables, concurrency), platform, axis)
+def label(platform, axis="", concurrency=None, room=40, **variables):
+    return tuning_label(deployment_tuning(variables, {"concurrency": concurrency, "room": room}), platform, axis)
 
 
 def test_the_defaults_of_the_roles_are_values_that_need_no_templating():
-    assert "{{" not in str(deployment_tuning({}))
+    assert "{{" not in str(deployment_tuning({}, {}))
 
 
 def test_a_default_is_the_same_however_it_is_typed():
@@ -31,13 +32,15 @@ def test_the_concurrency_is_the_one_in_effect_unless_it_is_the_axis():
     assert CONCURRENCY not in label("lambdafs", CONCURRENCY, **capacity) | label("hopsfs", **capacity)
 
 
-@pytest.mark.parametrize(
-    ("axis", "at_the_point", "labeled"),
-    [("eks_openwhisk_concurrent_invocations", 4, "4"), ("eks_openwhisk_namenode_millicpus", 11, None)],
-)
-def test_an_axis_that_changes_the_derived_concurrency_matches_the_runs_of_0_6_0(axis, at_the_point, labeled):
-    stored = stored_tuning({"experiment": {"namenode_concurrency": at_the_point}}, "lambdafs", axis)
-    assert label("lambdafs", axis, 22) == stored
+def test_the_limit_is_the_setting_or_the_room_that_is_shared_unless_it_is_the_axis():
+    assert label("lambdafs", room=40) != label("lambdafs", room=45)
+    assert label("lambdafs", room=40, **{LIMIT: "2"}) == label("lambdafs", room=45, **{LIMIT: 2})
+    assert LIMIT not in label("lambdafs", LIMIT) | label("hopsfs")
+
+
+@pytest.mark.parametrize(("axis", "labeled"), [("threads", "4"), ("eks_openwhisk_namenode_millicpus", None)])
+def test_runs_without_the_queue_are_a_series_of_their_own(axis, labeled):
+    stored = stored_tuning({"experiment": {"namenode_concurrency": 4}}, "lambdafs", axis)
     assert stored.get(CONCURRENCY) == labeled
-    assert label("lambdafs", axis, 8, **{CONCURRENCY: "8"})[CONCURRENCY] == "8"
+    assert label("lambdafs", axis, 4) != stored
     assert stored_tuning({"experiment": {"namenode_concurrency": 90}}, "lambdafs", axis) != stored

@@ -64,7 +64,7 @@ def test_the_load_balancer_carries_certificate_tags_and_reach() -> None:
     assert found == {
         "additional-resource-tags": "Cluster=c,Project=LambdaFS",
         "backend-protocol": "http",
-        "connection-idle-timeout": "120",
+        "connection-idle-timeout": "760",
         "internal": "true",
         "ssl-cert": arn,
         "ssl-ports": "https",

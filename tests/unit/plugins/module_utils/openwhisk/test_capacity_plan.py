@@ -1,4 +1,4 @@
-"""The NameNodes' concurrency, and the warnings about the pools and NDB's API slots."""
+"""The NameNodes' limits and concurrency, and the warnings about the pools and NDB's API slots."""
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._capacity_plan import capacity_plan
@@ -8,7 +8,7 @@ from tests.unit.plugins.module_utils.openwhisk.test_capacity import KIND, R5_4XL
 from tests.unit.roles.role_templates import Roles
 
 
-def plan(nodes=8, settings=None, **arguments):
+def plan(nodes=8, settings=None, room=R5_4XLARGE, **arguments):
     """The plan for the role's defaults at the size paper."""
     value = Roles("settings", "eks_openwhisk", groups={}, **settings or {}).value
     given = {
@@ -19,54 +19,92 @@ def plan(nodes=8, settings=None, **arguments):
         "concurrency": value("eks_openwhisk_namenode_concurrency"),
         "max_concurrency": value("eks_openwhisk_concurrency_limits")["max"],
         "api_slots": value("__eks_openwhisk_api_slots"),
+        "limit": value("eks_openwhisk_namenode_limit"),
+        "write_limit": value("eks_openwhisk_namenode_write_limit"),
+        "write_only_deployments": value("lambdafs_write_only_deployments"),
+        "used_deployments": 0,
+        "mixed_load": True,
         "kind": KIND,
         "runtimes": {},
         "pool_memory_mb": 0,
         "prefix": "namenode",
         "scheduler": False,
     }
-    return capacity_plan(given | arguments, lambda: Nodes("r5.4xlarge", nodes, R5_4XLARGE))
+    return capacity_plan(given | arguments, lambda: Nodes("r5.4xlarge", nodes, room))
 
 
-@pytest.mark.parametrize("millicpus", [1000, 2000, 3000])
-def test_with_the_defaults_the_requests_of_nine_clients_ask_for_no_more_namenodes_than_fit(millicpus):
-    result, warnings = plan(millicpus=millicpus)
-    assert warnings == []
-    for_one_deployment = -(-9 * 50 // result["concurrency"])
-    assert 19 + for_one_deployment == result["namenodes"]
+def limits(result):
+    return list(result["queue"]["limits"].values())
 
 
 @pytest.mark.parametrize(
-    ("arguments", "concurrency"),
+    ("arguments", "expected"),
     [
-        ({"deployments": 40}, 50),
-        ({"millicpus": 5000}, 50),
-        ({"deployments": 40, "max_concurrency": 30}, 30),
-        ({"nodes": 200, "api_slots": None}, 4),
-        ({"scheduler": True}, 4),
-        ({"concurrency": 50}, 50),
+        ({}, [2] * 20),
+        ({"nodes": 9}, [2] * 18 + [4] * 2),
+        ({"nodes": 9, "write_only_deployments": 0}, [2] * 20),
+        ({"limit": 1}, [1] * 20),
+        ({"write_limit": 11}, [1] * 18 + [11] * 2),
+        ({"limit": 2, "write_limit": 1}, [2] * 18 + [1] * 2),
+        ({"mixed_load": False}, [2] * 18 + [11] * 2),
+        ({"mixed_load": False, "used_deployments": 5}, [12] * 3 + [18] * 2 + [1] * 15),
+        ({"pool_memory_mb": 20_000_000}, [2] * 20),
+        ({"pool_memory_mb": 500_000}, [1] * 18 + [3] * 2),
+        (
+            {"runtimes": {"a": [{"kind": KIND, "stemCells": [{"initialCount": 1, "memory": "20000 MB"}]}]}},
+            [1] * 18 + [10] * 2,
+        ),
+        ({"deployments": 1}, [40]),
+        ({"deployments": 0}, []),
     ],
 )
-def test_the_concurrency_stays_within_its_bounds_and_follows_the_setting(arguments, concurrency):
+def test_the_deployments_share_the_room_that_the_given_limits_leave(arguments, expected):
     result, warnings = plan(**arguments)
-    assert (result["concurrency"], warnings) == (concurrency, [])
+    assert (limits(result), result["concurrency"], warnings) == (expected, 4, [])
 
 
-def test_a_concurrency_that_can_thrash_is_used_with_a_warning():
-    result, (warning,) = plan(concurrency=4)
-    assert (result["concurrency"], "expected 22" in warning) == (4, True)
-    with pytest.raises(ValueError, match="concurrency is -1"):
-        plan(concurrency=-1)
+@pytest.mark.parametrize(
+    "arguments",
+    [{"limit": 3}, {"write_limit": 12}, {"limit": 2, "pool_memory_mb": 500_000}, {"limit": 3, "mixed_load": False}],
+)
+def test_limits_that_do_not_fit_are_rejected(arguments):
+    with pytest.raises(ValueError, match="lower eks_openwhisk_namenode_limit"):
+        plan(**arguments)
+
+
+@pytest.mark.parametrize(
+    ("arguments", "setting"),
+    [
+        ({"scheduler": True}, "_scheduler"),
+        ({"invokers": 3}, "_replicas"),
+        ({"pool_memory_mb": 100_000}, "_pool_memory"),
+    ],
+)
+def test_limits_that_are_not_guaranteed_are_used_with_a_warning(arguments, setting):
+    result, (warning,) = plan(**arguments)
+    assert setting in warning and sum(limits(result)) <= max(result["room"], 20)
+
+
+@pytest.mark.parametrize(("arguments", "concurrency"), [({"max_concurrency": 1}, 1), ({"concurrency": 22}, 22)])
+def test_the_concurrency_follows_the_settings(arguments, concurrency):
+    result, warnings = plan(**arguments)
+    assert (result["concurrency"], result["queue"]["concurrency"], warnings) == (concurrency, concurrency, [])
+
+
+@pytest.mark.parametrize("name", ["concurrency", "limit", "write_limit"])
+def test_a_negative_number_is_rejected(name):
+    with pytest.raises(ValueError, match=f"{name} is -1"):
+        plan(**{name: -1})
 
 
 def test_a_concurrency_above_what_the_default_image_accepts_is_used_with_a_warning():
     result, (warning,) = plan(concurrency=100)
     assert (result["concurrency"], "at most 50" in warning) == (100, True)
-    assert "expected 50" in plan(deployments=40, concurrency=4)[1][0]
 
 
 def test_more_namenodes_than_api_slots_are_reported_and_the_advice_works():
-    (warning,) = plan(nodes=32)[1]
+    result, (warning,) = plan(nodes=32)
+    assert sum(limits(result)) == 110
     assert "160 NameNodes, expected at most the 110 API slots" in warning
     assert plan(nodes=32, settings={"ndb_mgmd_reserved_datanodes": "92"})[1] == []
     assert plan(nodes=22, settings={"lambdafs_hopsfs_namenode_count": 1})[1]

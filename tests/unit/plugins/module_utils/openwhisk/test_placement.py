@@ -21,8 +21,7 @@ def test_home_invokers_are_those_that_java_computes():
     [
         (4, 1, 5, False, True),  # trial
         (20, 3, 13, False, True),
-        (20, 1, 24, False, True),  # the last point of vcpus-paper
-        (20, 3, 8, False, False),  # one invoker's deployments could not scale out
+        (20, 3, 8, False, True),
         (30, 3, 14, False, True),
         (40, 3, 13, True, False),  # the nodes hold 40, but the pools 39
         (40, 1, 40, False, True),

@@ -1,0 +1,74 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _openwhisk_namenodes_info
+short_description: Internal. Count the NameNodes of each deployment, and find pods that stayed pending
+version_added: 0.8.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+options:
+  prefix:
+    description: Name of the actions without the deployment number.
+    type: str
+    default: namenode
+  since:
+    description: Start of the period in which to find pending pods, in seconds since 1970. By default, none are found.
+    type: float
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes.info
+  - lambdafs.cluster._openwhisk_release
+"""
+
+EXAMPLES = r"""
+- name: Count the NameNodes
+  lambdafs.cluster._openwhisk_namenodes_info:
+    kubeconfig: /home/ubuntu/.kube/config
+    namespace: openwhisk
+    release: owdev
+    timeout: 30
+"""
+
+RETURN = r"""
+namenodes:
+  description: By the name of each action that the queue limits, its C(running) NameNodes and its C(limit).
+  returned: success
+  type: dict
+stayed_pending:
+  description: The pods of actions that were pending for more than 40 seconds.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
+    RELEASE_OPTIONS,
+    run_on_release,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._scaling import namenode_counts, stayed_pending
+
+
+@reports_errors
+def main() -> None:
+    """Run the module."""
+    options = {"prefix": {"type": "str", "default": "namenode"}, "since": {"type": "float"}}
+    module = AnsibleModule(argument_spec={**RELEASE_OPTIONS, **options}, supports_check_mode=True)
+    given = module.params
+    run_on_release(
+        module,
+        lambda release: {
+            "namenodes": namenode_counts(release, given["prefix"]),
+            "stayed_pending": [] if given["since"] is None else stayed_pending(release, given["since"]),
+        },
+    )
+
+
+if __name__ == "__main__":
+    main()

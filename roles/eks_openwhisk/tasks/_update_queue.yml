@@ -1,0 +1,8 @@
+---
+# The queue is part of the Helm release, and its limits depend on the number of NameNode deployments
+- name: Inspect the cluster
+  ansible.builtin.import_tasks: inspect_cluster.yml
+
+- name: Upgrade the release if its queue has other limits
+  ansible.builtin.include_tasks: _install.yml
+  when: __eks_openwhisk_cluster.services | length > 0 and __eks_openwhisk_cluster.queue != _eks_openwhisk_capacity.queue

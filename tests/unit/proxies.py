@@ -1,0 +1,112 @@
+"""Debian's nginx and HAProxy with the configuration of a rendered release, in front of a fake controller."""
+
+import json
+import socket
+import subprocess
+import threading
+from contextlib import ExitStack, contextmanager, suppress
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._queue import PORT
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+
+from lab import mmdebstrap
+from lab.files import exclusive
+from lab.openwhisk.handlers import Invocation
+from lab.openwhisk.pool import Pools
+from lab.openwhisk.release import Invoker
+from lab.second_python import loader_command
+from lab.settings import cache_root
+
+CONCURRENCY = 4
+WEB = "/api/v1/web/whisk.system/default/"
+
+
+class Controller(ThreadingHTTPServer):
+    """Starts containers by OpenWhisk's rule, in an open pool. NameNodes respond only once `is_warm` is set."""
+
+    request_queue_size = 128
+
+    def __init__(self):
+        super().__init__(("127.0.0.1", 0), _Handler, bind_and_activate=False)
+        self.server_bind()
+        self.is_warm = threading.Event()
+        self.containers = []
+        self.pools = Pools(self._start, lambda _directory: None)
+
+    def listen(self):
+        self.server_activate()
+        threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
+
+    def _start(self, _invoker, invocation, number):
+        self.containers.append(invocation.name)
+        return Path(str(number))
+
+
+class _Handler(BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+
+    def do_POST(self):
+        self.rfile.read(int(self.headers["Content-Length"]))
+        action = self.path.removeprefix(WEB).partition("?")[0].removesuffix(".json")
+        invocation = Invocation("whisk.system", action, "", "", 1, CONCURRENCY, 120000, {}, "", Path())
+        with self.server.pools.container(Invoker("", "uid", "", "", "", is_healthy=True), invocation):
+            self.server.is_warm.wait()
+        with suppress(ConnectionError):
+            self.do_OPTIONS(502 if action == "broken" else 200)
+
+    def do_OPTIONS(self, status=200):
+        self.send_response(status)
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+
+    def log_message(self, *_arguments):
+        """Keep the output of a failed test short."""
+
+
+def free_port():
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        return listener.getsockname()[1]
+
+
+def _is_listening(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
+
+
+def _program(name):
+    """Unpacked into the lab's cache, because installing the packages would start their services."""
+    directory = cache_root() / "proxies"
+    with exclusive(directory):
+        packages = ["haproxy", "nginx"]
+        root = mmdebstrap.once("trixie", directory / "trixie", packages, lambda *_, **__: None, *mmdebstrap.EXTRACT)
+    return [*loader_command(root), str(root / "usr/sbin" / name)]
+
+
+@contextmanager
+def proxies(directory, nginx_config, haproxy_config, controller):
+    """Run both, on loopback. Yields the port of nginx; the log of HAProxy is `queue.log` in the directory."""
+    port, queue_port, address = free_port(), free_port(), f"127.0.0.1:{controller.server_port}"
+    temporary = "".join(f"{kind}_temp_path {kind};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+    local = {
+        "owdev-controller.openwhisk.svc:8080": address,
+        "listen 80;": f"listen 127.0.0.1:{port}; {temporary}",
+        f"127.0.0.1:{PORT}": f"127.0.0.1:{queue_port}",
+    }
+    for old, new in local.items():
+        nginx_config = nginx_config.replace(old, new)
+    (directory / "nginx.conf").write_text(nginx_config)
+    (directory / "haproxy.cfg").write_text(haproxy_config.replace(f"bind :{PORT}", f"bind 127.0.0.1:{queue_port}"))
+    foreground = "daemon off; master_process off; pid nginx.pid; error_log stderr;"
+    commands = {
+        port: [*_program("nginx"), "-p", directory, "-c", "nginx.conf", "-e", "stderr", "-g", foreground],
+        queue_port: [*_program("haproxy"), "-db", "-f", directory / "haproxy.cfg"],
+    }
+    with ExitStack() as stack:
+        log = stack.enter_context((directory / "queue.log").open("w"))
+        for listened, command in commands.items():
+            process = stack.enter_context(subprocess.Popen(command, env={"CONTROLLER": address}, stdout=log))
+            stack.callback(process.kill)
+            assert poll(lambda port=listened: _is_listening(port), bool, 30, 0.02), json.dumps(command, default=str)
+        yield port
