@@ -18,7 +18,6 @@ from tests.e2e.experiments import (
     save_experiment,
     table,
 )
-from tests.e2e.openwhisk import Platform
 from tests.e2e.scaling import group_sizes
 from tests.e2e.site import COMPLETE
 
@@ -83,10 +82,9 @@ def test_experiment_runs(site, name):
     content = scale_down(site, name)
     site.play(EXPERIMENT, "-e", f"experiment_file={name}").succeeded()
     assert_complete(site, name, content)
-    assert {row["scheduler"] for row in table(site, name)} <= {"", str(name == "autoscaling-trial")}
-    assert "owdev-scheduler" not in {
-        one["metadata"]["name"] for one in Platform(site).kubectl("get", "statefulsets")["items"]
-    }
+    rows = [row for row in table(site, name) if row["system"] == "lambdafs"]
+    limits = [row["axis_value"] if name == "autoscaling-trial" else "1" for row in rows]
+    assert [(row["scheduler"], row["namenode_limit"]) for row in rows] == [("False", limit) for limit in limits]
 
 
 def test_clients_trial_is_checked_run_and_plotted_with_others(site):

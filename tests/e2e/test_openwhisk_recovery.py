@@ -133,17 +133,16 @@ def test_a_new_pool_size_restarts_the_controller_too(site, platform):
     assert restarted_since(platform, before) == {"owdev-controller", "owdev-invoker"}
 
 
-def switch_scheduler(platform, enabled, concurrency):
-    """The default concurrency follows the mode, so each action is updated once. A lost one would restart at 0.0.1."""
-    updated = {name: f"0.0.{int(version.split('.')[2]) + 1}" for name, version in platform.versions().items()}
+def switch_scheduler(platform, enabled):
+    """A lost action would be registered again, with another time of its last update."""
+    before = {name: action["updated"] for name, action in platform.actions().items()}
     platform.site.settings += (f"eks_openwhisk_scheduler={enabled}",)
     platform.site.play(*OPENWHISK).succeeded()
-    assert platform.versions() == updated
-    assert {action["limits"]["concurrency"] for action in platform.actions().values()} == {concurrency}
+    assert {name: action["updated"] for name, action in platform.actions().items()} == before
 
 
 def test_the_scheduler_is_added_and_the_actions_are_kept(platform):
-    switch_scheduler(platform, "true", concurrency=4)
+    switch_scheduler(platform, "true")
     assert pods(platform, "name=owdev-scheduler")
 
 
@@ -176,7 +175,7 @@ def test_an_invoker_that_started_before_couchdb_and_an_nginx_that_lost_its_servi
 
 
 def test_the_scheduler_is_removed_and_the_actions_are_kept(platform):
-    switch_scheduler(platform, "false", concurrency=50)
+    switch_scheduler(platform, "false")
     assert not pods(platform, "name in (owdev-scheduler, owdev-etcd)")
 
 

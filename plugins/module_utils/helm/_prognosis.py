@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, _seconds, name_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, name_of, seconds_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import (
     condition,
     containers,
@@ -109,8 +109,8 @@ def is_crashing(pod: Object, now: float) -> bool:
         if not (running := state(container, "running")):
             return True
         times = ended.get("startedAt"), ended.get("finishedAt")
-        lasted = _seconds(times[1]) - _seconds(times[0]) if times[0] and times[1] else 0
-        if lasted < most and now - _seconds(running["startedAt"]) < least + 2 * lasted:
+        lasted = seconds_of(times[1]) - _seconds(times[0]) if times[0] and times[1] else 0
+        if lasted < most and now - seconds_of(running["startedAt"]) < least + 2 * lasted:
             return True
     return False
 
