@@ -109,7 +109,7 @@ def is_crashing(pod: Object, now: float) -> bool:
         if not (running := state(container, "running")):
             return True
         times = ended.get("startedAt"), ended.get("finishedAt")
-        lasted = seconds_of(times[1]) - _seconds(times[0]) if times[0] and times[1] else 0
+        lasted = seconds_of(times[1]) - seconds_of(times[0]) if times[0] and times[1] else 0
         if lasted < most and now - seconds_of(running["startedAt"]) < least + 2 * lasted:
             return True
     return False
