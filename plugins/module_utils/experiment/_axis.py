@@ -146,15 +146,18 @@ def changes_of(definition: Definition, system: str, value: Any) -> dict[str, Any
 
     Returns:
         `reconfigure`, whether the deployment changes at all; `properties` of hdfs-site.xml; `variables` of the
-        role eks_openwhisk; and `starts_namenodes`, whether each deployment needs its NameNode before the load.
+        role eks_openwhisk; `load`, the deployments that share the room for NameNodes; `changes_release`, whether
+        those two apply; and `starts_namenodes`, whether each deployment needs its NameNode before the load.
     """
     name, _values = axis_of(definition)
     axis = DEPLOYMENT_AXES.get(name)
     variables: dict[str, Any] = {name: value} if axis and axis.is_variable else {}
-    if scale_out := scales_out(definition, system):
-        # Only the deployments that an operation loads share the room
-        variables["_eks_openwhisk_mixed_load"] = "random_workload" in definition["operations"]
-        variables["_eks_openwhisk_used_deployments"] = value if name == DEPLOYMENTS else 0
+    scale_out = scales_out(definition, system)
+    # With scale_out, only the deployments that an operation loads share the room
+    load = {
+        "is_mixed": not scale_out or "random_workload" in definition["operations"],
+        "deployments": value if scale_out and name == DEPLOYMENTS else 0,
+    }
     if name == TOTAL_LIMIT:
         # The scheduler does not count a paused container, but on Kubernetes its NameNode keeps serving over TCP
         variables["eks_openwhisk_pause_grace"] = "24 hours"
@@ -164,5 +167,7 @@ def changes_of(definition: Definition, system: str, value: Any) -> dict[str, Any
         "reconfigure": axis is not None or scale_out,
         "properties": dict(axis.properties(definition, system, value)) if axis else {},
         "variables": variables,
+        "load": load,
+        "changes_release": bool(variables) or scale_out,
         "starts_namenodes": name == TOTAL_LIMIT or scale_out,
     }

@@ -17,7 +17,7 @@
       become: false
   vars:
     eks_openwhisk_restart_asked: "{{ __experiment_reconfigured }}"
-  when: __experiment_size.variables | length > 0
+  when: __experiment_size.changes_release
 
 # Deployments beyond the number in use stay registered, and nothing invokes them
 - name: Restart the NameNodes with their new configuration

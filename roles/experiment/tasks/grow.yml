@@ -26,7 +26,7 @@
     content: "{{ __experiment.definition.name }}\n"
     dest: "{{ __experiment_release_marker }}"
     mode: "0644"
-  when: __experiment_part.sizes[0].variables | length > 0
+  when: __experiment_part.sizes[0].changes_release
 
 - name: Scale the groups for the largest point
   ansible.builtin.include_tasks: scale.yml

@@ -7,6 +7,11 @@
   loop_control:
     label: "{{ item.key }}"
 
+- name: Select the deployments that share the room for NameNodes
+  ansible.builtin.set_fact:
+    _eks_openwhisk_mixed_load: "{{ __experiment_size.load.is_mixed }}"
+    _eks_openwhisk_used_deployments: "{{ __experiment_size.load.deployments }}"
+
 - name: Check that no extra variable overrides them
   ansible.builtin.assert:
     that: lookup('ansible.builtin.vars', item.key) == item.value
@@ -27,4 +32,4 @@
       become: false
   vars:
     eks_openwhisk_image_check: false
-  when: __experiment_size.variables | length > 0
+  when: __experiment_size.changes_release

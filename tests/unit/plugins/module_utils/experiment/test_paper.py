@@ -44,7 +44,7 @@ def test_the_included_spotify_workloads_have_the_mix_of_table_2(name):
         ("threads-paper", ["per thread of write: 512 (3,072)", "here: list, stat, mkdir."], ["client threads"]),
         ("operations-paper", ["of write, mkdir: 512", "directories of mkdir: same (random)"], ["not measured"]),
         ("hopsfs-namenodes-paper", ["total vCPUs of every system", "here: λFS, list"], ["OpenWhisk", "heap"]),
-        ("autoscaling-paper", ["limits each deployment", "60 minutes (15 minutes)", "pool", "heap"], ["HopsFS"]),
+        ("autoscaling-paper", ["any number of NameNodes", "60 minutes (15 minutes)", "pool", "heap"], ["HopsFS"]),
     ],
 )
 def test_only_differences_are_listed(tmp_path, name, listed, matching):

@@ -130,8 +130,7 @@ def test_a_single_series_is_compared_with_its_lowest_value(tmp_path):
     assert {line["paper_ratio"] for line in table(reads)} == {""}
     reads = [replace(row, setup=Setup(scale={INVOKER_VCPUS: 512})) for row in reads]
     assert [(line["axis_value"], line["baseline_axis_value"], line["paper_ratio"]) for line in table(reads)] == [
-        ("30", "20", ""),
-        ("40", "20", "3.53 to 3.80"),
+        ("2", "1", "3.53 to 3.80")
     ]
 
 

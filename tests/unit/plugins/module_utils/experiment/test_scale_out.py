@@ -12,7 +12,6 @@ from tests.unit.plugins.module_utils.openwhisk.test_capacity_plan import limits,
 from tests.unit.roles.role_templates import Roles
 
 BASE = "clients: 1\noperations: reads_v2\nscale_out: true\n"
-MIXED, USED = "_eks_openwhisk_mixed_load", "_eks_openwhisk_used_deployments"
 INSTANCES = {"r5.4xlarge": instance(16, 128, 8, 30), "r5.2xlarge": instance(8, 64, 4, 15)}
 INCLUDED = sorted(
     path
@@ -28,14 +27,14 @@ def points(text, system="lambdafs", scheduler=False):
 
 def test_each_point_starts_from_one_namenode_per_deployment_and_shares_the_room_among_the_loaded_ones():
     found = points(BASE + "systems: lambdafs\nnamenode_deployments: [1, 2]")
-    assert [point["variables"] for point in found] == [{MIXED: False, USED: 2}, {MIXED: False, USED: 1}]
+    assert [point["load"] for point in found] == [{"is_mixed": False, "deployments": count} for count in (2, 1)]
     for point in found:
-        assert point["reconfigure"] and point["starts_namenodes"]
+        assert point["reconfigure"] and point["changes_release"] and point["starts_namenodes"]
         assert all(run["labels"]["tuning"] == {"scale_out": "true"} for run in point["runs"])
 
 
 def test_the_spotify_workload_loads_all_deployments_at_once():
-    assert points(BASE.replace("reads_v2", "[reads_v2, random_workload]"))[0]["variables"][MIXED] is True
+    assert points(BASE.replace("reads_v2", "[reads_v2, random_workload]"))[0]["load"]["is_mixed"] is True
 
 
 @pytest.mark.parametrize(
@@ -62,8 +61,8 @@ def capacity_at(point, size):
         value("lambdafs_eks_invoker_count"),
         {"lambdafs_size": size, **variables},
         room_for_actions(INSTANCES[value("lambdafs_eks_invoker_instance_type")], 2048),
-        mixed_load=variables.get(MIXED, True),
-        used_deployments=variables.get(USED, 0),
+        mixed_load=point["load"]["is_mixed"],
+        used_deployments=point["load"]["deployments"],
     )
 
 

@@ -80,7 +80,8 @@ def plan(*nodes, **arguments):
     given = {"cluster_nodes": nodes, "node_label": "", "installed_pool_memory_mb": 0, "invoker_memory_mb": 2048}
     namenodes = {"deployments": 4, "memory_mb": 10000, "millicpus": 1000, "kind": "", "runtimes": {}, "prefix": "n"}
     platform = {"invokers": 1, "pool_memory_mb": 0, "scheduler": False, "concurrency": 0, "max_concurrency": 100}
-    return cluster_plan(given | namenodes | platform | {"api_slots": None} | arguments)
+    load = {"limit": 0, "write_limit": 0, "write_only_deployments": 0, "used_deployments": 0, "mixed_load": True}
+    return cluster_plan(given | namenodes | platform | load | {"api_slots": None} | arguments)
 
 
 UNUSABLE = [
