@@ -167,7 +167,7 @@ def test_the_defaults_use_the_software_of_upstreams_amis(site):
 def test_the_status_page_shows_the_vms_and_openwhisk(site, platform):
     result = site.shell("ansible-playbook playbooks/status.yml").unchanged()
     page = result.of_task(Task("Print the deployment status"))
-    assert [name for name in (*VMS, platform.host()) if name not in page] == [], result.output[-6000:]
+    assert [name for name in (*VMS, platform.host(), " of at most ") if name not in page] == [], result.output[-6000:]
 
 
 def test_a_second_run_changes_nothing(site, platform):

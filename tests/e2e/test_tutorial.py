@@ -99,15 +99,15 @@ def test_more_memory_and_more_deployments_upload_the_jar_only_for_the_new_ones(s
     actions = platform.actions()
     assert {action["limits"]["memory"] for action in actions.values()} == {22000}
     assert all(before[name] != actions[name]["version"] for name in before)
-    assert platform.revisions() == revisions
+    assert len(platform.revisions()) == len(revisions) + 1  # the queue has the new deployments
     assert_deployments(site, platform, 40)
 
 
 def test_fewer_deployments_need_the_variable_that_allows_it(site, platform):
-    before = platform.versions()
+    before = platform.versions(), platform.revisions()
     refused = site.play("site.yml", "--tags", "namenodes", "-e", "lambdafs_namenode_deployments=20")
     refused.failed("namenode20", "namenode39", "-e lambdafs_namenode_prune=true")
-    assert platform.versions() == before
+    assert (platform.versions(), platform.revisions()) == before
     site.shell(
         "ansible-playbook site.yml --tags namenodes -e lambdafs_namenode_deployments=20 -e lambdafs_namenode_prune=true"
     ).succeeded()

@@ -26,6 +26,11 @@
 - name: Inspect the cluster
   ansible.builtin.import_tasks: inspect_cluster.yml
 
+- name: Check that the queue may drop its surplus NameNode deployments
+  ansible.builtin.import_tasks: _check_surplus.yml
+  vars:
+    __eks_openwhisk_present: "{{ __eks_openwhisk_cluster.queue.limits | default({}) | list }}"
+
 - name: Create the node labels, namespace and Secrets that the release needs
   ansible.builtin.include_tasks: prepare.yml
   when:

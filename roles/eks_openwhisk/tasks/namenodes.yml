@@ -40,13 +40,10 @@
         prefix: "{{ eks_openwhisk_namenode_prefix }}"
       register: _eks_openwhisk_registered
 
-    - name: Check that surplus NameNode deployments may be removed
-      ansible.builtin.assert:
-        that: eks_openwhisk_namenode_prune | bool or __eks_openwhisk_surplus | length == 0
-        fail_msg: >-
-          {{ __eks_openwhisk_surplus | join(', ') }} registered, expected {{ eks_openwhisk_namenodes }} deployments;
-          nothing was changed: to remove them, add -e lambdafs_namenode_prune=true
-        quiet: true
+    - name: Check the number of registered NameNode deployments
+      ansible.builtin.import_tasks: _check_surplus.yml
+      vars:
+        __eks_openwhisk_present: "{{ _eks_openwhisk_registered.deployments | map(attribute='name') }}"
 
     - name: Register the NameNode deployments
       lambdafs.cluster.whisk_deployments:

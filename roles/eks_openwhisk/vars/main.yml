@@ -268,8 +268,7 @@ __eks_openwhisk_jar_settings:
 __eks_openwhisk_zookeeper: "{{ hostvars[__lambdafs_zookeeper_staying | first] }}"
 __eks_openwhisk_wanted: >-
   {{ range(eks_openwhisk_namenodes | int) | map('regex_replace', '^', eks_openwhisk_namenode_prefix) }}
-__eks_openwhisk_surplus: >-
-  {{ _eks_openwhisk_registered.deployments | map(attribute='name') | reject('in', __eks_openwhisk_wanted) }}
+__eks_openwhisk_surplus: "{{ __eks_openwhisk_present | reject('in', __eks_openwhisk_wanted) }}"
 __eks_openwhisk_remaining_volumes: >-
   {{ __eks_openwhisk_volumes.resources | default([])
      | selectattr('spec.claimRef.namespace', 'defined')
