@@ -12,6 +12,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention
     collapses,
     in_order,
     rotated,
+    suspects,
     with_predecessors,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import TIMED_NAME, BackupError, Store
@@ -24,7 +25,7 @@ def read_catalog(store: Store) -> list[Backup]:
 
 def describe(backups: Sequence[Backup], cluster: str) -> list[str]:
     """One line for each backup."""
-    collapsed: dict[str, Backup] = {}
+    collapsed = suspects(backups, cluster)
     for origin in sorted({backup.origin for backup in backups}):
         collapsed |= collapses(rotated(with_predecessors(backups, origin), cluster))
 
@@ -40,13 +41,18 @@ def describe(backups: Sequence[Backup], cluster: str) -> list[str]:
 
 
 def damage_warnings(backups: Sequence[Backup], url: str) -> list[str]:
-    """A warning that names the damaged backups, if there are any."""
+    """A warning that names the damaged backups, and one for the files that were added to backups, if there are any."""
     names = sorted((backup.name for backup in backups if backup.problem), reverse=True)
     warning = (
         f"{url} has damaged or unreadable backups ({shorten(names)}), expected none. They are neither restored nor"
         " deleted: playbooks/backup.yml --tags list shows the reasons"
     )
-    return [warning] if names else []
+    added = [f"{backup.name}/{path}" for backup in backups for path in backup.added]
+    foreign = (
+        f"{url} has files that no backup lists ({shorten(added)}), expected none. Retention keeps a backup that holds"
+        " one: move them elsewhere"
+    )
+    return [text for text, found in ((warning, names), (foreign, added)) if found]
 
 
 def choose(backups: Sequence[Backup], name: str, cluster: str, url: str, origin: str = "") -> Backup:
@@ -58,6 +64,7 @@ def choose(backups: Sequence[Backup], name: str, cluster: str, url: str, origin:
         BackupError: it does not exist, is damaged, has lost most rows, or belongs to another deployment.
     """
     listing = "".join(f"\n{line}" for line in describe(backups, cluster))
+    suspect = suspects(backups, cluster)
     if origin and not name and any(one.origin == origin for one in rotated(backups, cluster)):
         own = {one.name for one in with_predecessors(backups, origin)}
         backups = [one for one in backups if one.name in own or (one.problem and not one.origin)]
@@ -79,11 +86,13 @@ def choose(backups: Sequence[Backup], name: str, cluster: str, url: str, origin:
             f"{url}/{chosen.name} belongs to {chosen.cluster}, expected {cluster}: to restore it, copy it to the "
             f"sibling directory {chosen.cluster} and add -e backup_cluster={chosen.cluster}"
         )
-    normal = None if name else collapses(rotated(backups, cluster)).get(chosen.name)
+    normal = None if name else (suspect | collapses(rotated(backups, cluster))).get(chosen.name)
     if normal:
+        is_emptied = normal.has_files and not chosen.has_files
         raise BackupError(
-            f"The newest backup, {chosen.name}, has {chosen.rows} rows, expected about the {normal.rows} of"
-            f" {normal.name}; it may have been taken after a data loss: choose one with -e backup_name=NAME{listing}"
+            f"The newest backup, {chosen.name}, has {'no files and ' if is_emptied else ''}{chosen.rows} rows, expected"
+            f" about the {normal.rows} of {normal.name}; it may have been taken after a data loss or a teardown: choose"
+            f" one with -e backup_name=NAME{listing}"
         )
     return chosen
 

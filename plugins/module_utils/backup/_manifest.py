@@ -19,7 +19,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged, file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils._checksums import stream_sha256
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import SUMS, BackupError, Store
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import SUMS, UNFINISHED, BackupError, Store
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import ARCHIVE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import OWN_TABLES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import drill_databases
@@ -49,6 +49,7 @@ class Backup:
         files: `size` and `sha256` by path.
         origin: account, region and project of its deployment, or its ID on own machines; empty before format 3.
         is_accessible: false if the problem is that its files may not be read, so that it may well be intact.
+        added: the files in its directory that its checksums do not list, and that are therefore somebody else's.
     """
 
     name: str
@@ -63,11 +64,17 @@ class Backup:
     files: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     origin: str = ""
     is_accessible: bool = True
+    added: tuple[str, ...] = ()
 
     @property
     def rows(self) -> int:
         """Number of file system rows at the start of the backup."""
         return sum(table["rows"] for table in self.ndb.get("tables", ()) if table["name"] not in OWN_TABLES)
+
+    @property
+    def has_files(self) -> bool:
+        """Whether a file system has more than its root directory."""
+        return any(table["name"] == "hdfs_inodes" and table["rows"] > 1 for table in self.ndb.get("tables", ()))
 
     @property
     def summary(self) -> str:
@@ -139,6 +146,8 @@ def parse(name: str, sums_file: bytes, manifest_file: bytes, sizes: Mapping[str,
             znodes=int(manifest["znodes"]),
             ndb=_without_drills(manifest["ndb" if manifest["format"] == 1 else "ndb_cluster"]),
             files={path: {"size": sizes.get(path, 0), "sha256": checksum} for path, checksum in sums.items()},
+            # In S3, a key that ends with a slash is a directory
+            added=tuple(sorted(path for path in sizes.keys() - {*sums, SUMS, UNFINISHED} if not path.endswith("/"))),
         )
         gaps = [f"{path} missing" for path in sums if path not in sizes]
         gaps += [

@@ -58,6 +58,48 @@ def collapses(series: Sequence[Backup]) -> dict[str, Backup]:
     return found
 
 
+def suspects(backups: Sequence[Backup], cluster: str) -> dict[str, Backup]:
+    """For each backup that may have been taken after a data loss, the earlier one that has the data.
+
+    A deployment that replaces another may have a new origin, and the other's last backup may have a name of its own. So
+    every backup before the first of an origin counts, and one without files is compared with all earlier ones.
+    """
+    complete = in_order(one for one in backups if not one.problem and one.cluster == cluster)
+    found = _emptied(complete)
+    for origin in sorted({one.origin for one in complete}):
+        own = rotated((one for one in complete if one.origin == origin), cluster)
+        earlier = complete[: complete.index(own[0])] if own else []
+        collapsed = collapses([*(one for one in earlier if one.origin != origin), *own])
+        found |= {one.name: collapsed[one.name] for one in own if one.name in collapsed}
+    return found
+
+
+def _emptied(backups: Sequence[Backup]) -> dict[str, Backup]:
+    found: dict[str, Backup] = {}
+    filled = None
+    for backup in backups:
+        if backup.has_files or backup.accepts_collapse:
+            filled = backup if backup.has_files else None
+        elif filled:
+            found[backup.name] = filled
+    return found
+
+
+def dispensable(backups: Sequence[Backup], candidates: Iterable[Backup], newest: Backup) -> list[Backup]:
+    """The candidates without which the newest backup is judged the same.
+
+    That keeps the last backup with the data that the newest one lacks, and the one that has accepted that loss.
+    """
+    verdict = suspects(backups, newest.cluster).get(newest.name)
+    found = []
+    for candidate in candidates:
+        rest = [one for one in backups if one.name != candidate.name]
+        if suspects(rest, newest.cluster).get(newest.name) == verdict:
+            backups = rest
+            found.append(candidate)
+    return found
+
+
 def expired(series: Sequence[Backup], keep: int, keep_days: int, now: float) -> list[Backup]:
     """The backups to remove. The newest is always kept, and all are kept while it is a collapse.
 

@@ -133,8 +133,12 @@ class DirectoryStore:
         _sync(self._directory)
 
     def remove(self, name: str) -> None:
-        """See `Store`."""
-        shutil.rmtree((self._directory / name).rename(self._directory / f"{_REMOVED}{self._suffix}"))
+        """See `Store`. A backup that was moved elsewhere loses only its link."""
+        path = self._directory / name
+        if path.is_symlink():
+            path.unlink()
+        else:
+            shutil.rmtree(path.rename(self._directory / f"{_REMOVED}{self._suffix}"))
 
     def clean(self) -> bool:
         """See `Store`. Releases up to 0.2.0 used the names without a suffix."""

@@ -22,6 +22,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest 
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention import (
     collapses,
+    dispensable,
     expired,
     of_origin,
     rotated,
@@ -120,8 +121,9 @@ def prune(store: Store, cluster: str, name: str, keep: int, keep_days: int, now:
             f" -e backup_name={normal.name}. If the rows were deleted on purpose, run once with"
             " -e backup_accept_collapse=true"
         )
-    own = {backup.name for backup in of_origin(backups, store.origin)} - {name}
-    names = [backup.name for backup in expired(series, keep, keep_days, now) if backup.name in own]
+    own = {backup.name for backup in of_origin(backups, store.origin) if not backup.added} - {name}
+    candidates = [backup for backup in expired(series, keep, keep_days, now) if backup.name in own]
+    names = [backup.name for backup in dispensable(backups, candidates, series[-1] if series else new)]
     for old in names:
         store.remove(old)
     return names

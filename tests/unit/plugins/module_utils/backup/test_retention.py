@@ -71,7 +71,7 @@ def test_whatever_the_clock_and_the_sizes_the_newest_and_the_last_normal_backup_
         assert backups[0] not in removed
         if backups[-1].name in collapsed:
             assert removed == []
-        else:
+        elif rows > 1:  # more than the root directory
             assert choose(backups, "", "own", "") == backups[-1]
         normal = [one for one in backups[1:] if one.name not in collapsed]
         if not days:

@@ -54,6 +54,16 @@ def s3(monkeypatch):
         yield client
 
 
+def in_directory(parent, origin):
+    directory = DirectoryStore(parent / "own", origin)
+
+    def put(_name, path, data):
+        (directory.work / path).parent.mkdir(parents=True)
+        (directory.work / path).write_bytes(data)
+
+    return directory, put
+
+
 @pytest.fixture(params=["directory", "s3"])
 def place_of(request, tmp_path):
     """Returns the store as one origin uses it, and a function that puts a piece where a transfer would."""
@@ -65,13 +75,7 @@ def place_of(request, tmp_path):
             return store, lambda name, path, data: client.put_object(
                 Bucket="backups", Key=f"mine/own/{name}/{path}", Body=data
             )
-        directory = DirectoryStore(tmp_path / "own", origin)
-
-        def put(_name, path, data):
-            (directory.work / path).parent.mkdir(parents=True)
-            (directory.work / path).write_bytes(data)
-
-        return directory, put
+        return in_directory(tmp_path, origin)
 
     return create
 
@@ -81,16 +85,16 @@ def place(place_of):
     return place_of("")
 
 
-def write(place, now, rows=1000, stored=((3, b"rows"), (4, b"rows")), reported=(3, 4)):
+def write(place, now, rows=1000, stored=((3, b"rows"), (4, b"rows")), reported=(3, 4), name="", accepts=False):
     store, put = place
-    new = plan_backup(read_catalog(store), "", "", now)
+    new = plan_backup(read_catalog(store), name, "", now)
     store.begin(new["name"])
     (store.work / "znodes.gz").write_bytes(b"tree")
     for node_id, data in stored:
         put(new["name"], f"ndb/{node_id}/{PIECE}", data)
     files = [{"name": PIECE, "size": 4, "sha256": sha256(b"rows")}]
     parts = [{"node_id": node_id, "bytes": 9, "files": files} for node_id in reported]
-    return seal(store, "own", new, {"znodes": 2, "accepts_collapse": False, "ndb": ndb(rows), "parts": parts})
+    return seal(store, "own", new, {"znodes": 2, "accepts_collapse": accepts, "ndb": ndb(rows), "parts": parts})
 
 
 def test_a_sealed_backup_is_listed_and_verifies(place):
@@ -314,9 +318,9 @@ def test_retention_and_the_default_restore_ignore_a_deployment_of_the_same_name(
     write(place_of(""), NOW)
     first = write(ours, NOW + 1)
     assert choose(read_catalog(theirs[0]), "", "own", "", theirs[0].origin) == first
-    write(theirs, NOW + 2, rows=1)
+    write(theirs, NOW + 2, rows=10, accepts=True)
     second = write(ours, NOW + 3)
-    newest = write(theirs, NOW + 4, rows=1)
+    newest = write(theirs, NOW + 4, rows=10)
     assert prune(ours[0], "own", second.name, 1, 0, NOW) == [first.name]
     backups = read_catalog(ours[0])
     assert [choose(backups, "", "own", "", place[0].origin) for place in (ours, theirs)] == [second, newest]
@@ -356,3 +360,59 @@ def test_cleaning_leaves_the_running_backup_of_a_deployment_of_the_same_name(pla
     assert f"ndb/3/{PIECE}" in theirs.written("running")
     place_of("")[0].begin("killed")
     assert ours.clean()
+
+
+@pytest.mark.parametrize("name", ["", "before-teardown"])
+@pytest.mark.parametrize(
+    ("before", "after", "rows", "left"),
+    [
+        ("id", "new-id", 1000, 9),
+        ("id", "new-id", 3, 1),
+        ("1/us-east-1/P", "1/us-east-1/P", 3, 1),
+        ("1/us-east-1/P", "1/eu-west-1/P", 1000, 9),
+        ("1/us-east-1/P", "id", 1000, 1),
+    ],
+)
+def test_a_new_file_system_does_not_displace_the_backup_of_the_former(tmp_path, name, before, after, rows, left):
+    good, ours = write(in_directory(tmp_path, before), NOW, rows, name=name), in_directory(tmp_path, after)
+    for night in (1, 2):
+        empty = write(ours, NOW + night, left)
+        prune(ours[0], "own", empty.name, 1, 0, NOW)
+    backups = read_catalog(ours[0])
+    assert backups == [good, empty]
+    with pytest.raises(BackupError, match=f"{empty.name}.*{good.name}"):
+        choose(backups, "", "own", "", after)
+    assert ["COLLAPSE" in line for line in describe(backups, "own")] == [False, True]
+    restored = write(ours, NOW + 3, rows)
+    assert choose(read_catalog(ours[0]), "", "own", "", after) == restored
+
+
+@pytest.mark.parametrize("left", [1, 9])
+def test_an_accepted_collapse_outlasts_retention(tmp_path, left):
+    former, ours = write(in_directory(tmp_path, "id"), NOW), in_directory(tmp_path, "new-id")
+    accepted = write(ours, NOW + 1, left, accepts=True)
+    for night in (2, 3):
+        newest = write(ours, NOW + night, left)
+        prune(ours[0], "own", newest.name, 1, 0, NOW)
+    backups = read_catalog(ours[0])
+    assert (backups, choose(backups, "", "own", "", "new-id")) == ([former, accepted, newest], newest)
+
+
+def test_a_backup_to_which_files_were_added_is_kept_and_reported(place):
+    store, old = place[0], write(place, NOW)
+    if isinstance(store, S3Store):
+        place[1](old.name, "notes.txt", b"mine")
+    else:
+        Path(store.url, old.name, "notes.txt").write_bytes(b"mine")
+    assert prune(store, "own", write(place, NOW + 1).name, 1, 0, NOW) == []
+    backups = read_catalog(store)
+    assert choose(backups, old.name, "own", "").name == old.name
+    assert f"{old.name}/notes.txt" in damage_warnings(backups, "")[0]
+
+
+def test_a_backup_that_was_moved_away_loses_only_its_link(tmp_path):
+    place = in_directory(tmp_path, "id")
+    link = Path(place[0].url, write(place, NOW).name)
+    link.symlink_to(link.rename(tmp_path / "moved"))
+    assert prune(place[0], "own", write(place, NOW + 1).name, 1, 0, NOW) == [link.name]
+    assert ((tmp_path / "moved/SHA256SUMS").exists(), place[0].clean()) == (True, False)
