@@ -57,11 +57,19 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         files = {path / name: content for name, content in contents.items()}
         before = {file: file.read_bytes() if file.is_file() else b"" for file in files}
         changed = [file for file, content in files.items() if before[file] != content]
-        outdated = [file for file in _written_panels(path) if file not in files]
+        previous = _previous_manifest(path)
+        if foreign := [file.name for file in changed if file.exists() and not previous]:
+            problem = (
+                f"{path} has {', '.join(foreign)} but no report's manifest.json, expected to replace only a report"
+            )
+            return result | {"failed": True, "msg": f"{problem}: move these files away, and run again"}
+        # A panel that no longer has data must not be mistaken for a current one
+        written = [file for file in path.glob("panels/*.pdf") if f"panels/{file.name}" in previous.get("panels", ())]
+        outdated = [file for file in written if file not in files]
         if not self._task.check_mode:
             for file in outdated:
                 file.unlink()
-            for file in changed:
+            for file in reversed(changed):  # the manifest first, which shows whose the others are
                 replace(file, files[file])
         result |= {
             "changed": bool(changed or outdated),
@@ -89,12 +97,13 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         return result
 
 
-def _written_panels(path: Path) -> list[Path]:
-    """The panels of the previous report. One that no longer has data must not be mistaken for a current one."""
-    with suppress(OSError, ValueError, KeyError, TypeError):
-        names = json.loads((path / "manifest.json").read_text(encoding="utf-8"))["panels"]
-        return [file for file in path.glob("panels/*.pdf") if f"panels/{file.name}" in names]
-    return []
+def _previous_manifest(path: Path) -> dict[str, Any]:
+    """That of the report in a directory; empty if there is none."""
+    with suppress(OSError, ValueError):
+        found = json.loads((path / "manifest.json").read_text(encoding="utf-8"))
+        if isinstance(found, dict) and "experiments" in found:
+            return found
+    return {}
 
 
 def replace(file: Path, content: bytes) -> None:

@@ -10,6 +10,7 @@ import subprocess
 import threading
 from collections import deque
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -36,6 +37,7 @@ _TRANSIENT = re.compile(
     rf"Temporary error|Retried transaction|Failed to initialize consumers|\b(?:{'|'.join(map(str, TEMPORARY_NDB))}): "
 )
 _SHOWN_LINES = 8
+_BACKUPS = "BACKUP-[0-9]*"
 
 
 class StagedParts:
@@ -64,7 +66,8 @@ class StagedParts:
         """
         parts = parts_directory(self._data_dir)
         wanted = {below(self._directory, file["name"]): file for file in self._files}
-        for path in [path for path in self._root.rglob("*") if path.is_file() and path not in wanted]:
+        staged = [path for directory in self._staged() for path in directory.rglob("*") if path.is_file()]
+        for path in set(staged) - wanted.keys():
             path.unlink()
         present: dict[str, int] = {}
         for path, file in wanted.items():
@@ -156,7 +159,15 @@ class StagedParts:
 
     def remove(self) -> bool:
         """Remove all staged parts; returns whether there were any."""
-        return remove_tree(self._root)
+        removed = [remove_tree(directory) for directory in self._staged()]
+        for directory in (*self._root.glob(_BACKUPS), self._root):
+            with suppress(OSError):  # it holds somebody else's files
+                directory.rmdir()
+        return any(removed)
+
+    def _staged(self) -> list[Path]:
+        """The parts of all backups. Somebody who restores by hand may use the directories around them."""
+        return list(self._root.glob(f"{_BACKUPS}/ndb"))
 
 
 def restore_command(program: str, connectstring: str, databases: Sequence[str], prefix: str) -> list[str]:

@@ -16,14 +16,15 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes impor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_keeper import KEEPER, NODE_LOGS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
-# The index goes last, because it shows that a node has logs. The parent may hold those of another namespace
+# The keeper names a log POD_INODE.log. The index goes last, because it shows that a node has logs. The parent may hold
+# those of another namespace
 _SCRIPT = """set -eu
 [ -d "$1/lambdafs/$2" ] || exit 0
 cd "$1/lambdafs/$2"
-find . -maxdepth 1 -type f -name '*.log' -exec rm -f {} +
+ls | grep -E '^[a-z0-9.-]+_[0-9]+[.]log$' | xargs -r rm -f --
 rm -f index.new index
 cd "$1"
-rmdir "lambdafs/$2"
+[ -n "$(ls -A "lambdafs/$2")" ] || rmdir "lambdafs/$2"
 [ -n "$(ls -A lambdafs)" ] || rmdir lambdafs
 """
 _ENDED = ("Succeeded", "Failed")

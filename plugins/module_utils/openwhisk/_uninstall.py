@@ -70,7 +70,7 @@ def uninstall(release: Release, deployment: Deployment, keeper: Object, timeout:
         logs |= dict.fromkeys(with_logs, "they may be those of another deployment")
     elif not check_mode:
         logs |= remove_logs(release, keeper, with_logs, timeout)
-    result.removed += [f"{log_directory(release)} on node {name}" for name in with_logs if name not in logs]
+    result.removed += [f"the logs in {log_directory(release)} on node {name}" for name in with_logs if name not in logs]
     result.remaining += [
         f"any NameNode logs in {log_directory(release)} on node {name}, because {reason}; they can hold the NDB "
         "password, so delete them there"

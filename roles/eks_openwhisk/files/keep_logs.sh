@@ -20,9 +20,9 @@ link_new_logs() {
     done
 }
 
-# Only logs that the kubelet has deleted take additional space
+# Only logs that the kubelet has deleted take additional space. A file with another name than POD_INODE.log is not ours
 prune_and_list() {
-  stat -c '%Y %s %h %n' -- *.log 2>/dev/null | sort -rn | {
+  stat -c '%Y %s %h %n' -- *.log 2>/dev/null | grep -E '^([0-9]+ ){3}[a-z0-9.-]+_[0-9]+\.log$' | sort -rn | {
     total=0
     while read -r modified size links name; do
       if [ "$links" -eq 1 ] && total=$((total + size + 4096)) && [ "$total" -gt "$max_bytes" ]; then

@@ -72,6 +72,17 @@ def test_a_second_report_changes_nothing_and_check_mode_writes_nothing(tmp_path:
     assert again["ratios"] == (tmp_path / "report/ratios.txt").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["results.csv", "manifest.json"])
+def test_a_report_replaces_only_an_earlier_report(tmp_path: Path, name: str) -> None:
+    directory = measured(tmp_path / "one", ONE_RUN, latency_ms=LATENCY)
+    mine = tmp_path / "report" / name
+    mine.parent.mkdir()
+    mine.write_text("{}", encoding="utf-8")
+    assert name in run(experiment_report, {"folders": [str(directory)], "path": str(mine.parent)})["msg"]
+    assert [file.read_bytes() for file in mine.parent.iterdir()] == [b"{}"]
+
+
 def test_results_of_the_earlier_format_do_not_count_as_done(tmp_path: Path) -> None:
     earlier(tmp_path / "one")
     (tmp_path / "one.yml").write_text(ONE_RUN, encoding="utf-8")

@@ -6,6 +6,7 @@ import shutil
 import subprocess
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._namenode_logs import cri_lines
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_removal import _SCRIPT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 
@@ -14,13 +15,14 @@ from tests.repository import ROOT
 TIME = "1970-01-01T00:01:00.123456789Z"
 
 
-def test_logs_outlive_their_pod_until_the_space_is_needed(tmp_path):
+def test_logs_outlive_their_pod_until_the_space_is_needed_or_they_are_removed(tmp_path):
     logs = {"ow_old_1/user-action/0.log": 1, "ow_new_2/user-action/0.log.20260101-120000": 2}
     logs |= {"ow_new_2/user-action/0.log": 3, "ow_live_3/user-action/0.log": 0, "other_a_4/user-action/0.log": 4}
     for name, modified in logs.items():
         write(tmp_path / "pods", name, b"first\n")
         os.utime(tmp_path / "pods" / name, (modified, modified))
     index = tmp_path / "lambdafs/ow/index"
+    write(index.parent, "crash_1.saved.log", b"mine" * 10000)
 
     def kept(*pods):
         def has_them(names):
@@ -41,6 +43,12 @@ def test_logs_outlive_their_pod_until_the_space_is_needed(tmp_path):
             assert not list(index.parent.glob("old_*"))
         finally:
             keeper.kill()
+
+    for left, reason in ((["crash_1.saved.log"], "the user's file stays"), ([], "an empty directory goes")):
+        subprocess.run(["sh", "-c", _SCRIPT, "", tmp_path, "ow"], check=True)
+        assert [path.name for path in tmp_path.glob("lambdafs/ow/*")] == left, reason
+        index.with_name("crash_1.saved.log").unlink(missing_ok=True)
+    assert not (tmp_path / "lambdafs").exists()
 
 
 def test_split_lines_are_joined_and_cut_records_are_dropped():

@@ -134,6 +134,21 @@ def test_staging_resumes_and_verifies(tmp_path, share):
     assert parts.prepare(0) == {files[2]["name"]: 0}
 
 
+def test_only_staged_parts_are_removed(tmp_path, share):
+    root = tmp_path / "BACKUP/restore"
+    mine = [root / "notes", root / "BACKUP-5/BACKUP-5.3.ctl"]
+    for file in (*mine, root / "BACKUP-6/ndb/3/piece"):
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.touch()
+    share[0].prepare(0)
+    assert not (root / "BACKUP-6/ndb/3/piece").exists()
+    assert (share[0].remove(), share[0].remove()) == (True, False)
+    assert set(root.rglob("*")) == {*mine, root / "BACKUP-5"}
+    mine[0].unlink()
+    mine[1].unlink()
+    assert (share[0].remove(), root.exists()) == (False, False)
+
+
 def test_a_disk_too_small_for_the_unpacked_parts_is_rejected(tmp_path, share):
     with pytest.raises(PartError, match="share of the backup"):
         share[0].prepare(shutil.disk_usage(tmp_path).total)
