@@ -74,12 +74,14 @@ __lambdafs_sizes:
 # Preflight rejects an unknown size
 __lambdafs_sized: "{{ __lambdafs_sizes[lambdafs_size] | default(__lambdafs_sizes.paper) }}"
 
-# Without lambdafs_tags, new resources get the tags that the setting has given to the security group
+# Without lambdafs_tags, new resources get the tags that the setting has given to the security group.
+# The control node has listed it, also for a task that a VM delegates
 __lambdafs_tags: "{{ __lambdafs_user_tags | combine({'Project': lambdafs_project, 'Cluster': lambdafs_cluster_name}) }}"
 __lambdafs_user_tags: >-
   {{ __lambdafs_kept_tags if lambdafs_tags is none else lambdafs_tags | lambdafs.cluster._or_empty | lambdafs.cluster.as_dict }}
 __lambdafs_kept_tags: >-
-  {{ (_state_release.resources.security_groups | default(__lambdafs_listed.security_groups) | default([])
+  {{ ((_state_release if _state_release is defined else hostvars.localhost._state_release).resources.security_groups
+      | default(__lambdafs_listed.security_groups) | default([])
       | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name)).tags
      | default({}) | lambdafs.cluster._kept_tags }}
 

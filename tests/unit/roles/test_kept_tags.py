@@ -25,6 +25,10 @@ def test_without_the_setting_the_deployment_keeps_its_tags(given: dict[str, None
     assert tags(**given, **{listed_by: LISTING}) == OWNER | {"Cost Center": "7"}
 
 
+def test_a_task_that_a_driver_delegates_keeps_them_too() -> None:
+    assert tags(hostvars={"localhost": {"_state_release": LISTING}}) == OWNER | {"Cost Center": "7"}
+
+
 @pytest.mark.parametrize(("typed", "meant"), [({}, {}), ("{}", {}), ("Grant=1", {"Grant": "1"})])
 def test_the_setting_replaces_them(typed: object, meant: dict[str, str]) -> None:
     assert tags(lambdafs_tags=typed, _state_release=LISTING) == OWNER | meant
