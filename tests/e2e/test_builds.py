@@ -81,6 +81,10 @@ def test_a_benchmark_measures_the_deployed_client(site, slow_client):
     manifest = measure(site)
     assert latency(manifest) >= DELAY_MS
     assert manifest["client"]["classes"][behavior.CLIENT]["jar"].startswith("/opt/hadoop-lambdafs-")
+    # With this client, the trial lasts long enough for samples
+    for tier in ("clients", "ndb", "zookeeper"):
+        assert manifest["cpu_sampled_seconds"][tier] >= 1
+        assert 0 <= manifest["cpu_percent"][tier] <= 100
 
 
 def test_a_new_client_gets_the_remembered_bundle_and_a_modified_one_is_reported(site):
