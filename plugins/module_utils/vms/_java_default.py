@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from pathlib import PurePosixPath
 
 
@@ -26,3 +28,18 @@ def is_best(query: str) -> bool:
     """Whether automatic mode would select the current program, by the output of `update-alternatives --query`."""
     fields = dict(re.findall(r"^(Best|Value): (.*)$", query, re.MULTILINE))
     return "Best" in fields and fields["Best"] == fields.get("Value")
+
+
+@contextmanager
+def default_held(run: Callable[..., str]) -> Iterator[None]:
+    """Select the current programs manually for a while. `run` calls update-alternatives and returns its output."""
+    held = []
+    try:
+        for name, path in automatic_selections(run("--get-selections")).items():
+            run("--set", name, path)
+            held.append(name)
+        yield
+    finally:
+        for name in held:
+            if is_best(run("--query", name)):
+                run("--auto", name)

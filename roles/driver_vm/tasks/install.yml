@@ -56,24 +56,23 @@
 - name: Install Java beside the host's default Java
   when: _driver_vm_plan.found.jdk == 'package' and not _driver_vm_plan.found.java_installed
   block:
-    - name: Hold the host's default Java
-      lambdafs.cluster._java_default:
-      register: __driver_vm_java_default
-
-    - name: Install Java
+    - name: Update the APT cache for the Java package
       ansible.builtin.apt:
-        name: "{{ driver_vm_jdk_package }}"
-        install_recommends: false
         update_cache: true
         lock_timeout: 300
+      register: __driver_vm_package_lists
+      retries: 3
+      delay: 10
+      until: __driver_vm_package_lists is succeeded
+      changed_when: false
+
+    - name: Install Java
+      lambdafs.cluster._java_default:
+        packages: ["{{ driver_vm_jdk_package }}"]
       register: __driver_vm_java_package
       retries: 3
       delay: 10
       until: __driver_vm_java_package is succeeded
-
-    - name: Release the host's default Java unless it would change
-      lambdafs.cluster._java_default:
-        release: "{{ __driver_vm_java_default.held }}"
 
 - name: Install chrony and the Python clients for ZooKeeper and MySQL
   ansible.builtin.apt:

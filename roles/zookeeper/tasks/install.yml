@@ -13,25 +13,23 @@
 - name: Install packages without changing the host's default Java
   when: _zookeeper_plan.packages | length > 0
   block:
-    - name: Hold the host's default Java
-      lambdafs.cluster._java_default:
-      register: __zookeeper_java_default
-
-    - name: Install missing packages for ZooKeeper
+    - name: Update the APT cache for ZooKeeper's packages
       ansible.builtin.apt:
-        name: "{{ _zookeeper_plan.packages }}"
-        install_recommends: false
-        fail_on_autoremove: true
         update_cache: true
         lock_timeout: 300
+      register: __zookeeper_package_lists
+      retries: 3
+      delay: 10
+      until: __zookeeper_package_lists is succeeded
+      changed_when: false
+
+    - name: Install missing packages for ZooKeeper
+      lambdafs.cluster._java_default:
+        packages: "{{ _zookeeper_plan.packages }}"
       register: __zookeeper_packages
       retries: 3
       delay: 10
       until: __zookeeper_packages is succeeded
-
-    - name: Release the host's default Java unless it would change
-      lambdafs.cluster._java_default:
-        release: "{{ __zookeeper_java_default.held }}"
 
 - name: Create the ZooKeeper group
   ansible.builtin.group:

@@ -4,6 +4,7 @@ from tests.repository import ROOT
 from tests.unit.playbook_tasks import static_tasks
 
 APT = "ansible.builtin.apt"
+BESIDE_JAVA = "lambdafs.cluster._java_default"
 
 
 def test_the_lists_are_updated_before_each_installation():
@@ -11,8 +12,8 @@ def test_the_lists_are_updated_before_each_installation():
     stale = []
     for file in ROOT.glob("roles/*/tasks/*.yml"):
         is_updated = False
-        for task in (task for task in static_tasks(file) if APT in task.content):
-            options = task.content[APT]
+        for task in (task for task in static_tasks(file) if task.content.keys() & {APT, BESIDE_JAVA}):
+            options = task.content.get(APT, {})
             updates = options.get("update_cache") == "true" and "cache_valid_time" not in options
             if not (updates or is_updated):
                 stale.append(task.content["name"])

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._java import find_java_8, is_offered
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._java_default import automatic_selections, is_best
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._java_default import automatic_selections
+
+from tests.repository import ROOT
 
 
 def java(home: Path, version: str, has_release: bool = True) -> Path:
@@ -36,21 +40,42 @@ def test_without_package_lists_it_is_unknown_what_apt_offers(tmp_path):
     assert is_offered("openjdk-8-jdk-headless", tmp_path) is None
 
 
-@pytest.mark.skipif(not shutil.which("update-alternatives"), reason="needs dpkg")
-@pytest.mark.parametrize(("priority", "is_released"), [("1711", False), ("100", True)])
-def test_a_package_does_not_replace_the_default(tmp_path, priority, is_released):
-    def run(*arguments) -> str:
-        places = ["--altdir", tmp_path, "--admindir", tmp_path / "admin", "--log", tmp_path / "log"]
-        return subprocess.check_output([shutil.which("update-alternatives"), *places, *arguments], text=True, env={})
+def program(path: Path, script: str) -> Path:
+    path.write_text(f"#!/bin/sh\n{script}\n", encoding="utf-8")
+    path.chmod(0o755)
+    return path
 
+
+@pytest.mark.skipif(not shutil.which("update-alternatives"), reason="needs dpkg")
+@pytest.mark.parametrize(
+    ("priority", "ending", "mode"),
+    [(1711, "", "manual"), (100, "", "auto"), (100, "exit 100", "auto"), (100, "kill -HUP $PPID", "auto")],
+    ids=["newer", "older", "failed", "disconnected"],
+)
+def test_a_package_does_not_replace_the_default(tmp_path, priority, ending, mode):
     for name in ("admin", "bin"):
         (tmp_path / name).mkdir()
+    places = f"--altdir {tmp_path} --admindir {tmp_path}/admin --log {tmp_path}/log"
+    name = "update-alternatives"
+    alternatives = program(tmp_path / "bin" / name, f'exec {shutil.which(name)} {places} "$@"')
     link, first = tmp_path / "bin/java", java(tmp_path / "first", "1.8") / "bin/java"
-    run("--install", link, "java", first, "1081")
-    run("--install", tmp_path / "bin/editor", "editor", "/bin/sh", "1")
-    held = automatic_selections(run("--get-selections"))
-    assert held == {"java": str(first)}
-    run("--set", "java", held["java"])
-    assert automatic_selections(run("--get-selections")) == {}
-    run("--install", link, "java", java(tmp_path / "second", "17") / "bin/java", priority)
-    assert (link.resolve(), is_best(run("--query", "java"))) == (first, is_released)
+    subprocess.run([alternatives, "--install", link, "java", first, "1081"], check=True)
+    second = java(tmp_path / "second", "17") / "bin/java"
+    program(tmp_path / "bin/apt-get", f"{name} --install {link} java {second} {priority}\n{ending}")
+
+    done = subprocess.run(
+        [sys.executable, ROOT / "plugins/modules/_java_default.py"],
+        input=json.dumps({"ANSIBLE_MODULE_ARGS": {"packages": ["jdk"]}}).encode(),
+        env={"PATH": str(tmp_path / "bin"), "PYTHONPATH": str(ROOT / "collections"), "PYTHONSAFEPATH": "1"},
+        capture_output=True,
+        check=False,
+    )
+    assert json.loads(done.stdout).get("failed", False) == ("exit" in ending), done
+    assert subprocess.check_output([alternatives, "--get-selections"], text=True).split() == ["java", mode, str(first)]
+
+
+def test_only_automatic_selections_of_java_are_held():
+    selections = (
+        "editor auto /bin/sh\njava auto /opt/jdk/bin/java\njar auto /opt/jdk/bin/jar\njavac manual /opt/jdk/bin/javac"
+    )
+    assert list(automatic_selections(selections)) == ["java", "jar"]
