@@ -11,6 +11,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.template import Templar, trust_as_template
+from ansible.utils.display import Display
 from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import plain
 from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import Host, PlanError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import _driver_plan, _driver_software
@@ -23,6 +24,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import (
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import _host_plan as _zookeeper_plan
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._blank_settings import blank_settings
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, options_of
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import Secrets
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._task_variables import HostVariables, TaskVariables
 
 # Each plan's function, and the roles whose settings it reads
@@ -37,11 +39,21 @@ PLANS: dict[str, tuple[Callable[[Host], Mapping[str, Any]], list[str]]] = {
     "ndb_sql": (_sql_plan.host_plan, ["ndb_common", "ndb_sql"]),
     "zookeeper": (_zookeeper_plan.host_plan, ["zookeeper"]),
 }
+# The part of a plan that describes the host. It evaluates no setting that only the files need
+STATES: dict[str, Callable[[Host], Mapping[str, Any]]] = {
+    "ndb_datanode": _datanode_plan.host_state,
+    "ndb_sql": _sql_plan.host_state,
+    "zookeeper": _zookeeper_plan.host_state,
+}
 _SPEC = {
     "name": {"type": "str", "required": True, "choices": list(PLANS)},
     "check": {"type": "bool", "default": False},
     "reuse": {"type": "bool", "default": False},
+    "render": {"type": "bool", "default": True},
 }
+_VERBOSITY_OF_CONNECTIONS = 3
+# These keys of a module's result repeat its options and its message
+_REPEATED = ("invocation", "exception")
 
 
 class _ModuleFailed(Exception):
@@ -54,40 +66,58 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
     TRANSFERS_FILES = False
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """The plan, with the warnings of the inspection."""
+        """The plan, with the warnings of the inspection. Ansible registers it, but does not display it."""
         result: dict[str, Any] = super().run(tmp, task_vars) | {"changed": False, "warnings": []}
+        given = self.validate_argument_spec(_SPEC)[1]
+        name, verbosity = given["name"], Display().verbosity
+
+        def secrets(plan: Mapping[str, Any]) -> Secrets:
+            # No plan reads a password, and its default may generate it
+            settings = [setting for setting, spec in _options(name).items() if not spec.get("no_log")]
+            return Secrets.of(settings, _knowing(self._templar, name, plan), self._loader)
 
         def inspect(module: str, /, **options: Any) -> dict[str, Any]:
+            # The connection prints the module's output. Not always, since no_log also hides why a host is unreachable
+            if verbosity >= _VERBOSITY_OF_CONNECTIONS and secrets({}):
+                self._connection._play_context.no_log = True
             found = dict(self._execute_module(f"lambdafs.cluster.{module}", options, task_vars=task_vars))
             result["warnings"] += found.pop("warnings", [])
             result.update({key: found.pop(key) for key in ("ansible_facts", "deprecations") if key in found})
+            found = {key: value for key, value in found.items() if key not in _REPEATED and not key.startswith("_")}
             if found.get("failed"):
                 raise _ModuleFailed(found)
-            return {key: value for key, value in found.items() if key != "invocation" and not key.startswith("_")}
+            return found
 
         try:
-            return result | planned(self._templar, inspect, **self.validate_argument_spec(_SPEC)[1])
+            plan = planned(self._templar, inspect, **given)
         except PlanError as error:
-            return result | {"failed": True, "msg": str(error)}
+            return result | {"failed": True, "msg": secrets({}).masked(str(error))}
         except _ModuleFailed as failed:
-            return result | dict(failed.args[0])
+            return result | dict(secrets({}).masked(failed.args[0]))
+        # Only such a run displays what later tasks do with the plan
+        shown = secrets(plan) if verbosity or self._task.diff else Secrets()
+        return result | dict(shown.marked(plan)) | {"no_log": shown.are_in(plan), "_ansible_no_log": True}
 
 
 def planned(
-    templar: Templar, inspect: Callable[..., dict[str, Any]], name: str, check: bool = False, reuse: bool = False
+    templar: Templar,
+    inspect: Callable[..., dict[str, Any]],
+    name: str,
+    *,
+    check: bool = False,
+    reuse: bool = False,
+    render: bool = True,
 ) -> dict[str, Any]:
     """The plan for the templar's host.
 
     Raises:
         PlanError: a setting is invalid, or the host cannot run the role.
     """
-    plan, roles = PLANS[name]
-    specs = (options_of(ROLES / role / "meta/argument_specs.yml") for role in roles)
-    options = {key: spec for one in specs for key, spec in one.items()}
+    plan, options = PLANS[name][0] if render else STATES[name], _options(name)
     variables, hostvars = TaskVariables(templar, options), HostVariables(templar.available_variables["hostvars"])
 
     def knowing(part: Mapping[str, Any]) -> Host:
-        other = templar.copy_with_new_env(available_variables={**templar.available_variables, f"_{name}_plan": part})
+        other = _knowing(templar, name, part)
         return replace(host, variables=TaskVariables(other, options), lookup=partial(_lookup, other))
 
     host = Host(variables, hostvars, inspect, partial(_lookup, templar), knowing, check, reuse)
@@ -95,6 +125,15 @@ def planned(
         host.require(blank_settings(templar.available_variables).values())
         host.require(variables.problems(key for key in options if key not in _driver_plan.LATE_SETTINGS))
     return dict(plan(host))
+
+
+def _knowing(templar: Templar, name: str, plan: Mapping[str, Any]) -> Templar:
+    return templar.copy_with_new_env(available_variables={**templar.available_variables, f"_{name}_plan": plan})
+
+
+def _options(name: str) -> dict[str, Any]:
+    specs = (options_of(ROLES / role / "meta/argument_specs.yml") for role in PLANS[name][1])
+    return {key: spec for one in specs for key, spec in one.items()}
 
 
 def _lookup(templar: Templar, plugin: str, term: str, **options: Any) -> Any:

@@ -11,7 +11,10 @@ version_added: 0.7.0
 description:
   - This module is internal to the collection's roles and may change in any release.
   - Evaluates the role's settings, inspects the host, and returns the plan. Changes nothing.
-  - The plan's type is documented beside its function in C(module_utils). It contains no secret.
+  - The plan's type is documented beside its function in C(module_utils).
+  - Ansible does not display the plan, and an error shows no value from Ansible Vault and no secret part of a setting.
+  - In a run with C(-v) or C(--diff), the plan's C(no_log) is true if it holds such a value, and so is C(secret) of each
+    file that does. A task that passes on other parts of the plan sets its own C(no_log) from it.
 options:
   name:
     description: The plan. Register the result as C(_NAME_plan), where later plans find it.
@@ -25,6 +28,10 @@ options:
     description: Whether an earlier inspection that found nothing to install may stand in for a new one.
     type: bool
     default: false
+  render:
+    description: If false, the result only describes the host, and settings that only the files need are not evaluated.
+    type: bool
+    default: true
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:

@@ -22,17 +22,22 @@ _STOP_PROGRAM = f"{common.LIBRARY}/ndb_stop_node.py"
 _LABEL = "ndb-data"
 
 
-class DataNodePlan(common.CommonPlan):
-    """The data node on one host."""
+class DataNodeState(common.CommonPlan):
+    """The data node on one host, as it is."""
 
     id: int
     service: dict[str, Any]  # the state of its unit
+
+
+class DataNodePlan(DataNodeState):
+    """What is to be done about it."""
+
     files: list[Mapping[str, Any]]  # for vm_files; empty if none differs
     volume: dict[str, str]  # the data volume to format and mount; empty if it is mounted or there is none
 
 
-def host_plan(host: Host) -> DataNodePlan:
-    """Plan the installation and the files of one data node."""
+def host_state(host: Host, device: str = "") -> DataNodeState:
+    """Inspect one data node, and the device that is to become its data volume."""
     nodes, directory = common.cluster_nodes(host), host["ndb_common_datanode_data_dir"]
     node_id, needrestart = common.own_node(host, nodes, DATANODE)["id"], host["__lambdafs_needrestart"]
     disk = {"node_id": node_id, "data_dir": directory, "known_file": host["ndb_datanode_known_file"], "label": _LABEL}
@@ -42,9 +47,15 @@ def host_plan(host: Host) -> DataNodePlan:
         ["ndbmtd"],
         units={UNIT: [_UNIT_FILE]},
         files=[needrestart["path"], directory, common.CLIENT, _STOP_PROGRAM, _UNIT_FILE],
-        data_node={**disk, "device": host["ndb_datanode_data_device"]},
+        data_node={**disk, "device": device},
     )
-    server = plan["server"]
+    return {**plan, "id": node_id, "service": plan["server"]["units"][UNIT]}
+
+
+def host_plan(host: Host) -> DataNodePlan:
+    """Plan the installation and the files of one data node."""
+    plan, needrestart = host_state(host, host["ndb_datanode_data_device"]), host["__lambdafs_needrestart"]
+    server, node_id, directory = plan["server"], plan["id"], host["ndb_common_datanode_data_dir"]
     host.require(_problems(host, server))
     unit = host.rendered(_UNIT_FILE, plan=plan, node_id=node_id, unit_file=_UNIT_FILE, stop_program=_STOP_PROGRAM)
     scripts = common.management_client(), host.copied(_STOP_PROGRAM)
@@ -53,7 +64,7 @@ def host_plan(host: Host) -> DataNodePlan:
         wanted = {"setting": "ndb_common_datanode_data_dir", "path": directory, "markers": ["ndb_[0-9]*"]}
         common.check_directories(host, plan, wanted)
     volume = _volume(server["data_node"], directory, host["ndb_datanode_filesystem"])
-    return {**plan, "id": node_id, "service": server["units"][UNIT], "files": files, "volume": volume}
+    return {**plan, "files": files, "volume": volume}
 
 
 def _problems(host: Host, server: Mapping[str, Any]) -> Iterator[str]:

@@ -22,10 +22,15 @@ _TLS = {"ssl_ca": "ndb_sql_tls_ca", "ssl_cert": "ndb_sql_tls_certificate", "ssl_
 _DEFAULTS = {"skip_name_resolve": "ON", "disable_log_bin": "ON", "ndb_wait_connected": 120, "ndb_wait_setup": 120}
 
 
-class SqlNodePlan(common.CommonPlan):
-    """The SQL node on one host."""
+class SqlNodeState(common.CommonPlan):
+    """The SQL node on one host, as it is."""
 
     service: dict[str, Any]  # the state of its unit
+
+
+class SqlNodePlan(SqlNodeState):
+    """What is to be done about it."""
+
     serves: bool  # in check mode, a new host has no server to connect to
     files: list[Mapping[str, Any]]  # for vm_files; empty if none differs, or the host is to have no SQL node
     apparmor_profile: str
@@ -34,18 +39,29 @@ class SqlNodePlan(common.CommonPlan):
     is_configured: bool
 
 
+def host_state(host: Host) -> SqlNodeState:
+    """Inspect one SQL node."""
+    read = _read_files(host)
+    files = [host["__lambdafs_needrestart"]["path"], *read]
+    plan = common.common_plan(host, common.cluster_nodes(host), ["mysqld"], units={UNIT: read}, files=files)
+    return {**plan, "service": plan["server"]["units"][UNIT]}
+
+
+def _read_files(host: Host) -> list[str]:
+    """Those that the server starts with."""
+    return [f"{host['ndb_sql_conf_dir']}/my.cnf", f"{host['ndb_sql_conf_dir']}/init.sql", _UNIT_FILE]
+
+
 def host_plan(host: Host) -> SqlNodePlan:
     """Plan the installation and the files of one SQL node."""
-    nodes, needrestart = common.cluster_nodes(host), host["__lambdafs_needrestart"]
+    plan, needrestart = host_state(host), host["__lambdafs_needrestart"]
     conf_dir, socket_dir = host["ndb_sql_conf_dir"], posixpath.dirname(host["ndb_sql_socket"])
-    my_cnf, init_file = f"{conf_dir}/my.cnf", f"{conf_dir}/init.sql"
-    read = [my_cnf, init_file, _UNIT_FILE]
-    plan = common.common_plan(host, nodes, ["mysqld"], units={UNIT: read}, files=[needrestart["path"], *read])
+    my_cnf, init_file, _unit_file = read = _read_files(host)
     server, extra = plan["server"], host["ndb_sql_extra_settings"]
     tls = {name: host[setting] for name, setting in _TLS.items() if host[setting]}
     files = []
     if host.checks or host.name in host["ndb_common_sql_hosts"]:
-        node_id = common.own_node(host, nodes, SQL)["id"]
+        node_id = common.own_node(host, plan["nodes"], SQL)["id"]
         fixed = _fixed_settings(host, plan, node_id, init_file)
         foreign = foreign_server_problem(server["processes"], UNIT, host["ndb_sql_port"])
         host.require(sql_problems(host["ndb_sql_socket"], extra, fixed, tls), [foreign])
@@ -62,11 +78,10 @@ def host_plan(host: Host) -> SqlNodePlan:
             {"setting": "ndb_sql_data_dir", "path": host["ndb_sql_data_dir"], "kind": "new", "markers": ["mysql.ibd"]},
             {"setting": "ndb_sql_socket", "path": socket_dir, "kind": "runtime"},
         )
-    service, profile = server["units"][UNIT], server["apparmor_profiles"]["mysqld"]
+    service, profile = plan["service"], server["apparmor_profiles"]["mysqld"]
     parent, name = posixpath.split(posixpath.normpath(host["ndb_sql_data_dir"]))
     return {
         **plan,
-        "service": service,
         "serves": service["running"] or not host["ansible_check_mode"],
         "files": files,
         "apparmor_profile": profile,

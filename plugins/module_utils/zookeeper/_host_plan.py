@@ -37,10 +37,16 @@ _MARKERS = {
 }
 
 
-class ServerPlan(TypedDict):
-    """The ZooKeeper server on one host."""
+class ServerState(TypedDict):
+    """The ZooKeeper server on one host, as it is."""
 
     server: dict[str, Any]  # the result of zookeeper_server_info
+    directories: list[str]
+
+
+class ServerPlan(ServerState):
+    """What is to be done about it."""
+
     id: int
     archive: Archive
     packages: list[str]  # the missing ones; none is upgraded
@@ -48,18 +54,34 @@ class ServerPlan(TypedDict):
     needs_user: bool
     complete: bool  # nothing is to be installed
     owner: dict[str, str]  # `owner` and `group` of its files
-    directories: list[str]
     settings: dict[str, Any]  # for zoo.cfg
     has_settings: bool  # only the phase preflight compares them
     files: list[Mapping[str, Any]]  # for vm_files; empty if none differs
 
 
+def host_state(host: Host, **options: Any) -> ServerState:
+    """Inspect one server, with further `options` for zookeeper_server_info."""
+    server = host.inspect(
+        "zookeeper_server_info",
+        method=_method(host),
+        preinstalled_home=host["zookeeper_preinstalled_home"],
+        archive_home=host.archive("zookeeper_archive")["home"],
+        conf_dir=host["zookeeper_conf_dir"],
+        data_dir=host["zookeeper_data_dir"],
+        log_dir=host["zookeeper_data_log_dir"],
+        exporter=_EXPORTER,
+        user=host["zookeeper_user"],
+        files=[host["__lambdafs_needrestart"]["path"], _UNIT_FILE, _EXPORTER, _EXPORTER_FILE],
+        restart_asked_ago=host.seconds_since("zookeeper_restart_asked"),
+        **options,
+    )
+    return {"server": server, "directories": [host[setting] for setting in _MARKERS]}
+
+
 def host_plan(host: Host) -> ServerPlan:
     """Plan the installation and the files of one server."""
     archive, needrestart = host.archive("zookeeper_archive"), host["__lambdafs_needrestart"]
-    method = host["zookeeper_install_method"]
-    method = "archive" if method == "auto" and archive["source"] else method
-    server_id = _server_id(host, method, archive)
+    server_id = _server_id(host, _method(host), archive)
     settings, metrics = _settings(host)
     expected = {
         "settings": settings,
@@ -68,20 +90,8 @@ def host_plan(host: Host) -> ServerPlan:
         "super_password_file": host["zookeeper_super_password_file"],
         "group": host["zookeeper_group"],
     }
-    server = host.inspect(
-        "zookeeper_server_info",
-        method=method,
-        preinstalled_home=host["zookeeper_preinstalled_home"],
-        archive_home=archive["home"],
-        conf_dir=host["zookeeper_conf_dir"],
-        data_dir=host["zookeeper_data_dir"],
-        log_dir=host["zookeeper_data_log_dir"],
-        exporter=_EXPORTER,
-        user=host["zookeeper_user"],
-        files=[needrestart["path"], _UNIT_FILE, _EXPORTER, _EXPORTER_FILE],
-        restart_asked_ago=host.seconds_since("zookeeper_restart_asked"),
-        **({"expected": expected} if host.checks else {}),
-    )
+    state = host_state(host, **({"expected": expected} if host.checks else {}))
+    server = state["server"]
     lacks_package = server["method"] == "package" and not server["installed"]
     packages = [
         *(["zookeeper", "libslf4j-java"] if lacks_package else []),
@@ -91,7 +101,7 @@ def host_plan(host: Host) -> ServerPlan:
     # Debian's package creates the user zookeeper
     needs_user = not server["user_exists"] and (server["method"], host["zookeeper_user"]) != ("package", "zookeeper")
     plan: ServerPlan = {
-        "server": server,
+        **state,
         "id": server_id,
         "archive": archive,
         "packages": packages,
@@ -99,7 +109,6 @@ def host_plan(host: Host) -> ServerPlan:
         "needs_user": needs_user,
         "complete": server["installed"] and not packages and not needs_user,
         "owner": host.owner("zookeeper", server["user_exists"]),
-        "directories": [host[setting] for setting in _MARKERS],
         "settings": {**settings, **(metrics if server["prometheus_provider"] else {})},
         "has_settings": bool(server.get("configured")),
         "files": pending_files([needrestart, *_unit_files(host, server, server_id)], server),
@@ -107,6 +116,11 @@ def host_plan(host: Host) -> ServerPlan:
     if host.checks:
         _check_host(host, plan)
     return plan
+
+
+def _method(host: Host) -> str:
+    method = host["zookeeper_install_method"]
+    return "archive" if method == "auto" and host.source("zookeeper_archive") else str(method)
 
 
 def _server_id(host: Host, method: str, archive: Archive) -> Any:

@@ -93,6 +93,7 @@
   ansible.builtin.command:
     argv: ["{{ benchmark_hadoop_home }}/bin/hdfs", version]
   environment: "{{ __benchmark_environment }}"
+  no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
   register: __benchmark_hadoop_version
   check_mode: false
   changed_when: false

@@ -5,6 +5,7 @@
     argv: ["{{ driver_vm_hadoop_home }}/bin/hdfs", version]
     chdir: /
   environment: "{{ _driver_vm_plan.environment }}"
+  no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
   register: __driver_vm_version
   changed_when: false
   when: not ansible_check_mode and __driver_vm_version is not defined and not __driver_vm_is_unchanged

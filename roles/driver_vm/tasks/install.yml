@@ -13,6 +13,7 @@
     tasks_from: unpack.yml
     apply:
       tags: [driver, install]
+      no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
   vars:
     _software_archive_source: "{{ __driver_vm_item.source }}"
     _software_archive_checksum: "{{ __driver_vm_item.checksum }}"
@@ -34,6 +35,7 @@
     tasks_from: transfer.yml
     apply:
       tags: [driver, install]
+      no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
   vars:
     _software_archive_source: "{{ __driver_vm_item.source }}"
     _software_archive_checksum: "{{ __driver_vm_item.checksum }}"

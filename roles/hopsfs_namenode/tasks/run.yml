@@ -21,6 +21,7 @@
         owner: root
         group: root
         mode: "0644"
+      no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
 
     - name: Inspect the NameNode service again
       ansible.builtin.import_tasks: inspect_unit.yml

@@ -1,9 +1,10 @@
 ---
 # Runs before the instance is stopped. A play that ignores unreachable hosts must test _ndb_datanode_plan for that
 - name: Gather the host's disks and memory
-  ansible.builtin.import_tasks: inspect_vm.yml
-  vars:
-    ndb_datanode_data_device: "" # not prepared here
+  lambdafs.cluster._host_plan:
+    name: ndb_datanode
+    render: false
+  register: _ndb_datanode_plan
 
 - name: Check that the data is not on an instance store
   ansible.builtin.assert:

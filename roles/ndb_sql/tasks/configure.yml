@@ -13,5 +13,5 @@
   when: not _ndb_sql_plan.service.running
 
 - name: Refresh the SQL node state after the changes
-  ansible.builtin.include_tasks: inspect.yml
+  ansible.builtin.include_tasks: plan.yml
   when: _ndb_sql_plan.files | length > 0

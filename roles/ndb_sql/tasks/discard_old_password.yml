@@ -5,7 +5,7 @@
   when: __ndb_sql_password_update.old_valid | default(true) or __ndb_sql_password_update is changed
   block:
     - name: Gather the SQL node state
-      ansible.builtin.include_tasks: inspect.yml
+      ansible.builtin.include_tasks: plan.yml
 
     - name: Discard the old password
       lambdafs.cluster.ndb_sql_password:

@@ -1,5 +1,7 @@
 ---
-- name: Plan the SQL node
+# For other roles. Unlike plan.yml, it works with a mistake in a setting that only the files need
+- name: Inspect the SQL node without its files
   lambdafs.cluster._host_plan:
     name: ndb_sql
+    render: false
   register: _ndb_sql_plan

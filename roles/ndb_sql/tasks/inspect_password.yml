@@ -1,7 +1,7 @@
 ---
 # Runs once, because all SQL nodes share the account
 - name: Gather the SQL node state
-  ansible.builtin.import_tasks: inspect.yml
+  ansible.builtin.import_tasks: plan.yml
 
 - name: Query the age and state of the file system account's password
   lambdafs.cluster.ndb_sql_password:

@@ -1,7 +1,7 @@
 ---
 # Restarts the servers that need it and changes nothing else
 - name: Gather the SQL node state
-  ansible.builtin.import_tasks: inspect.yml
+  ansible.builtin.import_tasks: plan.yml
 
 - name: Check SQL node health before the restart
   ansible.builtin.import_tasks: health.yml

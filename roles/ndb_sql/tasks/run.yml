@@ -1,7 +1,7 @@
 ---
 # The phases after preflight and install
 - name: Gather the SQL node state
-  ansible.builtin.import_tasks: inspect.yml
+  ansible.builtin.import_tasks: plan.yml
   tags: [ndb, configure, service, health]
 
 - name: Configure the SQL node unless it is running and up to date

@@ -1,7 +1,7 @@
 ---
 - name: Plan the ZooKeeper server again after the installation
   ansible.builtin.include_tasks:
-    file: inspect.yml
+    file: plan.yml
     apply:
       tags: [zookeeper, configure]
   when: not _zookeeper_plan.complete
@@ -15,6 +15,7 @@
     super_password_file: "{{ zookeeper_super_password_file }}"
     owner: "{{ _zookeeper_plan.owner.owner }}"
     group: "{{ _zookeeper_plan.owner.group }}"
+  no_log: "{{ _zookeeper_plan.no_log | default(false) }}"
   when: not _zookeeper_plan.has_settings
 
 - name: Write the systemd units of ZooKeeper and its metrics exporter

@@ -14,7 +14,7 @@
   when: not ansible_check_mode and inventory_hostname in __zookeeper_steps.stop_foreign
 
 - name: Plan the ZooKeeper server
-  ansible.builtin.import_tasks: inspect.yml
+  ansible.builtin.import_tasks: plan.yml
 
 - name: Query the ensemble status
   lambdafs.cluster.zookeeper_info:

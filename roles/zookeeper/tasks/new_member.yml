@@ -24,6 +24,7 @@
     owner: "{{ _zookeeper_plan.owner.owner }}"
     group: "{{ _zookeeper_plan.owner.group }}"
     members: "{{ __zookeeper_tier.initial_members[inventory_hostname] }}"
+  no_log: "{{ _zookeeper_plan.no_log | default(false) }}"
   register: __zookeeper_initial_members
 
 - name: Start the new ZooKeeper server

@@ -1,7 +1,7 @@
 ---
 # Restarts the servers that need it and changes nothing else
 - name: Plan the ZooKeeper server
-  ansible.builtin.import_tasks: inspect.yml
+  ansible.builtin.import_tasks: plan.yml
 
 - name: Record whether the server needs a restart
   ansible.builtin.set_fact:

@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
+from ansible.template import trust_as_template
 from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import PlanError
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import options_of
 
 from tests.repository import ROOT
-from tests.unit.playbook_tasks import static_tasks
+from tests.unit.playbook_tasks import static_tasks, tasks_of
 from tests.unit.roles.role_templates import content_of, on_server
 
 ROLES = pytest.mark.parametrize("role", ["zookeeper", "ndb_mgmd", "ndb_datanode", "ndb_sql"])
@@ -27,7 +31,7 @@ def test_a_deployed_host_has_nothing_to_do_and_only_an_sql_node_has_its_director
     roles = on_server(role)
     plan = roles.deployed(role)
     assert (plan["complete"], plan["files"], len(roles.inspections)) == (True, [], 2 if role == "ndb_sql" else 1)
-    assert "secret" not in str(plan)
+    assert "secret" not in str(plan), "the database password"
 
 
 @ROLES
@@ -82,6 +86,29 @@ def test_only_preflight_rejects_what_cannot_work(role, given, found, names):
     with pytest.raises(PlanError, match=names):
         on_server(role, **given).plan(role, found, check=True)
     assert on_server(role, **given).plan(role, found)["server"], "status.yml and stop.yml must still inspect the host"
+
+
+@pytest.mark.parametrize(
+    ("role", "needed"),
+    [
+        ("zookeeper", "archive|install_method|preinstalled_home|(conf|data|data_log)_dir|user|restart_asked"),
+        ("ndb_datanode", "known_file"),
+        ("ndb_sql", "conf_dir"),
+    ],
+)
+def test_an_inspection_needs_only_the_settings_that_locate_the_server(role, needed):
+    names = options_of(ROOT / "roles" / role / "meta/argument_specs.yml")
+    broken = {name: trust_as_template("{{ typo }}") for name in names if not re.match(f"{role}_({needed})", name)}
+    assert on_server(role, **broken).plan(role, render=False)["server"]
+
+
+@pytest.mark.parametrize("playbook", ["status", "backup", "restore", "stop"])
+def test_these_playbooks_render_no_file(playbook):
+    of_role = (task for file in ROOT.glob(f"roles/{playbook}/tasks/*.yml") for task in static_tasks(file))
+    tasks = [*tasks_of(ROOT / f"playbooks/{playbook}.yml"), *of_role]
+    plans = [task.content.get("lambdafs.cluster._host_plan") for task in tasks]
+    rendered = {plan["name"] for plan in plans if plan and plan.get("render") != "false"}
+    assert (any(plans), rendered - {"ndb_common", "driver_vm_software"}) == (True, set()), "those two have no files"
 
 
 def test_settings_are_converted_but_a_path_is_left_to_the_host():
