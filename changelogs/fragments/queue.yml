@@ -2,7 +2,8 @@
 major_changes:
   - >-
     eks_openwhisk - λFS now scales out by default, and stays within the invoker nodes under any load, because a queue in front of
-    OpenWhisk limits the NameNodes of each deployment. The next ``site.yml`` restarts OpenWhisk's controllers, nginx and the NameNodes.
+    OpenWhisk limits the NameNodes of each deployment. The next ``site.yml`` restarts
+    OpenWhisk's controllers, nginx and the NameNodes.
 minor_changes:
   - >-
     eks_openwhisk - added ``eks_openwhisk_namenode_limit`` and ``eks_openwhisk_namenode_write_limit``. ``status.yml`` shows each
