@@ -210,19 +210,19 @@
 ## How long to wait, in seconds, for the VMs to start or terminate.
 # lambdafs_instance_timeout: 600
 
-## IOPS of each gp3 root volume of ZooKeeper, NDB and the drivers, 3000 to 16000. With 0, existing volumes keep
+## IOPS of each gp3 root volume of ZooKeeper, NDB and the drivers, 3000 to 80000. With 0, existing volumes keep
 ## their value and new ones get 3000.
 # lambdafs_root_volume_iops: 0
 
-## Throughput in MiB/s of each gp3 root volume of ZooKeeper, NDB and the drivers, 125 to 1000. With 0, existing
+## Throughput in MiB/s of each gp3 root volume of ZooKeeper, NDB and the drivers, 125 to 2000. With 0, existing
 ## volumes keep their value and new ones get 125.
 # lambdafs_root_volume_throughput: 0
 
-## IOPS of each gp3 data volume of ZooKeeper, NDB and the drivers, 3000 to 16000. With 0, existing volumes keep
+## IOPS of each gp3 data volume of ZooKeeper, NDB and the drivers, 3000 to 80000. With 0, existing volumes keep
 ## their value and new ones get 3000.
 # lambdafs_data_volume_iops: 0
 
-## Throughput in MiB/s of each gp3 data volume of ZooKeeper, NDB and the drivers, 125 to 1000. With 0, existing
+## Throughput in MiB/s of each gp3 data volume of ZooKeeper, NDB and the drivers, 125 to 2000. With 0, existing
 ## volumes keep their value and new ones get 125.
 # lambdafs_data_volume_throughput: 0
 
@@ -405,9 +405,10 @@
 # lambdafs_eks_cluster_name: >-
 #   {{ 'lambda-fs-eks-cluster' if lambdafs_cluster_name == 'lambdafs' else lambdafs_cluster_name ~ '-eks-cluster' }}
 
-## Kubernetes version of the EKS cluster, which AWS must still offer. An existing cluster is upgraded only with
+## Kubernetes version of the EKS cluster, such as "1.36", which AWS must still offer. With auto, a new cluster
+## gets the newest version of EKS, and an existing one keeps its own. An existing cluster is upgraded only with
 ## -e confirm_eks_upgrade=<cluster name>, one minor version at a time.
-# lambdafs_eks_version: "1.35"
+# lambdafs_eks_version: auto
 
 ## Whether the Kubernetes API is reachable from the internet.
 # lambdafs_eks_endpoint_public: true

@@ -113,7 +113,7 @@ def describe_versions(call: Call) -> dict[str, Any]:
     """DescribeAddonVersions."""
     params = call.params
     kubernetes = params.get("kubernetesVersion")
-    known = [name for name in eks_versions.CALENDAR if kubernetes in (None, name)]
+    known = [name for name in eks_versions.names(now()) if kubernetes in (None, name)]
     found = []
     for name, facts in CATALOGUE.items():
         if params.get("addonName") not in (None, name) or facts["type"] not in (params.get("types") or [facts["type"]]):

@@ -34,7 +34,7 @@ def create(call: Call) -> dict[str, Any]:
     template = template and _template(call, template, names)
     _check_subnets(call, cluster, params["subnets"], names)
     version = params.get("version") or cluster.shown["version"]
-    if version not in eks_versions.CALENDAR or eks_versions.minor(version) > eks_versions.minor(
+    if version not in eks_versions.names(now()) or eks_versions.minor(version) > eks_versions.minor(
         cluster.shown["version"]
     ):
         raise invalid_parameter(f"Requested Nodegroup version {version} is invalid", **names)
@@ -132,7 +132,7 @@ def update_version(call: Call) -> dict[str, Any]:
     _require_no_update(cluster, group)
     names = {"clusterName": cluster.name, "nodegroupName": group.name}
     version = params.get("version") or cluster.shown["version"]
-    if version not in eks_versions.CALENDAR or not (
+    if version not in eks_versions.names(now()) or not (
         eks_versions.minor(group.shown["version"])
         <= eks_versions.minor(version)
         <= eks_versions.minor(cluster.shown["version"])

@@ -11,10 +11,13 @@ CALENDAR = {
     "1.33": ("2025-05-29", "2026-07-29"),
     "1.34": ("2025-10-02", "2026-12-02"),
     "1.35": ("2026-01-27", "2027-03-27"),
+    "1.36": ("2026-06-02", "2027-08-02"),
 }
 """Version → days (ISO 8601) on which EKS released it and ends its standard support."""
 
 EXTENDED = timedelta(days=365)
+# For later versions: EKS releases one about every four months, with 14 months of standard support
+_INTERVAL, _STANDARD = timedelta(days=122), timedelta(days=426)
 
 
 @dataclass(frozen=True)
@@ -29,12 +32,16 @@ class Version:
 
 
 def versions(now: datetime) -> list[Version]:
-    """Every version of the calendar, the newest first."""
-    found = []
-    for name, (released, ends) in CALENDAR.items():
-        end = _day(ends)
-        found.append(Version(name, _status(now, end), _day(released), end, end + EXTENDED))
-    return sorted(found, key=lambda version: minor(version.name), reverse=True)
+    """Every version that is released by then, the newest first. After the calendar, they follow at the usual pace."""
+    days = [(name, _day(released), _day(ends)) for name, (released, ends) in CALENDAR.items()]
+    while (released := days[-1][1] + _INTERVAL) <= now:
+        days.append((f"1.{minor(days[-1][0]) + 1}", released, released + _STANDARD))
+    return [Version(name, _status(now, end), day, end, end + EXTENDED) for name, day, end in days[::-1] if day <= now]
+
+
+def names(now: datetime) -> list[str]:
+    """The versions that are released by then, also those without support."""
+    return [version.name for version in versions(now)]
 
 
 def offered(now: datetime) -> list[str]:

@@ -25,6 +25,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.rules import (
     SETTINGS_PREFIX,
+    _aws_limit_warnings,
     is_misread,
     operator_cidr_warnings,
     settings_problems,
@@ -114,7 +115,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 keys = plain(self._templar.template(variables["lambdafs_operator_keys"]))
                 problems += operator_key_problems(keys, public.text)
         problems = [in_terms_of_groups(one) if is_own else name_upstream_sources(one, sources) for one in problems]
-        warnings += operator_cidr_warnings(settings) + unused_names_warnings(names)
+        warnings += operator_cidr_warnings(settings) + _aws_limit_warnings(settings) + unused_names_warnings(names)
         warnings += shared_database_warnings(settings, len(variables.get("groups", {}).get("namenode_hopsfs", [])))
         result.update(changed=False, problems=problems, warnings=warnings)
         if problems:

@@ -87,7 +87,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._datanode_pla
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_fit import data_node_hosts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import stopped_resize_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._mgmd_plan import mgmd_steps
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._openpgp import key_listing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._package_plan import package_plan, version_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._planned_size import planned_size_report
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks import key_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_plan import sql_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._verification import (
@@ -216,11 +218,13 @@ class FilterModule:
             "_ndb_apparmor_rules": apparmor_rules,
             "_ndb_data_node_hosts": data_node_hosts,
             "_ndb_datanode_tier_plan": datanode_plan,
+            "_ndb_key_listing": key_listing,
             "_ndb_key_problems": key_problems,
             "_ndb_known_files": known_files,
             "_ndb_mgmd_steps": mgmd_steps,
             "_ndb_node_problems": ndb_node_problems,
             "_ndb_package_plan": package_plan,
+            "_ndb_planned_size_report": planned_size_report,
             "_ndb_schema_problems": schema_problems,
             "_ndb_sql_tier_plan": sql_plan,
             "_ndb_stopped_resize_problems": stopped_resize_problems,

@@ -42,5 +42,6 @@ RETURN:
     description:
       - C(per_hour) is the total in US dollars. C(tiers) lists the C(name) and C(per_hour) of each tier.
       - C(stopped_per_month) is the monthly cost of what is still billed when the deployment is stopped.
+      - C(notes) names a surcharge for extended support of EKS that is due, or will be within 90 days.
       - C(unknown) lists the items without a known price, which the totals exclude. C(source) names the price list.
     type: dict

@@ -79,6 +79,11 @@ options:
         description: Whether AWS chooses the AMI, as it does for an EKS node group.
         type: bool
         default: false
+      ami_type:
+        description: AMI type of an EKS node group, which must be one for x86-64 Linux. If empty, it is not checked.
+        type: str
+        default: ''
+        version_added: 0.8.0
   availability_zones:
     description: Availability Zones that must be available. If empty, any zones can be used.
     type: list
@@ -115,7 +120,9 @@ options:
     type: str
     default: ''
   eks_version:
-    description: Kubernetes version that EKS must offer for the cluster.
+    description:
+      - Kubernetes version that EKS must offer for the cluster.
+      - If empty or V(auto), that of the existing cluster, or else the newest in standard support.
     type: str
     default: ''
   eks_authentication_mode:
@@ -210,8 +217,19 @@ tiers:
   type: list
   elements: dict
   version_added: 0.3.0
+launching:
+  description: Names of the tiers that lack instances, without EKS node groups. A stopped instance is not lacking.
+  returned: success
+  type: list
+  elements: str
+  version_added: 0.8.0
+eks_version:
+  description: The Kubernetes version that O(eks_version) selects. Empty without O(eks_cluster).
+  returned: success
+  type: str
+  version_added: 0.8.0
 eks_extended_support:
-  description: Whether O(eks_version) is in extended support, which costs more.
+  description: Whether RV(eks_version) is in extended support, which costs more.
   returned: success
   type: bool
   version_added: 0.5.0
@@ -263,6 +281,7 @@ ARGUMENT_SPEC = {
             "published_image_id": {"type": "str", "default": ""},
             "memory_mib": {"type": "int", "default": 0},
             "managed": {"type": "bool", "default": False},
+            "ami_type": {"type": "str", "default": ""},
         },
     },
     "availability_zones": {"type": "list", "elements": "str", "default": []},
@@ -334,6 +353,8 @@ def main() -> None:
         images={tier: asdict(image) for tier, image in report.images.items()},
         instance_types=report.instance_types,
         resources=report.resources,
+        launching=report.launching,
+        eks_version=report.eks_version,
         eks_extended_support=report.eks_extended_support,
         vcpu_quota=report.vcpu_quota,
     )

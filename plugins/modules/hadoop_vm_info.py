@@ -168,6 +168,12 @@ units:
   returned: success
   type: dict
   sample: {hopsfs-namenode.service: {running: true, settled: true, restart_reasons: []}}
+architecture:
+  description: The processor, as C(uname -m) names it.
+  returned: success
+  type: str
+  sample: x86_64
+  version_added: 0.8.0
 apt:
   description: Whether the VM has C(apt-get).
   returned: success

@@ -106,11 +106,19 @@ options:
     default: []
   data_node_disks:
     description:
-      - By host, C(room_mb) and C(has_data) as M(lambdafs.cluster.ndb_datanode_info) returns them.
+      - By host, C(room_mb) and C(has_data) as M(lambdafs.cluster.ndb_datanode_info) returns them. An optional
+        C(setting) names the variable with the volume's size in GiB.
       - Parameters whose checkpoints and redo log do not fit are rejected, unless the node has data and does not grow.
     type: dict
     default: {}
     version_added: 0.7.0
+  data_node_memory:
+    description:
+      - By host, its memory in MiB.
+      - Parameters that do not fit are rejected, unless the node has data and does not grow.
+    type: dict
+    default: {}
+    version_added: 0.8.0
   kept:
     description: Content of a saved copy of C(config.ini). See RV(content).
     type: str
@@ -274,6 +282,7 @@ def main() -> None:
             "config_dir": {"type": "path", "required": True},
             "data_node_ids": {"type": "list", "elements": "int", "default": []},
             "data_node_disks": {"type": "dict", "default": {}},
+            "data_node_memory": {"type": "dict", "default": {}},
             "kept": {"type": "str", "default": ""},
             "confirm_new": {"type": "bool", "default": False},
             "datanode_data_dir": {"type": "path", "required": True},

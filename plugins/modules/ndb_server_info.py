@@ -244,7 +244,9 @@ user_exists:
   returned: success
   type: bool
 apt_key:
-  description: The keys in O(keyring), in GnuPG's colon-separated format. Empty unless RV(method) is V(package).
+  description:
+    - The keys in O(keyring), in GnuPG's colon-separated format.
+    - Empty unless RV(method) is V(package) and MySQL's repository is enabled.
   returned: success
   type: str
   version_added: 0.2.0

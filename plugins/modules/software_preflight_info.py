@@ -94,6 +94,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software import preflight
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._remedies import remedies_for
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software.preflight import _processor_problems
 
 _WANTED = {
     "sources": {"type": "dict", "required": True},
@@ -123,9 +124,11 @@ def main() -> None:
     )
     given = module.params
     images = preflight.new_images(given["tiers"], given["images"], given["instances"])
-    problems = preflight.problems(preflight.Wanted(**{name: given[name] for name in _WANTED}), images)
-    if problems:
+    wanted = preflight.Wanted(**{name: given[name] for name in _WANTED})
+    if problems := preflight.problems(wanted, images):
         module.fail_json(msg=preflight.message(problems, given["region"], remedies_for(given)))
+    if problems := _processor_problems(wanted, {tier: given["images"][tier] for tier in images}):
+        module.fail_json(msg="\n".join(problems))
     module.exit_json(changed=False)
 
 

@@ -9,6 +9,7 @@ import pytest
 from tests.e2e.api_only import account, endpoint, environment
 from tests.e2e.backups import SMALL
 from tests.e2e.builds import write_bundle
+from tests.e2e.eks_versions import PREVIOUS
 from tests.e2e.packaging import checkout, git_url, tarball
 from tests.e2e.site import COMPLETE, running_site
 
@@ -51,7 +52,7 @@ def databases(deployed):
 def without_hopsfs(deployed):
     """λFS alone with one client, on a version of Kubernetes that can be upgraded."""
     tiers = ("lambdafs_zookeeper_count=1", "lambdafs_driver_hopsfs_count=0", "lambdafs_client_count=1")
-    return deployed(*COMPLETE, *tiers, "lambdafs_eks_version=1.34")
+    return deployed(*COMPLETE, *tiers, f"lambdafs_eks_version={PREVIOUS}")
 
 
 @pytest.fixture(scope="session")

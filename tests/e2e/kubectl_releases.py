@@ -8,18 +8,15 @@ from contextlib import contextmanager
 from ipaddress import ip_network
 from pathlib import Path
 
-import yaml
-
 from lab.kubernetes import packages
-from tests.e2e.site import CHECKOUT, Site
+from tests.e2e.site import Site
 from tests.web import serving
 
 
 @contextmanager
 def kubectl_releases(site: Site, root: Path) -> Iterator[tuple[str, ...]]:
     """Serve kubectl on the lab's bridge; yields the arguments with which the driver downloads it."""
-    defaults = yaml.safe_load((CHECKOUT / "roles/settings/defaults/main.yml").read_text(encoding="utf-8"))
-    directory = root / f"v{defaults['lambdafs_eks_version']}.0/bin/linux/amd64"
+    directory = root / f"v{packages.VERSION.rpartition('.')[0]}.0/bin/linux/amd64"
     directory.mkdir(parents=True)
     kubectl = packages.directory() / "kubectl"
     (directory / "kubectl").symlink_to(kubectl)

@@ -33,7 +33,6 @@ WANTED = preflight_api.Wanted(
     cluster_name=CLUSTER,
     tiers=[Tier("zookeeper", 1, "t3.small", "ubuntu"), Tier("eks_core", 1, "t3.small", managed=True)],
     eks_cluster=DEFAULTS["eks_cluster"],
-    eks_version="1.35",
     policy=policies(DEFAULTS)["permissions"],
 )
 
@@ -55,8 +54,7 @@ def check_account(endpoint: str, account: Account) -> Callable[..., tuple[str, s
     def run(key: str, **changes: Any) -> tuple[str, str]:
         reader = preflight_api.Account("us-east-1", endpoint, connection(key))
         report = preflight_api.examine(reader, replace(WANTED, **changes))
-        # The end of support for a Kubernetes version depends on today's date
-        return "\n".join(report.problems), "\n".join(one for one in report.warnings if WANTED.eks_version not in one)
+        return "\n".join(report.problems), "\n".join(report.warnings)
 
     return run
 

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from tests.e2e.eks_versions import NEWEST, PREVIOUS
 from tests.e2e.openwhisk import Platform
 from tests.e2e.resource_counts import resource_counts
 from tests.e2e.site import CLUSTER, Site
@@ -87,13 +88,13 @@ def versions(site: Site) -> set[str]:
 
 def test_kubernetes_is_upgraded_only_with_the_confirmation(site: Site) -> None:
     """To the newest version that the lab offers."""
-    newer = "lambdafs_eks_version=1.35"
+    newer = f"lambdafs_eks_version={NEWEST}"
     site.play("site.yml", "-e", newer).rejected(f"confirm_eks_upgrade={CLUSTER}")
-    assert versions(site) == {"1.34"}
+    assert versions(site) == {PREVIOUS}
     site.shell(
         "ansible-playbook site.yml -e lambdafs_eks_version=1.36 -e confirm_eks_upgrade=lambdafs", "-e", newer
     ).succeeded()
-    assert versions(site) == {"1.35"}
+    assert versions(site) == {NEWEST}
     site.settings += (newer,)
 
 

@@ -145,15 +145,16 @@ def test_the_second_ansible_with_the_bundle_in_another_directory_changes_nothing
     ).unchanged(but=NEW_LOCATIONS)
 
 
-def test_an_expired_repository_key_is_replaced(other_region):
-    vm, keyring = other_region.instance(DATA_NODES[0], REGION), "/etc/apt/keyrings/mysql.asc"
-    valid = other_region.ssh(vm, f"cat {keyring}")
+def test_an_expired_repository_key_does_not_stop_a_run_that_installs_nothing(other_region):
+    """The drill below installs a package on this VM, for which it gets the valid key again."""
+    vm, keyring = other_region.instance(DATA_NODES[1], REGION), "/etc/apt/keyrings/mysql.asc"
     other_region.ssh(vm, "sudo apt-get install --yes --no-install-recommends gpg-agent")
     gpg = "gpg --batch --faked-system-time 20200101T000000"
     other_region.ssh(vm, f"{gpg} --passphrase '' --quick-generate-key expired ed25519 sign 2y")
     other_region.ssh(vm, f"{gpg} --armor --export | sudo tee {keyring}")
-    assert other_region.play("site.yml", "--tags", "ndb").succeeded().changed_hosts == {DATA_NODES[0]: 1}
-    assert other_region.ssh(vm, f"cat {keyring}") == valid
+    result = other_region.play("site.yml", "--tags", "ndb", "-e", "ndb_common_apt_key=http://127.0.0.1:9/none")
+    assert result.succeeded().changed_hosts == {DATA_NODES[1]: 1}
+    other_region.ssh(vm, "sudo apt-get update --error-on=any")
 
 
 def ndb_servers(site, *vms):

@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import OTHER_TITLE, SCALED, TITLES, title_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices, price_of, shipped_prices
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import surcharge_note
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import recorded_disk_size
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
 
@@ -64,7 +65,13 @@ def aws_costs(resources: Resources, region: str, prices: Prices | None = None) -
         region: the AWS region.
         prices: the result of aws_prices_info. Missing prices are taken from the built-in list.
     """
-    return costs_of(charges_of(resources), region, prices)
+    surcharge = costs_of([Charge(EKS, "eks_extended_support", 1)], region, prices)["stopped_per_month"]
+    notes = (
+        surcharge_note(cluster.get("version", ""), datetime.fromisoformat(end), datetime.now(UTC), surcharge)
+        for cluster in resources.get("eks_clusters", [])
+        if (end := cluster.get("end_of_standard_support"))
+    )
+    return {**costs_of(charges_of(resources), region, prices), "notes": [note for note in notes if note]}
 
 
 def aws_planned_costs(tiers: Iterable[Mapping[str, Any]], region: str, prices: Prices | None = None) -> dict[str, Any]:

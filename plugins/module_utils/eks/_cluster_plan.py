@@ -16,6 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._r
     subnet_ids,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._versions import AUTO, keeps_version
 
 
 def eks_cluster_plan(
@@ -23,15 +24,19 @@ def eks_cluster_plan(
 ) -> dict[str, Any]:
     """Return the `control_subnets`, the `node_subnets`, the `vm_group` and the `problem` with an existing cluster.
 
+    `version` is the one to request. If it is empty, an existing cluster keeps its own and a new one gets AWS's default.
+
     Args:
         subnets: the deployment's subnets.
         groups: the deployment's security groups.
         clusters: the EKS cluster with the wanted name, if there is one.
         wanted: `name`, `version`, `upgrade_confirmed`, `cluster_name`, `project`, `region`, `public_cidrs`,
-            `private_cidrs`, `nat_gateway` and `security_group`.
+            `private_cidrs`, `nat_gateway` and `security_group`; and the `selected_version`, if preflight has run.
     """
     public, private = (subnet_ids(wanted[key], subnets) for key in ("public_cidrs", "private_cidrs"))
+    selected = "" if any(map(keeps_version, clusters)) else wanted.get("selected_version", "")
     return {
+        "version": selected if wanted["version"] == AUTO else wanted["version"],
         "control_subnets": private + public,
         # Nodes need internet access to pull images and to call AWS APIs
         "node_subnets": private if wanted["nat_gateway"] else public,
@@ -77,11 +82,11 @@ def _problem(cluster: Resource, wanted: Mapping[str, Any]) -> str:
             "unused name."
         )
     version = cluster.get("version", wanted["version"])
-    if version != wanted["version"] and not wanted["upgrade_confirmed"]:
+    if wanted["version"] not in (version, AUTO) and not wanted["upgrade_confirmed"]:
         return (
             f"Found EKS cluster {wanted['name']} with Kubernetes {version}, expected lambdafs_eks_version "
             f"{wanted['version']}. AWS can roll back an upgrade only by one minor version and within seven days: "
-            f'set lambdafs_eks_version to "{version}", or confirm the upgrade with '
+            f'set lambdafs_eks_version to "{version}" or {AUTO}, or confirm the upgrade with '
             f"-e confirm_eks_upgrade={wanted['cluster_name']}."
         )
     return ""

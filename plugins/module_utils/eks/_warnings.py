@@ -1,13 +1,13 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Warnings about an EKS cluster that preflight and the status page share."""
+"""Warnings about an EKS cluster that preflight, the status page and the list of costs share."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 
-_NOTICE = timedelta(days=60)
+_NOTICE = timedelta(days=90)
 
 
 def endpoint_warning(cluster: str, public_cidrs: Iterable[str]) -> str | None:
@@ -21,13 +21,23 @@ def endpoint_warning(cluster: str, public_cidrs: Iterable[str]) -> str | None:
     )
 
 
-def support_warning(version: str, end: datetime | None, now: datetime) -> str | None:
-    """The warning for a Kubernetes version whose standard support has ended or ends within 60 days, or None."""
+def _support_state(version: str, end: datetime | None, now: datetime) -> str | None:
     if end is None or end - now > _NOTICE:
         return None
-    day = end.astimezone(UTC).date()
-    state = f"enters extended support on {day}" if now < end else f"has been in extended support since {day}"
-    return (
-        f"lambdafs_eks_version {version} {state}; AWS charges a higher hourly price for extended support; raise the "
-        "setting by one minor version, and for an existing cluster run site.yml with confirm_eks_upgrade"
+    state = "enters extended support on" if now < end else "has been in extended support since"
+    return f"Kubernetes {version} {state} {end.astimezone(UTC).date()}"
+
+
+def support_warning(version: str, end: datetime | None, now: datetime) -> str | None:
+    """The warning for a Kubernetes version whose standard support has ended or ends within 90 days, or None."""
+    state = _support_state(version, end, now)
+    return state and (
+        f"{state}, for which AWS charges a higher hourly price; set lambdafs_eks_version to a newer version, and for "
+        "an existing cluster run site.yml with confirm_eks_upgrade, one minor version at a time"
     )
+
+
+def surcharge_note(version: str, end: datetime, now: datetime, per_month: float) -> str | None:
+    """The same for a list of costs. `per_month` is in US dollars, or 0 if the price is unknown."""
+    state, amount = _support_state(version, end, now), f"${per_month:.2f} per month" if per_month else "a surcharge"
+    return state and f"{state}: that adds {amount}, also when stopped, until you upgrade it with lambdafs_eks_version"

@@ -57,7 +57,7 @@ def _is_in_extended_support(version: str, versions: Iterable[Answer]) -> bool:
 
 
 def version_warning(version: str, versions: Iterable[Answer]) -> str | None:
-    """The warning for a version that costs more, or will within 60 days, or None."""
+    """The warning for a version that costs more, or will within 90 days, or None."""
     found = next((item for item in versions if item["clusterVersion"] == version), None)
     if found is not None and "endOfStandardSupportDate" in found:
         return support_warning(version, found["endOfStandardSupportDate"], datetime.now(UTC))

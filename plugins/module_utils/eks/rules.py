@@ -10,6 +10,8 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._versions import AUTO
+
 Settings = Mapping[str, Any]
 
 ADDONS = ("aws-ebs-csi-driver", "coredns", "kube-proxy", "vpc-cni")
@@ -35,8 +37,10 @@ def name_problems(settings: Settings) -> list[str]:
             "starting with a letter or digit; choose another name"
         )
     version = settings.get("lambdafs_eks_version")
-    if version is not None and not VERSION.fullmatch(version):
-        problems.append(f"lambdafs_eks_version is {version!r}; expected a minor version such as 1.35; correct it")
+    if version not in (None, AUTO) and not VERSION.fullmatch(str(version)):
+        problems.append(
+            f"lambdafs_eks_version is {version!r}; expected a minor version such as 1.36, or {AUTO}; correct it"
+        )
     project = settings.get("lambdafs_project")
     if project is not None and not PATH_PART.fullmatch(project):
         problems.append(
@@ -88,8 +92,8 @@ def size_problems(settings: Settings) -> list[str]:
                 f"{prefix}_count is {count}; expected a value from {prefix}_min_count ({least}), which must not be "
                 f"negative, to {prefix}_max_count ({most}); correct one of them"
             )
-        if most is not None and not 1 <= most <= MAX_NODES:
-            problems.append(f"{prefix}_max_count is {most}; expected 1 to {MAX_NODES}; correct it")
+        if most is not None and most < 1:
+            problems.append(f"{prefix}_max_count is {most}; expected 1 or more; correct it")
         disk = settings.get(f"{prefix}_disk_gib")
         if disk is not None and disk < MIN_DISK_GIB:
             problems.append(f"{prefix}_disk_gib is {disk}; expected {MIN_DISK_GIB} GiB or more; correct it")

@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._configuration_files import NAMES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._driver_software import SoftwarePlan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._architecture import architecture_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._builds import unrecorded_problem
 
 
@@ -52,6 +53,8 @@ def installation_problems(plan: SoftwarePlan, found: Mapping[str, Any], query: M
     """Why Hadoop or Java cannot be installed on a host. `found` is the result of hadoop_vm_info for `query`."""
     if plan["keep"] and plan["keep"] == found["configured_home"] != found["hadoop_home"]:
         yield unrecorded_problem(plan["keep"])
+    missing = {archive["name"]: archive for archive in plan["archives"] if archive["link"] in found["unlinked"]}
+    yield from architecture_problems(found["architecture"], missing)
     if found["method"] == "preinstalled" and not found["installed"]:
         yield f"no bin/hdfs found in {found['hadoop_home']}, expected one: choose another driver_vm_install_method"
     if found["method"] == "archive" and not plan["software"]["hadoop"]["source"]:

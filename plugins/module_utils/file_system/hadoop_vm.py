@@ -11,6 +11,7 @@ import typing
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
+from platform import machine
 from shutil import which
 from typing import Any
 
@@ -209,4 +210,5 @@ def describe(
             name: describe_unit(name, [Path(file) for file in files], show_unit) for name, files in units.items()
         },
         "apt": has_apt,
+        "architecture": machine(),
     }

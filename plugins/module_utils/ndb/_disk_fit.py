@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from types import MappingProxyType
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import DATA_DEVICE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk import disk_of, in_gib
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import (
     MIB,
@@ -16,6 +17,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters im
     steady,
 )
 
+DATA_VOLUME, ROOT_VOLUME = "lambdafs_ndb_datanode_data_volume_gib", "lambdafs_ndb_datanode_root_volume_gib"
+SOFTWARE_MB = 4096
+"""Left for packages, archives and logs on a disk that is not the data node's alone."""
 # The defaults of the role ndb_mgmd that differ from NDB's and affect the disk
 _ROLE_PARAMETERS = MappingProxyType({"NoOfFragmentLogParts": 8, "NoOfFragmentLogFiles": 16})
 
@@ -67,9 +71,14 @@ def disk_problems(
     if not small:
         return
     found = ", ".join(f"{host} has {room_mb / 1024:.1f} GiB" for host, room_mb in small.items())
+    settings = sorted({values["data_node_disks"][host].get("setting", "") for host in small})
+    advice = _advice(values, min(small.values()), bool(before))
+    if all(settings):
+        lacking_gib = in_gib(needed - min(small.values()) * MIB)
+        advice = f"raise {' and '.join(settings)} by {lacking_gib} or more, or lower ndb_mgmd_data_memory"
     yield (
         f"{found} for {values['datanode_data_dir']}, expected {in_gib(needed)} GiB for the checkpoints and the redo "
-        f"log of DataMemory={parameters['DataMemory']}: {_advice(values, min(small.values()), bool(before))}"
+        f"log of DataMemory={parameters['DataMemory']}: {advice}"
     )
 
 
@@ -85,7 +94,11 @@ def _advice(values: Mapping[str, Any], room_mb: int, exists: bool) -> str:
 
 
 def data_node_hosts(
-    hosts: Mapping[str, Mapping[str, Any]], sizes: Sequence[Mapping[str, Any]], probes: Sequence[Mapping[str, Any]]
+    hosts: Mapping[str, Mapping[str, Any]],
+    sizes: Sequence[Mapping[str, Any]],
+    probes: Sequence[Mapping[str, Any]],
+    is_on_aws: bool = False,
+    pending: Mapping[str, Mapping[str, Any]] | None = None,
 ) -> dict[str, Any]:
     """What this run has found on the data node hosts, as the options of ndb_config.
 
@@ -94,13 +107,30 @@ def data_node_hosts(
             Each is None if it is not defined.
         sizes: the results of ndb_server_info for the hosts without a state.
         probes: the results of ndb_datanode_info for each node. Their disks count only if the device was known.
+        is_on_aws: whether the collection's settings size the hosts' volumes.
+        pending: by host, the instance types (`resizing`) and volumes (`growing`) that check mode has left unchanged.
     """
     states = {name: host["state"] for name, host in hosts.items() if host["state"]}
     disks = {probe["item"]["name"]: probe for probe in probes if hosts[probe["item"]["name"]]["device"] is not None}
     disks.update({name: state["data_node"] for name, state in states.items()})
-    measured = [*states.values(), *(size for size in sizes if not size.get("skipped"))]
+    measured = {**states, **{size["item"]: size for size in sizes if not size.get("skipped")}}
+    resizing, growing = ((pending or {}).get(key, {}) for key in ("resizing", "growing"))
+    rooms = {name: {"room_mb": disk["room_mb"], "has_data": disk["has_data"]} for name, disk in disks.items()}
+    for name, disk in disks.items() if is_on_aws else ():
+        rooms[name].update(_ebs_volume(disk, hosts[name]["device"], growing.get(name, [])))
     return {
-        **{key: min((host[key] for host in measured), default=0) for key in ("memory_mb", "cpus")},
-        "disks": {name: {"room_mb": disk["room_mb"], "has_data": disk["has_data"]} for name, disk in disks.items()},
+        **{key: min((host[key] for host in measured.values()), default=0) for key in ("memory_mb", "cpus")},
+        "memory": {name: host["memory_mb"] for name, host in measured.items() if name not in resizing},
+        "disks": rooms,
         "ids_with_data": [probe["item"]["id"] for probe in probes if probe.get("has_data")],
     }
+
+
+def _ebs_volume(disk: Mapping[str, Any], device: str | None, growing: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+    """The `setting` that sizes a node's volume, and its `room_mb` once it has grown. A named device may be any disk."""
+    is_root = not disk["device"]
+    planned = [
+        one["size_gib"] * 1024 - SOFTWARE_MB * is_root for one in growing if (one["device"] != DATA_DEVICE) is is_root
+    ]
+    setting = ROOT_VOLUME if is_root else DATA_VOLUME if device in (None, "auto") else ""
+    return {"setting": setting, "room_mb": max([disk["room_mb"], *planned])}

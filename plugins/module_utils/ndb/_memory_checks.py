@@ -75,6 +75,38 @@ def inherited_parameters(
     return parameters, needed, [warning] if needed > free else []
 
 
+def size_advice(given: Mapping[str, Any], memory_mb: int) -> str:
+    """How to size data nodes for a host with this much memory."""
+    explicit = "lower ndb_mgmd_data_memory and " if given.get("DataMemory") else ""
+    return f"{explicit}set ndb_mgmd_datanode_memory_mb to {memory_mb} or less"
+
+
+def host_memory_problems(values: Mapping[str, Any], needed: int, before: Mapping[str, int]) -> list[str]:
+    """Why data nodes cannot start on hosts that are smaller than they are sized for. One with data may keep its size.
+
+    Args:
+        values: the options of ndb_config.
+        needed: bytes of a data node with the desired parameters.
+        before: the numeric parameters of the existing cluster; empty before a first start.
+    """
+    grows = not before or needed > fixed_memory(before) + before["DataMemory"]
+    with_data = [host for host, disk in values.get("data_node_disks", {}).items() if disk["has_data"]]
+    small = {
+        host: int(memory_mb)
+        for host, memory_mb in values.get("data_node_memory", {}).items()
+        if (grows or host not in with_data)
+        and int(memory_mb) < values["memory_mb"]
+        and needed > free_memory(int(memory_mb))
+    }
+    if not small:
+        return []
+    found = ", ".join(f"{host} has {memory_mb} MiB" for host, memory_mb in small.items())
+    return [
+        f"{found} of memory, expected room for the {needed // MIB} MiB of a data node that is sized for "
+        f"{values['memory_mb']} MiB: {size_advice(values['parameters'], min(small.values()))}, or use a larger host"
+    ]
+
+
 def usable_mib(nominal_mib: int) -> int:
     """A low estimate of the memory that Linux reports on an instance type with this much."""
     return nominal_mib * 15 // 16

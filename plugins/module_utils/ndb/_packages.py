@@ -22,6 +22,7 @@ SERVER_PACKAGES = {
 NO_VERSIONS: dict[str, Any] = {"package_version": "", "held_version": "", "server_packages": {}}
 UPGRADED = "its package is upgraded"
 _PREFERENCES = Path("/etc/apt/preferences.d/lambdafs-ndb")
+_SOURCES = Path("/etc/apt/sources.list.d/mysql.sources")
 _QUERY = ("dpkg-query", "--show", "--showformat", r"${db:Status-Status} ${Package} ${Version}\n")
 
 
@@ -35,6 +36,11 @@ def package_versions(run: Callable[[Sequence[str]], str], preferences: Path = _P
         "held_version": held[1] if held else "",
         "server_packages": installed,
     }
+
+
+def is_repository_disabled(sources: Path = _SOURCES) -> bool:
+    """Whether APT ignores MySQL's repository, and so its key."""
+    return "Enabled: no" in (read_text(sources) or "").splitlines()
 
 
 def upstream_version(setting: object) -> str:

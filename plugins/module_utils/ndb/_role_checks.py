@@ -8,6 +8,9 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+# In the names of Oracle's archives, by Debian's name for the architecture
+_PLATFORMS = {"amd64": "x86_64", "arm64": "aarch64"}
+
 
 def install_problems(method: str, archive: str, checksum: object, fingerprint: object) -> Iterator[str]:
     """Check the settings that select and verify NDB's binaries."""
@@ -29,13 +32,14 @@ def key_problems(listing: str, fingerprint: str, url: str, repository: str) -> I
     found = re.findall("^pub:.*\nfpr:+([0-9A-F]{40}):", listing, re.MULTILINE)
     if found != [fingerprint]:
         yield (
-            f"{url} holds the keys {', '.join(found)}, expected {fingerprint} only: check whether MySQL has changed "
-            "its key"
+            f"{url} holds the keys {', '.join(found) or '(none)'}, expected {fingerprint} only: check whether MySQL "
+            "has changed its key, and correct ndb_common_apt_key or ndb_common_apt_key_fingerprint"
         )
     elif not is_valid_key(listing, fingerprint):
         yield (
-            f"{url} has expired or is revoked, expected the key that MySQL uses now: set ndb_common_apt_key to its URL "
-            f"at {repository.rpartition('/')[0]}"
+            f"{url} has expired or is revoked, expected the key that MySQL uses now: set ndb_common_apt_key to the URL "
+            f"of the newest RPM-GPG-KEY-mysql-YEAR at {repository.rpartition('/')[0]}, and "
+            "ndb_common_apt_key_fingerprint to the fingerprint in the MySQL manual if that has changed"
         )
 
 
@@ -52,6 +56,10 @@ def method_problems(server: Mapping[str, Any], bin_dir: str, base_dir: str) -> I
             f"{', '.join(server['missing'])} found neither in {bin_dir} nor in {base_dir}/bin, expected there: choose "
             "another ndb_common_install_method"
         )
+    if server["method"] == "archive" and server["missing"]:
+        built_for, own = server["base_dir"].rpartition("-")[2], _PLATFORMS.get(server["architecture"])
+        if own and built_for != own and built_for in _PLATFORMS.values():
+            yield f"ndb_common_archive is for {built_for}, expected {own} like this host: set it to that archive"
     if server["method"] == "package" and not server["apt"]:
         yield "no apt-get found, expected Debian or Ubuntu, or an archive or image that has NDB"
 

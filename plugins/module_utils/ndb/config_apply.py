@@ -22,6 +22,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._early_versio
     with_restarts_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import (
+    host_memory_problems,
     inherited_parameters,
     numbers_of,
     type_problems,
@@ -55,7 +56,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters im
     data_node_parameters,
     strongest,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.versions import upgrade_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.versions import _upgrade_warnings, upgrade_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import put, set_attributes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
 
@@ -225,6 +226,8 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
     changes = with_restarts_of(versions, config_file.changes(found.before, found.after, NAMES)) if found.before else []
     refuse(plan.restart_problems(changes, values["confirm_restart"]))
     members = {node["name"] for node in of_kind(nodes, DATANODE) if known and node["id"] not in new}
+    if not new_type:  # the hosts are yet to get their memory
+        refuse(host_memory_problems(values, needed, numbers_of(known)))
     refuse(list(disk_problems(values, parameters, numbers_of(known), members)))
     _check_memory(values, live, numbers_of(known), numbers_of(config_file.parse(text)))
     restart = strongest([change.restart for change in changes])
@@ -245,7 +248,7 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
         "parameters": parameters,
         "needed_memory_mb": needed // MIB,
         "needed_disk_gib": in_gib(disk_of(parameters).needed),
-        "unfit": size_notes,
+        "unfit": size_notes + _upgrade_warnings(sql_versions, target),
         "content": text,
         "reloaded": reload,
         "diff": difference(values["path"], present, text, [change.text for change in changes] if reload else []),

@@ -19,7 +19,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._foreign_mysq
     is_foreign_server,
     package_conflicts,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import NO_VERSIONS, package_versions
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import (
+    NO_VERSIONS,
+    is_repository_disabled,
+    package_versions,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.foreign_servers import SERVER_NAMES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import libraries as vm_libraries
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import state as vm_state
@@ -213,7 +217,7 @@ def describe(
         "processes": server_processes(Path("/proc"), SERVER_NAMES),
         "memory_mb": memory_mb(),
         "cpus": len(os.sched_getaffinity(0)),
-        "apt_key": keys_of(keyring, run) if installation.method == "package" else "",
+        "apt_key": keys_of(keyring, run) if installation.method == "package" and not is_repository_disabled() else "",
         **(package_versions(run) if uses_apt else NO_VERSIONS),
         "user_exists": user_exists(user),
         "pymysql": find_spec("pymysql") is not None,

@@ -7,7 +7,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-_TITLES = ("7.6", "8.0", "8.4", "9.x", "10.x")
+# The release from which each step of the upgrade path is left. Calendar versions (26.7, 26.10, …) follow 9.7
+_SERIES = ((7, 6), (8, 0), (8, 4), (9, 7))
+# The LTS release that Oracle has announced as the next
+_LAST_KNOWN = (28, 4)
 _VERSION = re.compile(r"(\d+)\.(\d+)(?:\.(\d+))?")
 # The oldest 8.0 release from which the MySQL manual supports an online upgrade to 8.4
 _OLDEST = (8, 0, 19)
@@ -20,14 +23,14 @@ def _is_older(version: str, than: str) -> bool:
 
 
 def release_step(version: str) -> int | None:
-    """A version's position on MySQL's upgrade path (7.x, 8.0 to 8.3, 8.4, 9.x, …); None if it is not a version."""
+    """A version's position on MySQL's upgrade path (7.x, 8.0 to 8.3, 8.4, 9.x, later); None if it is no version."""
     found = numbers(version)
     if not found:
         return None
     major, minor, _patch = found
     if major < 8:
         return 0
-    return min(major - 6, len(_TITLES)) if major > 8 else 2 if minor >= 4 else 1
+    return min(major - 6, len(_SERIES)) if major > 8 else 2 if minor >= 4 else 1
 
 
 def numbers(version: str) -> tuple[int, int, int | None] | None:
@@ -40,6 +43,29 @@ def is_too_old(version: str) -> bool:
     """Whether an 8.0 release must first be upgraded to a newer 8.0 release."""
     found = numbers(version)
     return found is not None and found[2] is not None and found[:2] == _OLDEST[:2] and found[2] < _OLDEST[2]
+
+
+def _series_of(version: str) -> tuple[int, ...]:
+    return tuple(number or 0 for number in (numbers(version) or ())[:2])
+
+
+def _skipped_series(version: str, goal: int) -> str:
+    """The first release that an upgrade to a step would skip; empty if there is none."""
+    own = _series_of(version)
+    skipped = (f"{major}.{minor}" for major, minor in _SERIES[1:goal] if own and own < (major, minor))
+    return next(skipped, "")
+
+
+def _upgrade_warnings(running: Iterable[str], wanted: str) -> list[str]:
+    """A warning for an upgrade to a series whose path Oracle had not published when this release was made."""
+    goal = _series_of(wanted)
+    earlier = sorted({version for version in running if () < _series_of(version) < goal})
+    if not earlier or goal <= _LAST_KNOWN:
+        return []
+    return [
+        f"the upgrade path from NDB {', '.join(earlier)} to {wanted} was not checked: SQL nodes do not start if it "
+        "skips an LTS release, so compare it with the chapter Upgrade Paths of the MySQL manual"
+    ]
 
 
 def upgrade_problems(running: Iterable[str], wanted: str) -> list[str]:
@@ -55,11 +81,10 @@ def upgrade_problems(running: Iterable[str], wanted: str) -> list[str]:
     found: list[str] = []
     for version in sorted(set(running)):
         step = release_step(version)
-        if step is not None and goal > step + 1:
+        if between := _skipped_series(version, goal):
             found.append(
-                f"NDB {version} is running and {wanted} is requested, expected {_TITLES[step + 1]} between them, "
-                f"because SQL nodes cannot skip a release: upgrade to NDB {_TITLES[step + 1]} first, and to {wanted} "
-                "in a later run"
+                f"NDB {version} is running and {wanted} is requested, expected {between} between them, because SQL "
+                f"nodes cannot skip a release: upgrade to NDB {between} first, and to {wanted} in a later run"
             )
         elif step is not None and goal > step and is_too_old(version):
             found.append(

@@ -4,11 +4,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_fit import largest_memory_mb
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_fit import SOFTWARE_MB, largest_memory_mb
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._plan import Plan
-
-# Packages, archives and logs may come to the same disk
-_SOFTWARE_MB = 4096
 
 
 def datanode_memory_mb(plan: Plan, replicas: int) -> int:
@@ -24,5 +21,5 @@ def datanode_memory_mb(plan: Plan, replicas: int) -> int:
     # A record of format 1 has no size, and its deployment was sized by memory alone
     if not found or any("ndb_datanode" in host.indexes for host in plan.known.hosts.values()):
         return half
-    free_mb = min(one["storage_mb"] for one in found) - _SOFTWARE_MB
+    free_mb = min(one["storage_mb"] for one in found) - SOFTWARE_MB
     return largest_memory_mb(free_mb, half, min(one["cpus"] for one in found), replicas) or half

@@ -18,7 +18,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import FIXED, SCALED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._duration import duration_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.rules import eks_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.rules import GROUPS, MAX_NODES, eks_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import MAX_DATA_NODES, REPLICAS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.text import UNLIKE_TEXT
 
@@ -63,7 +63,13 @@ MAX_MANAGEMENT_NODES = 2
 # SQL node IDs start at 145 and all IDs end at 255; the remaining ones are for the file systems
 MAX_SQL_NODES = 64
 MIN_ROOT_VOLUME_GIB = 8
-_MAX_VOLUME_GIB = 65536
+# By the end of a setting's name. AWS raises these limits from time to time, so it decides on a larger value
+_AWS_LIMITS = {
+    "_volume_gib": (65536, "GiB of a gp3 volume"),
+    "_volume_iops": (80000, "IOPS of a gp3 volume"),
+    "_volume_throughput": (2000, "MiB/s of a gp3 volume"),
+    **{f"_eks_{group}_max_count": (MAX_NODES, "nodes of EKS's default quota for a node group") for group in GROUPS},
+}
 RESERVED_TAGS = ("Cluster", "Component", "Index", "Name", "Project")
 ZONE_COUNT = 2
 # What the filter in the subnets' default returns if the VPC's CIDR has no such subnet
@@ -292,22 +298,20 @@ def volume_problems(settings: Settings) -> list[str]:
             size = settings.get(name)
             if size is not None and size < minimum:
                 problems.append(f"{name} is {size}; expected {minimum} GiB or more; correct it")
-            elif size is not None and size > _MAX_VOLUME_GIB:
-                problems.append(f"{name} is {size}; expected at most the {_MAX_VOLUME_GIB} GiB of gp3; correct it")
     return problems
 
 
 def _volume_performance_problems(settings: Settings) -> list[str]:
-    """The gp3 limits that amazon.aws.ec2_vol accepts; 0 means unset."""
+    """The baseline of gp3, and its ratio of throughput to IOPS; 0 means unset."""
     problems = []
     for kind in ("root", "data"):
         names = f"lambdafs_{kind}_volume_iops", f"lambdafs_{kind}_volume_throughput"
         iops, throughput = (settings.get(name) or 0 for name in names)
-        if iops and not 3000 <= iops <= 16000:
-            problems.append(f"{names[0]} is {iops}; expected 3000 to 16000, or 0; correct it")
-        if throughput and not 125 <= throughput <= min(1000, (iops or 3000) // 4):
+        if iops and iops < 3000:
+            problems.append(f"{names[0]} is {iops}; expected 3000 or more, or 0; correct it")
+        if throughput and not 125 <= throughput <= (iops or 3000) // 4:
             problems.append(
-                f"{names[1]} is {throughput}; expected 125 to 1000 and at most a quarter of {names[0]} "
+                f"{names[1]} is {throughput}; expected 125 or more and at most a quarter of {names[0]} "
                 f"({iops or 3000}), or 0; correct it"
             )
     return problems
@@ -453,6 +457,16 @@ def operator_cidr_warnings(settings: Settings) -> list[str]:
         f"lambdafs_operator_cidrs contains {cidr}: SSH will be open to the whole Internet"
         for cidr in settings.get("lambdafs_operator_cidrs") or []
         if _is_network(cidr) and ipaddress.ip_network(cidr).prefixlen == 0
+    ]
+
+
+def _aws_limit_warnings(settings: Settings) -> list[str]:
+    """Values above the limits that AWS had at the time of this release."""
+    return [
+        f"{name} is {value}, more than the {limit} {unit}: AWS will refuse it unless it has raised that limit"
+        for end, (limit, unit) in _AWS_LIMITS.items()
+        for name, value in settings.items()
+        if name.startswith(SETTINGS_PREFIX) and name.endswith(end) and value > limit
     ]
 
 

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._architecture import architecture_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._remedies import remedies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import (
     download_problem,
@@ -77,6 +78,23 @@ def problems(wanted: Wanted, images: Mapping[str, str]) -> list[str]:
     return list(dict.fromkeys(found))
 
 
+def _processor_problems(wanted: Wanted, images: Mapping[str, Mapping[str, Any]]) -> list[str]:
+    """Why the archives cannot run on new instances, given the AMI of each tier. A custom AMI may need no archive."""
+    users: dict[tuple[str, str], list[str]] = {}
+    for tier, image in images.items():
+        if wanted.install_method == "archive" or (wanted.install_method == "auto" and _is_stock(image["name"])):
+            users.setdefault((tier.rpartition("_")[2], image.get("architecture", "")), []).append(tier)
+    return [
+        f"{', '.join(tiers)}: {problem}"
+        for (system, architecture), tiers in users.items()
+        for problem in architecture_problems(architecture, wanted.sources[system])
+    ]
+
+
+def _is_stock(image: str) -> bool:
+    return bool(_UBUNTU.match(image) or _DEBIAN.match(image))
+
+
 def message(lines: Sequence[str], region: str, advice: str = "") -> str:
     """One error message for all problems, with the possible fixes."""
     listed = "".join(f"  - {line}\n" for line in lines)
@@ -105,7 +123,7 @@ def _unusable(source: Mapping[str, Any]) -> Iterator[str]:
 
 def _missing(wanted: Wanted, system: str, images: Mapping[str, str], inspect: bool) -> Iterator[str]:
     parts, title = wanted.sources[system], _TITLES[system]
-    stock = [tier for tier, image in images.items() if _UBUNTU.match(image) or _DEBIAN.match(image)]
+    stock = [tier for tier, image in images.items() if _is_stock(image)]
     if wanted.install_method == "preinstalled":
         return
     bare = list(images) if wanted.install_method == "archive" else stock

@@ -409,7 +409,7 @@ def costs_by_tier(costs: Report) -> Part:
         f"${costs['per_hour']:.2f} per hour, ${24 * costs['per_hour']:.2f} per day, based on {costs['source']}",
         ("tier", "per hour"),
         rows,
-        stopped + (missing if costs["unknown"] else []),
+        stopped + costs.get("notes", []) + (missing if costs["unknown"] else []),
         headed=False,
     )
 

@@ -41,7 +41,7 @@
           lambdafs.cluster.eks_cluster:
             region: "{{ lambdafs_region }}"
             name: "{{ lambdafs_eks_cluster_name }}"
-            version: "{{ lambdafs_eks_version }}"
+            version: "{{ __aws_eks_plan.version or omit }}"
             role_arn: "{{ __aws_eks_arns[__aws_eks_roles.cluster.name] | default(__aws_eks_placeholder_id) }}"
             subnets: "{{ __aws_eks_plan.control_subnets }}"
             security_groups: ["{{ __aws_eks_plan.vm_group }}"]

@@ -19,7 +19,8 @@
     restore_size: "{{ _aws_eks_restores_sizes | default(false) }}"
     labels:
       openwhisk-role: "{{ item.label }}"
-    version: "{{ __aws_eks_live.version | default(lambdafs_eks_version) }}"
+    # Without it, a new group gets the cluster's version and an existing one keeps its nodes
+    version: "{{ omit if lambdafs_eks_version == 'auto' else __aws_eks_live.version | default(lambdafs_eks_version) }}"
     tags: "{{ __aws_eks_group_tags }}"
     purge_tags: false
     wait: false

@@ -66,6 +66,7 @@ __aws_eks_plan: >-
 __aws_eks_wanted:
   name: "{{ lambdafs_eks_cluster_name }}"
   version: "{{ lambdafs_eks_version }}"
+  selected_version: "{{ _preflight_account.eks_version | default('') }}"
   upgrade_confirmed: "{{ confirm_eks_upgrade | default('') == lambdafs_cluster_name }}"
   cluster_name: "{{ lambdafs_cluster_name }}"
   project: "{{ lambdafs_project }}"

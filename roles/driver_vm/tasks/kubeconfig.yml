@@ -27,6 +27,14 @@
           check_mode: false
           changed_when: false
 
+        - name: Read the version of Kubernetes
+          kubernetes.core.k8s_cluster_info:
+            kubeconfig: "{{ __lambdafs_kubeconfig }}"
+          register: __driver_vm_cluster
+          delegate_to: localhost
+          connection: local
+          become: false
+
         - name: Download kubectl and verify its published checksum
           ansible.builtin.get_url:
             url: "{{ __driver_vm_kubectl_url }}"
@@ -37,8 +45,9 @@
             mode: "0755"
           vars:
             # The cluster's minor version, whose patch release 0 always exists
+            __driver_vm_minor: "{{ __driver_vm_cluster.version.server['kubernetes'].gitVersion.split('.')[:2] | join('.') }}"
             __driver_vm_kubectl_url: >-
-              {{ driver_vm_kubectl_releases }}/v{{ lambdafs_eks_version }}.0/bin/linux/{{ __driver_vm_arch.stdout }}/kubectl
+              {{ driver_vm_kubectl_releases }}/{{ __driver_vm_minor }}.0/bin/linux/{{ __driver_vm_arch.stdout }}/kubectl
           register: __driver_vm_kubectl_download
           retries: 3
           delay: 5

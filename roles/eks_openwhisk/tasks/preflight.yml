@@ -53,7 +53,8 @@
     image_digests: "{{ eks_openwhisk_image_digests }}"
     registry_password: "{{ __eks_openwhisk_registry_password or omit }}"
     kinds: ["{{ eks_openwhisk_namenode_kind }}", "nodejs:default"]
-    kubernetes_version: "{{ lambdafs_eks_version }}"
+    # Any version that the chart accepts gives the same images
+    kubernetes_version: "{{ '1.35' if lambdafs_eks_version == 'auto' else lambdafs_eks_version }}"
     timeout: "{{ eks_openwhisk_image_check_timeout }}"
   register: __eks_openwhisk_images
   when:

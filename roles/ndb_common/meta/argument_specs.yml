@@ -85,7 +85,9 @@ argument_specs:
       ndb_common_apt_key:
         type: str
         default: https://repo.mysql.com/RPM-GPG-KEY-mysql-2025
-        description: URL of the repository's signing key. The key expires every two years, and MySQL then republishes it.
+        description:
+          - URL of the repository's signing key, which is needed only to install packages.
+          - The default expires on 2027-10-23. MySQL publishes each renewal under a new name.
       ndb_common_apt_key_fingerprint:
         type: str
         default: BCA43417C3B485DD128EC6D4B7B3B788A8D3785C

@@ -1,5 +1,5 @@
 ---
-# MySQL's repository key expires every two years and is then republished. With an expired key, APT cannot update its cache
+# MySQL's repository key expires every two years, and is then published again under another name
 - name: Install a valid MySQL repository key
   when: not ansible_check_mode and not _ndb_common_plan.has_valid_key
   block:

@@ -1,5 +1,5 @@
 ---
-# Runs on the control node before instances are created. Needs the fact preflight_images from the role preflight
+# Runs on the control node before instances are created. Needs the results of the role preflight
 - name: Check that MySQL has packages for the architecture of new instances
   ansible.builtin.assert:
     that: __ndb_common_arm_images | length == 0
@@ -9,11 +9,9 @@
       Oracle's archive for ARM
     quiet: true
   vars:
-    # A custom AMI may include the NDB binaries
     __ndb_common_arm_images: >-
-      {{ preflight_images | dict2items | selectattr('key', 'match', 'ndb_') | selectattr('value.architecture', '==', 'arm64')
-         | selectattr('value.name', 'search', '/ubuntu-') | map(attribute='key') }}
-  when:
-    - lambdafs_ndb_datanode_count | int > groups['ndb_datanode'] | default([]) | length
-    - ndb_common_install_method in ['auto', 'package']
-    - ndb_common_archive is falsy
+      {{ __ndb_common_package_images | selectattr('value.architecture', '==', 'arm64') | map(attribute='key') }}
+
+- name: Check the key of the MySQL APT repository for new instances
+  ansible.builtin.import_tasks: check_key.yml
+  when: __ndb_common_package_images | length > 0

@@ -45,8 +45,9 @@
     - _ndb_common_plan.server.method == 'archive'
     - _ndb_common_plan.server.missing | length > 0
 
-- name: Replace an expired MySQL repository key
-  ansible.builtin.include_tasks: apt_key.yml
+# With an expired key, APT cannot update its cache for any package
+- name: Replace an expired MySQL repository key, or disable the repository if no package is needed from it
+  ansible.builtin.include_tasks: "{{ 'apt_key.yml' if _ndb_common_plan.apt.packages else 'sources.yml' }}"
   when: _ndb_common_plan.has_expired_key
 
 - name: Install NDB from the MySQL APT repository

@@ -24,12 +24,7 @@
   ansible.builtin.include_tasks: apt_key.yml
 
 - name: Add the MySQL APT repository
-  ansible.builtin.deb822_repository:
-    name: mysql
-    uris: "{{ ndb_common_apt_repository }}/{{ _ndb_common_plan.server.distribution }}"
-    suites: "{{ _ndb_common_plan.server.codename }}"
-    components: "{{ ndb_common_apt_component }}"
-    signed_by: "{{ _ndb_common_plan.keyring }}"
+  ansible.builtin.import_tasks: sources.yml
   when: not ansible_check_mode
 
 # The check of the method has found no such unit, or that of our own package

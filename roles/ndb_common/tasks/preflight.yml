@@ -8,3 +8,7 @@
 - name: Check the MySQL APT repository
   ansible.builtin.include_tasks: repository.yml
   when: _ndb_common_plan.needs_repository
+
+- name: Check the key of the MySQL APT repository
+  ansible.builtin.include_tasks: check_key.yml
+  when: _ndb_common_plan.needs_repository and not _ndb_common_plan.has_valid_key

@@ -13,3 +13,9 @@ __ndb_common_host: "{{ _ndb_common_plan.server }}"
 __ndb_common_apt: "{{ _ndb_common_plan.apt }}"
 __ndb_common_suite_url: >-
   {{ ndb_common_apt_repository }}/{{ __ndb_common_host.distribution }}/dists/{{ __ndb_common_host.codename }}
+
+# The AMIs of the new instances that will install MySQL's packages, by tier. A custom AMI may include the NDB binaries
+__ndb_common_package_images: >-
+  {{ preflight_images | dict2items | selectattr('key', 'in', _preflight_account.launching | select('match', 'ndb_') | list)
+     | selectattr('value.name', 'search', '/ubuntu-|^debian-' if ndb_common_install_method == 'auto' else '')
+     if ndb_common_install_method == 'package' or ndb_common_install_method == 'auto' and ndb_common_archive is falsy else [] }}

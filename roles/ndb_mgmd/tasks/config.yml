@@ -14,6 +14,7 @@
     config_dir: "{{ ndb_mgmd_data_dir }}"
     data_node_ids: "{{ __ndb_mgmd_found.ids_with_data }}"
     data_node_disks: "{{ __ndb_mgmd_found.disks if __ndb_mgmd_check else {} }}"
+    data_node_memory: "{{ __ndb_mgmd_found.memory if __ndb_mgmd_check else {} }}"
     kept: "{{ __ndb_mgmd_saved_config }}"
     confirm_new: "{{ ndb_mgmd_confirm_new_configuration == lambdafs_cluster_name }}"
     datanode_data_dir: "{{ ndb_common_datanode_data_dir }}"

@@ -9,7 +9,9 @@ __ndb_mgmd_check: false
 # The size, the disks and the data of the data node hosts
 __ndb_mgmd_found: >-
   {{ _ndb_mgmd_plan.data_nodes | lambdafs.cluster._ndb_data_node_hosts(
-       __ndb_mgmd_inspected.results | default([]), __ndb_mgmd_data.results | default([])) }}
+       __ndb_mgmd_inspected.results | default([]), __ndb_mgmd_data.results | default([]),
+       hostvars['localhost']._preflight_account.account_id is defined,
+       hostvars['localhost']._aws_compute_changes | default({}) if ansible_check_mode else {}) }}
 
 # The control node's copy of the configuration, written by tasks/save_config.yml
 __ndb_mgmd_saved_config_file: "{{ __lambdafs_state_dir }}/ndb_config.ini"

@@ -43,9 +43,9 @@
     __lambdafs_private_subnet_cidrs: "{{ __lambdafs_derived.private_subnet_cidrs }}"
     __lambdafs_vm_tiers: "{{ __lambdafs_derived.vm_tiers }}"
 
-- name: Check the AMIs and volumes of new ZooKeeper servers and data nodes
+- name: Check the AMIs and volumes of new ZooKeeper and NDB servers
   ansible.builtin.include_tasks: new_servers.yml
-  when: __preflight_adds_data_nodes or lambdafs_zookeeper_count | int > groups['zookeeper'] | default([]) | length
+  when: _preflight_account.launching | select('match', 'zookeeper|ndb_') | length > 0
 
 - name: Check that new instances will have the λFS and HopsFS software
   ansible.builtin.include_role:

@@ -40,4 +40,4 @@ __preflight_policy: >-
 __preflight_other_deployment: >-
   {{ __lambdafs_inventory | default({}) | lambdafs.cluster.other_deployment(__lambdafs_deployment) }}
 __preflight_provisioning_tags: [provision, compute, scaling, network, eks, preflight]
-__preflight_adds_data_nodes: "{{ lambdafs_ndb_datanode_count | int > __lambdafs_ndb_datanode_hosts | length }}"
+__preflight_adds_data_nodes: "{{ _preflight_account.launching | select('match', 'ndb_datanode') | length > 0 }}"

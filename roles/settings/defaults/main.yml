@@ -156,7 +156,7 @@ lambdafs_eks: "{{ create_eks_cluster | default(true) }}"
 lambdafs_eks_cluster_name: >-
   {{ eks_cluster_name | default('lambda-fs-eks-cluster' if lambdafs_cluster_name == 'lambdafs'
                                 else lambdafs_cluster_name ~ '-eks-cluster') }}
-lambdafs_eks_version: "1.35"
+lambdafs_eks_version: auto
 lambdafs_eks_endpoint_public: true
 lambdafs_eks_endpoint_private: true
 lambdafs_eks_endpoint_cidrs: "{{ lambdafs_operator_cidrs or ['0.0.0.0/0'] }}"

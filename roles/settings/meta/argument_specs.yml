@@ -306,25 +306,25 @@ argument_specs:
         type: int
         default: 0
         description:
-          - IOPS of each gp3 root volume of ZooKeeper, NDB and the drivers, 3000 to 16000.
+          - IOPS of each gp3 root volume of ZooKeeper, NDB and the drivers, 3000 to 80000.
           - With V(0), existing volumes keep their value and new ones get 3000.
       lambdafs_root_volume_throughput:
         type: int
         default: 0
         description:
-          - Throughput in MiB/s of each gp3 root volume of ZooKeeper, NDB and the drivers, 125 to 1000.
+          - Throughput in MiB/s of each gp3 root volume of ZooKeeper, NDB and the drivers, 125 to 2000.
           - With V(0), existing volumes keep their value and new ones get 125.
       lambdafs_data_volume_iops:
         type: int
         default: 0
         description:
-          - IOPS of each gp3 data volume of ZooKeeper, NDB and the drivers, 3000 to 16000.
+          - IOPS of each gp3 data volume of ZooKeeper, NDB and the drivers, 3000 to 80000.
           - With V(0), existing volumes keep their value and new ones get 3000.
       lambdafs_data_volume_throughput:
         type: int
         default: 0
         description:
-          - Throughput in MiB/s of each gp3 data volume of ZooKeeper, NDB and the drivers, 125 to 1000.
+          - Throughput in MiB/s of each gp3 data volume of ZooKeeper, NDB and the drivers, 125 to 2000.
           - With V(0), existing volumes keep their value and new ones get 125.
       lambdafs_zookeeper_count:
         type: int
@@ -616,9 +616,10 @@ argument_specs:
           - Name of the EKS cluster.
       lambdafs_eks_version:
         type: str
-        default: "1.35"
+        default: auto
         description:
-          - Kubernetes version of the EKS cluster, which AWS must still offer.
+          - Kubernetes version of the EKS cluster, such as V("1.36"), which AWS must still offer.
+          - With V(auto), a new cluster gets the newest version of EKS, and an existing one keeps its own.
           - An existing cluster is upgraded only with C(-e confirm_eks_upgrade=<cluster name>), one minor version at a time.
       lambdafs_eks_endpoint_public:
         type: bool

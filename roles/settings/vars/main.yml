@@ -162,7 +162,7 @@ __lambdafs_tier_settings: >-
   {{ dict(__lambdafs_tier_names
           | zip(query('ansible.builtin.vars', *__lambdafs_tier_names) | map('lambdafs.cluster._or_empty'))) }}
 __lambdafs_tier_names: >-
-  {{ query('ansible.builtin.varnames', '^lambdafs_.+_(count|instance_type|ami|gib|private_ips|iops|throughput)$',
+  {{ query('ansible.builtin.varnames', '^lambdafs_.+_(count|instance_type|ami|ami_type|gib|private_ips|iops|throughput)$',
            '^create_.+_fs_client_vm$') }}
 
 # The `aws` that came with the collection's requirements, else the one on PATH

@@ -1,5 +1,5 @@
 ---
-# Runs on the control node before instances are created. Needs the fact preflight_images from the role preflight
+# Runs on the control node before instances are created. Needs the results of the role preflight
 - name: Check that the AMI for new instances offers ZooKeeper 3.5 or newer
   ansible.builtin.assert:
     that: preflight_images.zookeeper.name is not search('/ubuntu-(bionic|focal|jammy)-')
@@ -9,6 +9,6 @@
       zookeeper_archive_checksum to Apache's archive
     quiet: true
   when:
-    - lambdafs_zookeeper_count | int > groups['zookeeper'] | default([]) | length
+    - "'zookeeper' in _preflight_account.launching"
     - zookeeper_install_method == 'package' or zookeeper_install_method == 'auto' and zookeeper_archive is falsy
     - preflight_images.zookeeper is defined

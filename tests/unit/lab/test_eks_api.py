@@ -13,10 +13,11 @@ from botocore.exceptions import ClientError
 from moto import mock_aws
 
 from lab import moto_fixes
-from lab.moto_fixes import eks_access, eks_roles, eks_store, identities
+from lab.moto_fixes import eks_access, eks_roles, eks_store, eks_versions, identities
 
 ADMIN = "arn:aws:eks::aws:cluster-access-policy/AmazonEKSClusterAdminPolicy"
 VIEW = "arn:aws:eks::aws:cluster-access-policy/AmazonEKSViewPolicy"
+NEWEST, PREVIOUS = eks_versions.offered(eks_store.now())[:2]
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -101,7 +102,7 @@ def test_a_new_cluster_is_creating_without_endpoint(account: Account) -> None:
     created = account.create(tags={"Project": "P"})
     assert created["status"] == "CREATING"
     assert "endpoint" not in created
-    assert created["version"] == "1.35"
+    assert created["version"] == NEWEST
     assert created["tags"] == {"Project": "P"}
     assert created["resourcesVpcConfig"]["vpcId"] == account.vpc_id
     assert created["kubernetesNetworkConfig"]["serviceIpv4Cidr"] == "10.100.0.0/16"
@@ -155,10 +156,10 @@ def test_the_collection_waits_for_a_new_role_to_propagate(account: Account, monk
 
 
 def test_updates_of_a_cluster(account: Account) -> None:
-    cluster = account.cluster(version="1.34")
+    cluster = account.cluster(version=PREVIOUS)
     update = account.eks.update_cluster_config(name="one", resourcesVpcConfig={"endpointPrivateAccess": True})["update"]
     assert (update["status"], update["type"]) == ("InProgress", "EndpointAccessUpdate")
-    assert code_of(lambda: account.eks.update_cluster_version(name="one", version="1.35")) == "ResourceInUseException"
+    assert code_of(lambda: account.eks.update_cluster_version(name="one", version=NEWEST)) == "ResourceInUseException"
     eks_store.finish_updates(cluster)
     cluster.status = "ACTIVE"
     assert account.eks.describe_update(name="one", updateId=update["id"])["update"]["status"] == "Successful"
@@ -168,8 +169,8 @@ def test_updates_of_a_cluster(account: Account) -> None:
     )
     two = {"resourcesVpcConfig": {"endpointPublicAccess": True}, "logging": {"clusterLogging": []}}
     assert code_of(lambda: account.eks.update_cluster_config(name="one", **two)) == "InvalidParameterException"
-    account.eks.update_cluster_version(name="one", version="1.35")
-    assert account.eks.describe_cluster(name="one")["cluster"]["version"] == "1.35"
+    account.eks.update_cluster_version(name="one", version=NEWEST)
+    assert account.eks.describe_cluster(name="one")["cluster"]["version"] == NEWEST
     assert len(account.eks.list_updates(name="one")["updateIds"]) == 2
 
 
@@ -244,8 +245,8 @@ def test_node_group_sizes_are_validated(account: Account, sizes: dict[str, int])
 
 
 def test_addons(account: Account) -> None:
-    cluster = account.cluster(version="1.34")
-    offered = account.eks.describe_addon_versions(addonName="vpc-cni", kubernetesVersion="1.34")["addons"][0]
+    cluster = account.cluster(version=PREVIOUS)
+    offered = account.eks.describe_addon_versions(addonName="vpc-cni", kubernetesVersion=PREVIOUS)["addons"][0]
     versions = offered["addonVersions"]
     default = next(entry["addonVersion"] for entry in versions if entry["compatibilities"][0]["defaultVersion"])
     created = account.eks.create_addon(clusterName="one", addonName="vpc-cni", tags={"a": "b"})["addon"]
@@ -321,10 +322,10 @@ def test_tags_of_every_kind(account: Account) -> None:
 
 def test_offered_versions(account: Account) -> None:
     offered = account.eks.describe_cluster_versions()["clusterVersions"]
-    assert [entry["clusterVersion"] for entry in offered if entry["defaultVersion"]] == ["1.35"]
+    assert [entry["clusterVersion"] for entry in offered if entry["defaultVersion"]] == [NEWEST]
     assert {entry["versionStatus"] for entry in offered} <= {"STANDARD_SUPPORT", "EXTENDED_SUPPORT"}
-    named = account.eks.describe_cluster_versions(clusterVersions=["1.35"])["clusterVersions"]
-    assert [entry["clusterVersion"] for entry in named] == ["1.35"]
+    named = account.eks.describe_cluster_versions(clusterVersions=[NEWEST])["clusterVersions"]
+    assert [entry["clusterVersion"] for entry in named] == [NEWEST]
 
 
 def test_pagination(account: Account) -> None:

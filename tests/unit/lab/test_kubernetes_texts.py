@@ -158,6 +158,12 @@ def test_versions_go_through_their_support() -> None:
     assert eks_versions.offered(day)[0] == "1.35"
 
 
+@pytest.mark.parametrize("year", [2027, 2028, 2035])
+def test_three_or_four_versions_are_in_standard_support_in_any_year(year: int) -> None:
+    status = [version.status for version in eks_versions.versions(datetime(year, 1, 1, tzinfo=UTC))]
+    assert status.count("STANDARD_SUPPORT") in (3, 4)
+
+
 @pytest.mark.parametrize(
     ("instance_type", "size"),
     [

@@ -46,12 +46,13 @@ def test_only_data_nodes_that_reported_data_count_as_having_data() -> None:
 
 
 def test_only_data_node_hosts_without_a_plan_are_measured_and_the_smallest_counts() -> None:
-    made = role(__ndb_mgmd_inspected={"results": [{"memory_mb": 4000, "cpus": 8}]})
+    made = role(__ndb_mgmd_inspected={"results": [{"item": "data-1", "memory_mb": 4000, "cpus": 8}]})
     planned = on_server("ndb_datanode").plan("ndb_datanode")
     planned["server"]["data_node"]["room_mb"] = 1
     made.variables["hostvars"]["data-0"]["_ndb_datanode_plan"] = planned
     assert made.plan("ndb_mgmd")["unmeasured"] == ["data-1"]
     assert made.value("[__ndb_mgmd_found.memory_mb, __ndb_mgmd_found.cpus]") == [4000, 2]
+    assert made.value("__ndb_mgmd_found.memory") == {"data-0": 8000, "data-1": 4000}
     assert role(ndb_mgmd_datanode_memory_mb="4000", ndb_mgmd_datanode_cpus=2).plan("ndb_mgmd")["unmeasured"] == []
 
 

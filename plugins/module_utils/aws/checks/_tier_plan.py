@@ -49,7 +49,8 @@ def _tiers(settings: Settings, context: Mapping[str, Any]) -> list[dict[str, Any
     for group in _NODE_GROUPS:
         own = settings_of(f"eks_{group}", settings)
         count = number(own["count"]) if context["eks"] else 0
-        tiers.append({"name": f"eks_{group}", "count": count, "instance_type": own["instance_type"], "managed": True})
+        types = {"instance_type": own["instance_type"], "ami_type": own.get("ami_type", "")}
+        tiers.append({"name": f"eks_{group}", "count": count, "managed": True, **types})
     return tiers
 
 

@@ -48,7 +48,7 @@ class Tier:
 
     ``image_id`` is the AMI that the user specifies, or ``ubuntu``. Without one, the tier gets ``published_image_id`` if
     the account can access it, otherwise Ubuntu. ``memory_mib`` is the memory that its software is configured to use per
-    VM, or 0 if it adapts to the VM. A tier is ``managed`` if EKS chooses the image.
+    VM, or 0 if it adapts to the VM. A tier is ``managed`` if EKS chooses the image, by its ``ami_type``.
     """
 
     name: str
@@ -58,6 +58,7 @@ class Tier:
     memory_mib: int = 0
     managed: bool = False
     published_image_id: str = ""
+    ami_type: str = ""
 
     @property
     def named_images(self) -> list[str]:

@@ -68,6 +68,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissio
     permissions_warning,
     simulations,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._node_types import node_type_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._versions import select_version
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import endpoint_warning
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_check import (
     create_token,
@@ -117,6 +119,7 @@ class Report:
 
     ``resources`` are the deployment's resources that the checks found, by kind. ``grows`` is true if the deployment
     needs more vCPUs than it currently runs. ``vcpu_quota`` then compares them with the quota, in one line.
+    ``launching`` are the tiers that get a new instance, and ``eks_version`` is the version that the cluster will have.
     """
 
     problems: list[str] = field(default_factory=list)
@@ -129,6 +132,8 @@ class Report:
     grows: bool = True
     eks_extended_support: bool = False
     vcpu_quota: str = ""
+    launching: list[str] = field(default_factory=list)
+    eks_version: str = ""
 
     def add(self, problem: str | None) -> None:
         """Record a problem, if there is one."""
@@ -268,6 +273,9 @@ def _examine_vms(account: Account, wanted: Wanted, report: Report) -> None:
     ubuntu = _ubuntu_images(account, wanted, named)
     in_use = {instance.get("image_id", "") for instance in report.resources.get("instances", [])}
     complete = _complete_tiers(wanted.tiers, report.resources.get("instances", []))
+    report.launching = [
+        tier.name for tier in wanted.tiers if tier.count and not (tier.managed or tier.name in complete)
+    ]
     report.images, problems = choose_images(
         wanted.tiers, named, ubuntu, architectures_of(types), wanted.ubuntu_release, in_use, complete
     )
@@ -350,10 +358,15 @@ def _examine_eks(account: Account, wanted: Wanted, report: Report) -> None:
     else:
         report.note(wanted, "eks_clusters", [with_tags(dict(found), {})])
     versions = account.read("eks", "describe_cluster_versions", "clusterVersions", includeAll=True)
-    if found is None or found["version"] != wanted.eks_version:
-        report.add(version_problem(wanted.eks_version, versions, account.region))
-    report.warn(version_warning(wanted.eks_version, versions))
-    report.eks_extended_support = _is_in_extended_support(wanted.eks_version, versions)
+    report.eks_version = version = select_version(wanted.eks_version, found, versions)
+    if found is None or found["version"] != version:
+        report.add(version_problem(version, versions, account.region))
+    report.warn(version_warning(version, versions))
+    report.eks_extended_support = _is_in_extended_support(version, versions)
+    if groups := [tier for tier in wanted.tiers if tier.managed]:
+        types = account.read("ec2", "describe_instance_types", "InstanceTypes", Filters=_types_filter(wanted))
+        known = account.client("eks").meta.service_model.shape_for("AMITypes").enum
+        report.problems += node_type_problems(groups, architectures_of(types), known, version)
     report.warn(endpoint_warning(wanted.eks_cluster, wanted.eks_public_cidrs))
     if (
         found is not None

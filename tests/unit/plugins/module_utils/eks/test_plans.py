@@ -28,6 +28,7 @@ CLUSTER = {"version": "1.34", "tags": {"Cluster": "ours", "Project": "LambdaFS",
 @pytest.mark.parametrize(("nat_gateway", "subnets"), [(True, ["unmade"]), (False, ["subnet-1"])])
 def test_nodes_are_in_public_subnets_only_without_a_nat_gateway(nat_gateway, subnets):
     assert eks_cluster_plan(SUBNETS, [], [], WANTED | {"nat_gateway": nat_gateway}) == {
+        "version": WANTED["version"],
         "control_subnets": ["unmade", "subnet-1"],
         "node_subnets": subnets,
         "vm_group": "unmade",

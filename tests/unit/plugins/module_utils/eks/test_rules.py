@@ -44,7 +44,7 @@ def test_good_settings_have_no_problem() -> None:
             "lambdafs_eks_core_count is 4; expected a value from lambdafs_eks_core_min_count (0)",
         ),
         ({"lambdafs_eks_core_min_count": -1}, "which must not be negative"),
-        ({"lambdafs_eks_core_max_count": 451}, "lambdafs_eks_core_max_count is 451; expected 1 to 450"),
+        ({f"lambdafs_eks_core_{name}count": 0 for name in ("", "min_", "max_")}, "lambdafs_eks_core_max_count is 0"),
         ({"lambdafs_eks_core_disk_gib": 8}, "lambdafs_eks_core_disk_gib is 8; expected 20 GiB or more"),
     ],
 )

@@ -13,9 +13,9 @@ END = datetime(2027, 3, 27, tzinfo=UTC)
 
 @pytest.mark.parametrize(
     ("days_left", "words"),
-    [(61, None), (60, "enters extended support on 2027-03-27"), (-1, "has been in extended support since 2027-03-27")],
+    [(91, None), (90, "enters extended support on 2027-03-27"), (-1, "has been in extended support since 2027-03-27")],
 )
-def test_the_end_of_standard_support_is_announced_60_days_ahead(days_left: int, words: str | None) -> None:
+def test_the_end_of_standard_support_is_announced_90_days_ahead(days_left: int, words: str | None) -> None:
     warning = support_warning("1.35", END, END - timedelta(days=days_left))
     assert warning is None if words is None else words in str(warning)
 

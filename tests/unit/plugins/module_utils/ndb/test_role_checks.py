@@ -19,7 +19,14 @@ def test_installation_settings():
 @pytest.mark.parametrize(("method", "names"), [("archive", []), ("preinstalled", ["ndbmtd"]), ("package", ["apt-get"])])
 def test_installation_method(method, names):
     host = {"method": method, "missing": [], "conflicts": [], "apt": True}
-    assert_names(method_problems(host | {"missing": ["ndbmtd"], "apt": False}, "/bin", "/usr"), *names)
+    assert_names(
+        method_problems(
+            host | {"base_dir": "/opt/ndb", "architecture": "amd64", "missing": ["ndbmtd"], "apt": False},
+            "/bin",
+            "/usr",
+        ),
+        *names,
+    )
     assert_names(method_problems(host, "/bin", "/usr"))
 
 

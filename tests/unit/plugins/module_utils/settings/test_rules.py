@@ -75,7 +75,7 @@ def test_absent_settings_are_skipped() -> None:
         ),
         ({"lambdafs_ndb_database": "mysql", "lambdafs_hopsfs_database": "mysql"}, "lambdafs_ndb_database is 'mysql'"),
         ({"lambdafs_hopsfs_database": "mysql"}, "lambdafs_hopsfs_database is 'mysql'; expected up to 63 letters"),
-        ({"lambdafs_root_volume_iops": 100}, "lambdafs_root_volume_iops is 100; expected 3000 to 16000"),
+        ({"lambdafs_root_volume_iops": 100}, "lambdafs_root_volume_iops is 100; expected 3000 or more"),
         ({"lambdafs_data_volume_throughput": 800}, "at most a quarter of lambdafs_data_volume_iops (3000)"),
         ({"lambdafs_ndb_datanode_data_volume_gib": -1}, "expected 0 GiB or more"),
         ({"lambdafs_zookeeper_ami": "ami-xyz"}, "lambdafs_zookeeper_ami contains 'ami-xyz'"),

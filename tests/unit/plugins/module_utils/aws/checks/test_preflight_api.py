@@ -187,6 +187,7 @@ def test_a_deregistered_ami_fails_only_a_launch(name: str, component: str, state
     report, _account = examined(instances, OFFERS + OTHERS, quotas=1, wanted=wanted)
     (line,) = report.problems + report.warnings
     assert ("ami-gone" in line, len(report.problems)) == (True, problems)
+    assert report.launching == [name] * problems
 
 
 def test_a_quota_is_queried_only_if_more_capacity_is_needed() -> None:
