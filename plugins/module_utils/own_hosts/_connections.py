@@ -91,17 +91,27 @@ def firewall_problems(results: Mapping[str, Mapping[str, Any]]) -> list[str]:
         if "problem" in step
     ]:
         return list(dict.fromkeys(untested))
-    listened = {name: result["closed"]["ports"] for name, result in results.items()}
     blocked: dict[tuple[str, str], list[tuple[int, str]]] = {}
+    expired = set()
     for user, result in results.items():
         for failure in result["connected"]["failures"]:
+            server = results[failure["host"]]
             # Where nothing listens, a refusal may be the host's own answer
-            if not failure["is_refused"] or failure["port"] in listened[failure["host"]]:
+            if not failure["is_refused"] or failure["port"] in server["closed"]["ports"]:
                 blocked.setdefault((failure["host"], failure["address"]), []).append((failure["port"], user))
-    return [
+            elif failure["port"] in server["listening"]["ports"]:
+                expired.add(failure["host"])
+    problems = [
         f"{abridged(sorted({user for _port, user in paths}), _SHOWN_HOSTS)} cannot connect to {host} at {address} "
         f"on the TCP ports {', '.join(map(str, sorted({port for port, _user in paths})))}; expected the hosts to reach "
         "each other: admit these ports in the firewall, or select another network with lambdafs_subnet. "
         "docs/own_machines.md lists all ports"
         for (host, address), paths in sorted(blocked.items())
     ]
+    if expired:
+        problems.append(
+            f"Could not test the ports of {abridged(sorted(expired), _SHOWN_HOSTS)}, because the test's listener ended "
+            "too early; expected all hosts to connect within two minutes: run site.yml again, with a higher --forks "
+            "if there are many hosts"
+        )
+    return problems

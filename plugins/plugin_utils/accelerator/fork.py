@@ -21,6 +21,8 @@ from typing import Any, NoReturn
 
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator._scope import is_tested_core
 
+_Pipe = tuple[int, int]
+
 _ASSIGNMENT = re.compile(r"[A-Za-z_][A-Za-z0-9_]*=")
 _CHUNK = 1 << 16
 # Variables that take effect only when a process starts
@@ -61,7 +63,7 @@ def run_forked(code: bytes, variables: Mapping[str, str], directory: str | bytes
     out, err = os.pipe(), os.pipe()
     child = os.fork()
     if not child:
-        _end_as(code, variables, directory, out[1], err[1])
+        _end_as(code, variables, directory, out, err)
     for written in (out[1], err[1]):
         os.close(written)
     output = _read(out[0], err[0])
@@ -85,15 +87,17 @@ def _read(*pipes: int) -> dict[int, bytes]:
     return {pipe: bytes(content) for pipe, content in found.items()}
 
 
-def _end_as(code: bytes, variables: Mapping[str, str], directory: str | bytes, out: int, err: int) -> NoReturn:
+def _end_as(code: bytes, variables: Mapping[str, str], directory: str | bytes, out: _Pipe, err: _Pipe) -> NoReturn:
     """Be the program, and end with it: nothing of Ansible's process may go on here."""
     status = 1
     try:
         atexit._clear()  # the handlers of Ansible's process, which remove its files
         for number in (signal.SIGINT, signal.SIGTERM):
             signal.signal(number, signal.SIG_DFL)
-        for target, source in ((1, out), (2, err)):
-            os.dup2(source, target)
+        for target, pipe in ((1, out), (2, err)):
+            os.dup2(pipe[1], target)
+            for end in pipe:  # or a background process would keep the pipe open, and the task would wait for it
+                os.close(end)
         sys.stdin = os.fdopen(os.open(os.devnull, os.O_RDONLY))
         sys.stdout = io.TextIOWrapper(io.FileIO(1, "w", closefd=False), encoding="utf-8", line_buffering=True)
         sys.stderr = io.TextIOWrapper(io.FileIO(2, "w", closefd=False), encoding="utf-8", line_buffering=True)

@@ -7,6 +7,7 @@ from __future__ import annotations
 import atexit
 import json
 import os
+import socket
 import subprocess
 import sys
 import venv
@@ -53,6 +54,18 @@ from ansible.module_utils.basic import AnsibleModule
 
 AnsibleModule({}).exit_json(msg="from the library")
 """
+BACKGROUND = """
+import os, socket
+if not os.fork():
+    try:
+        for stream in (1, 2):
+            os.dup2(os.open(os.devnull, os.O_WRONLY), stream)
+        test = socket.create_connection({!r}, 10)
+        test.recv(1)
+        test.sendall(b"alive")
+    finally:
+        os._exit(0)
+"""
 
 
 @pytest.mark.parametrize(
@@ -90,6 +103,15 @@ def test_only_a_module_from_standard_input_is_forked(command: str, call: Any) ->
 def test_a_program_exits_as_in_a_separate_interpreter(code: str, ended: tuple[int, bytes, bytes]) -> None:
     assert forked.run_forked(code.encode(), {"GIVEN": "a b"}, "/") == ended
     assert "GIVEN" not in os.environ
+
+
+def test_a_background_process_that_gives_up_its_streams_is_not_awaited() -> None:
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        code = BACKGROUND.format(server.getsockname())
+        assert forked.run_forked(code.encode(), {}, ".") == (0, b"", b"")
+        with server.accept()[0] as background:
+            background.shutdown(socket.SHUT_WR)
+            assert background.recv(100) == b"alive"
 
 
 def test_warnings_go_into_the_result() -> None:

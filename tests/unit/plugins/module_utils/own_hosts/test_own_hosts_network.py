@@ -106,18 +106,27 @@ def test_a_later_run_tests_only_those_of_new_tiers_and_takes_no_port_of_a_server
     )
 
 
+def problems_of_a_failure(is_refused, opened, closed):
+    failure = {"host": "b", "address": "10.0.0.2", "port": 2181, "is_refused": is_refused}
+    return firewall_problems(
+        {
+            "a": {"listening": {"ports": []}, "connected": {"failures": [failure]}, "closed": {"ports": []}},
+            "b": {"listening": {"ports": opened}, "connected": {"failures": []}, "closed": {"ports": closed}},
+        }
+    )
+
+
 @pytest.mark.parametrize(
     ("is_refused", "listened", "is_blocked"), [(False, [], True), (True, [2181], True), (True, [], False)]
 )
 def test_a_blocked_port_is_named(is_refused, listened, is_blocked):
-    failure = {"host": "b", "address": "10.0.0.2", "port": 2181, "is_refused": is_refused}
-    problems = firewall_problems(
-        {
-            "a": {"connected": {"failures": [failure]}, "closed": {"ports": []}},
-            "b": {"connected": {"failures": []}, "closed": {"ports": listened}},
-        }
-    )
+    problems = problems_of_a_failure(is_refused, listened, listened)
     assert ["firewall" in one and "2181" in one for one in problems] == [True] * is_blocked
+
+
+def test_a_refusal_after_the_listener_has_expired_is_no_proof():
+    (problem,) = problems_of_a_failure(True, [2181], [])
+    assert ("--forks" in problem, "lambdafs_subnet" in problem) == (True, False)
 
 
 def test_a_test_that_could_not_run_is_no_proof():
