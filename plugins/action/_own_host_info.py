@@ -4,8 +4,58 @@
 
 from __future__ import annotations
 
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.release import __version__
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_text import failure_text
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._access import (
+    BecomeFailure,
+    python_problem,
+    uses_hosts,
+)
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._tolerant_action import TolerantAction
 
 
 class ActionModule(TolerantAction):
     """Returns a failure as `problem`: status.yml and backup.yml work while a host is unreachable."""
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Inspect the host as the login user, and then test the task's `become`."""
+        host, scope = (task_vars or {})["inventory_hostname"], self._task.args["scope"]
+        become = self._connection.become
+        self._connection.set_become_plugin(None)
+        result = super().run(tmp, task_vars)
+        if "problem" in result:
+            if not (problem := python_problem(host, result["problem"])):
+                return result
+            return result | (
+                {"failed": True, "msg": problem} if scope["playbook"] == "site" else {"warnings": [problem]}
+            )
+        if not (become and uses_hosts(scope["playbook"], scope["tags"]) and (text := self._become_error(become))):
+            return result
+        program = self._run_command(f"{become.get_option('become_exe') or become.name} --version")
+        core = tuple(map(int, __version__.split(".")[:2]))
+        version = f"{program.get('stdout')} {program.get('stderr')}"
+        failure = BecomeFailure(host, text, bool(become.get_option("become_pass")), version, core)
+        if failure.ends_run(scope["playbook"], scope["tags"]):
+            return {"changed": False, "failed": True, "msg": failure.message}
+        return result | {"warnings": [failure.message]}
+
+    def _become_error(self, become: Any) -> str:
+        """Why a command cannot run as root, or an empty string."""
+        self._connection.set_become_plugin(become)
+        # As for a module: with input, SSH provides no terminal
+        done = (
+            self._run_command("cat", b"\n") if self._connection.is_pipelining_enabled() else self._run_command("true")
+        )
+        self._connection.set_become_plugin(None)
+        if done.get("rc") == 0:
+            return ""
+        return failure_text({"msg": done.get("msg") or done["stdout"].strip() or done["stderr"]}).rstrip(":")
+
+    def _run_command(self, command: str, data: bytes | None = None) -> dict[str, Any]:
+        try:
+            return dict(self._low_level_execute_command(command, in_data=data))
+        except AnsibleError as error:
+            return {"msg": error.message}

@@ -11,7 +11,12 @@ version_added: 0.6.0
 description:
   - This module is internal to the collection's roles and may change in any release.
   - Runs as the login user. An unreachable host is a result, not a failure.
+  - The task's C(become) is only tested. If it does not work, or Python is too old, the task fails or warns.
 options:
+  scope:
+    description: The result of M(lambdafs.cluster.validate_scope), which decides between a failure and a warning.
+    type: dict
+    required: true
   paths:
     description: The files and directories that the host's tiers would write.
     type: list
@@ -30,7 +35,9 @@ extends_documentation_fragment:
 EXAMPLES = r"""
 - name: Inspect the host
   lambdafs.cluster._own_host_info:
+    scope: {playbook: site, tags: [all]}
     paths: [/data/ndb]
+  become: true
 """
 
 RETURN = r"""
@@ -82,16 +89,29 @@ owner:
   type: str
 """
 
+import sys
+from typing import Any
+
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import inspect_host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import (
+    has_usable_python,
+    inspect_host,
+)
+
+_SPEC: dict[str, dict[str, Any]] = {
+    "scope": {"type": "dict", "required": True},
+    "paths": {"type": "list", "elements": "str", "default": []},
+    "storage": {"type": "str", "default": ""},
+}
 
 
 @reports_errors
 def main() -> None:
     """Inspect and report."""
-    spec = {"paths": {"type": "list", "elements": "str", "default": []}, "storage": {"type": "str", "default": ""}}
-    module = AnsibleModule(argument_spec=spec, supports_check_mode=True)
+    module = AnsibleModule(argument_spec=_SPEC, supports_check_mode=True)
+    if not has_usable_python():
+        module.fail_json(msg=f"The module requires Python newer than {sys.version.split()[0]} in {sys.executable}")
     module.exit_json(changed=False, **inspect_host(module.params["paths"], module.params["storage"]))
 
 

@@ -11,6 +11,7 @@ import re
 import shutil
 import socket
 import struct
+import sys
 from collections.abc import Iterator, Sequence
 from ipaddress import IPv4Network
 from pathlib import Path
@@ -22,10 +23,16 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import 
 
 OWNER_FILE = "/etc/lambdafs/deployment"
 """Holds the name and the ID of the deployment that uses the host."""
+MINIMUM_PYTHON = (3, 10)
 _LOCAL_ADDRESS = re.compile(r"\|-- (\S+)\n(?: +/.*\n)*? +/32 host LOCAL")
 # Reserved for documentation. A UDP socket only looks its route up, and sends nothing
 _ELSEWHERE = ("192.0.2.1", 9)
 _NONE = socket.inet_ntoa(bytes(4))
+
+
+def has_usable_python(root: Path = Path("/")) -> bool:
+    """Whether the modules can run in this interpreter. Earlier releases could deploy most tiers with 3.9."""
+    return sys.version_info >= ((3, 9) if read_text(root / OWNER_FILE[1:]) else MINIMUM_PYTHON)
 
 
 def inspect_host(paths: Sequence[str], storage: str = "", root: Path = Path("/")) -> dict[str, Any]:

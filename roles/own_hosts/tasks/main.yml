@@ -10,8 +10,10 @@
 
 - name: Inspect the host
   lambdafs.cluster._own_host_info:
+    scope: "{{ __lambdafs_scope }}"
     paths: "{{ __own_hosts_checked.paths[inventory_hostname] }}"
     storage: "{{ __own_hosts_checked.storage[inventory_hostname] | default('') }}"
+  become: true # only to test it
   register: __own_hosts_found
   when: inventory_hostname in __own_hosts_checked.paths
 
