@@ -139,6 +139,14 @@ def running(lab: LabSettings, names: Sequence[str], report: Report) -> Iterator[
         yield machines
 
 
+def report_node_addresses(api: Api, subnet: ipaddress.IPv4Network) -> None:
+    """Have each emulated node report one address, in this network. By default, k3s reports the control network's."""
+    names = sorted(node["metadata"]["name"] for node in api.list_all(path_of("api/v1/nodes")))
+    for index, name in enumerate(names):
+        status = {"addresses": nodes.reported_addresses(name, str(subnet[_FIRST_NODE + index]))}
+        api.patch(f"{path_of('api/v1/nodes', name=name)}/status", {"status": status})
+
+
 def _check_networks(lab: LabSettings) -> None:
     preconditions.check_subnet(lab, None)
     if found := preconditions.overlaps(control_network(lab), preconditions.used_networks(None)):

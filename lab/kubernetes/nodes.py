@@ -118,7 +118,7 @@ def status(node: Node, version: str) -> Object:
                 for kind in ("MemoryPressure", "DiskPressure", "PIDPressure")
             ),
         ],
-        "addresses": [{"type": "InternalIP", "address": node.address}, {"type": "Hostname", "address": node.name}],
+        "addresses": reported_addresses(node.name, node.address),
         "nodeInfo": {
             "machineID": node.instance_id,
             "systemUUID": node.instance_id,
@@ -133,6 +133,11 @@ def status(node: Node, version: str) -> Object:
         },
         "daemonEndpoints": {"kubeletEndpoint": {"Port": KUBELET_PORT}},
     }
+
+
+def reported_addresses(name: str, address: str) -> list[Object]:
+    """The addresses in a node's status."""
+    return [{"type": "InternalIP", "address": address}, {"type": "Hostname", "address": name}]
 
 
 def change(node: Node, current: Object) -> Object | None:

@@ -20,6 +20,10 @@ options:
   log_keeper:
     description: The DaemonSet that keeps the NameNodes' logs, if the release has it.
     type: dict
+  subnet:
+    description: The network in which a node must have an address for the API. If empty, any address will do.
+    type: str
+    default: ""
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
@@ -50,7 +54,11 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._admission import admission_problems, exposure
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._admission import (
+    admission_problems,
+    exposure,
+    network_findings,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
     RELEASE_OPTIONS,
     run_on_release,
@@ -60,13 +68,21 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._releas
 @reports_errors
 def main() -> None:
     """Run the module."""
-    options = {**RELEASE_OPTIONS, "values": {"type": "dict", "required": True}, "log_keeper": {"type": "dict"}}
+    options = {
+        **RELEASE_OPTIONS,
+        "values": {"type": "dict", "required": True},
+        "log_keeper": {"type": "dict"},
+        "subnet": {"type": "str", "default": ""},
+    }
     module = AnsibleModule(argument_spec=options, supports_check_mode=True)
 
     def work(release: Release) -> dict[str, Any]:
-        for warning in exposure(release.select("/api/v1/nodes", "")):
+        nodes = release.select("/api/v1/nodes", "")
+        problems, warnings = network_findings(release, nodes, module.params["subnet"])
+        for warning in (*warnings, *exposure(nodes)):
             module.warn(warning)
-        return {"problems": list(admission_problems(release, module.params["values"], module.params["log_keeper"]))}
+        problems += admission_problems(release, module.params["values"], module.params["log_keeper"])
+        return {"problems": problems}
 
     run_on_release(module, work)
 

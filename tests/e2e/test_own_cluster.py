@@ -15,6 +15,7 @@ from lab.kubernetes import action_pods, node_logs
 from lab.kubernetes.api import path_of
 from lab.openwhisk import couchdb
 from lab.openwhisk.release import ReleaseState
+from lab.own_machines import control_network, report_node_addresses
 from tests.e2e.own_cluster import INSTALL, own_cluster
 from tests.e2e.result import Task
 
@@ -45,7 +46,10 @@ def test_everything_in_the_way_is_reported_before_the_first_change(cluster):
     cluster.kubectl("delete service kube-dns --namespace=kube-system")
     cluster.kubectl("create namespace strict")
     cluster.kubectl(f"label namespace strict {POD_SECURITY}=baseline")
-    result = cluster.play(INSTALL, lambdafs_openwhisk_namespace="strict")
+    report_node_addresses(cluster.api, control_network(cluster.lab))
+    result = cluster.play(INSTALL, lambdafs_openwhisk_namespace="strict", lambdafs_subnet=cluster.lab.subnet)
+    report_node_addresses(cluster.api, cluster.lab.network)
+    result.rejected("--node-ip", "--flannel-iface")
     result.rejected("default/theirs", "httpsNodePort", "eks_openwhisk_kept_logs_mb", POD_SECURITY, "kube-system")
     assert not cluster.state.exists()
 
@@ -53,7 +57,7 @@ def test_everything_in_the_way_is_reported_before_the_first_change(cluster):
 def test_the_api_is_published_only_with_tls_and_any_dns_service_is_used(cluster):
     cluster.kubectl("delete service kube-dns --namespace=kube-system --ignore-not-found")
     cluster.kubectl("create service clusterip rke2-coredns --namespace=kube-system --tcp=53")
-    assert cluster.play(INSTALL, **SETTINGS).succeeded().warnings == ""
+    assert cluster.play(INSTALL, **SETTINGS, lambdafs_subnet=cluster.lab.subnet).succeeded().warnings == ""
     services = [one["spec"] for one in json.loads(cluster.kubectl("get services --output=json"))["items"]]
     assert [port["nodePort"] for one in services for port in one.get("ports", []) if "nodePort" in port] == [31002]
     address = cluster.kubectl("get node kube1 --output=jsonpath={.status.addresses[0].address}")

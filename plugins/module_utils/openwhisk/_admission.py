@@ -6,18 +6,22 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from http import HTTPStatus
+from ipaddress import ip_address
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._addresses import is_public
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import kubectl
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged, kubectl
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
     KubernetesError,
     Object,
     Release,
     name_of,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._api_host import node_addresses
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._cluster_facts import dns_service
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._network import parse_subnet
 
 _CHART_NODE_PORT = 31001
+_SHOWN_ADDRESSES = 4
 _ENFORCE = "pod-security.kubernetes.io/enforce"
 
 
@@ -87,6 +91,21 @@ def exposure(nodes: Sequence[Object]) -> Iterator[str]:
             "OpenWhisk's API there can use λFS without a key (eks_openwhisk_ingress_type): restrict it as "
             "docs/security.md describes"
         )
+
+
+def network_findings(release: Release, nodes: Sequence[Object], subnet: str) -> tuple[list[str], list[str]]:
+    """The problems and warnings if the API would be outside `subnet`. An installed one keeps working."""
+    network = parse_subnet(subnet)
+    addresses = node_addresses(nodes, network)
+    if network is None or not addresses or ip_address(addresses[0]) in network:
+        return [], []
+    message = (
+        f"The ready Kubernetes nodes report the addresses {abridged(addresses, _SHOWN_ADDRESSES)}, expected one in "
+        f"lambdafs_subnet {network} for OpenWhisk's API: start k3s on every node with --node-ip and --flannel-iface "
+        "for that network, or another kubelet with --node-ip. If the nodes are not on that network, replace "
+        "lambdafs_subnet with a private_ip_address for each host"
+    )
+    return ([], [message]) if release.get(f"services/{release.name}-nginx") else ([message], [])
 
 
 def _trial_namespace(release: Release) -> tuple[str, bool]:

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from ipaddress import ip_address
+from ipaddress import IPv4Network, ip_address
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._addresses import is_public
@@ -27,16 +27,20 @@ def api_host(services: Sequence[Mapping[str, Any]], cluster: Mapping[str, Any]) 
     if spec.get("type") != "NodePort":
         balancers = services[0].get("status", {}).get("loadBalancer", {}).get("ingress", [])
         return next(filter(None, (one.get("hostname") or one.get("ip") for one in balancers)), "")
-    subnet = parse_subnet(cluster.get("subnet", ""))
-    # An ExternalIP may be translated, so that pods cannot reach it
-    entries = [
-        (entry["address"], entry["type"] == "InternalIP", subnet is not None and ip_address(entry["address"]) in subnet)
-        for node in sorted(filter(is_ready, cluster["nodes"]), key=lambda node: str(node["metadata"]["name"]))
-        for entry in node["status"].get("addresses", [])
-        if entry["type"] in ("InternalIP", "ExternalIP") and ":" not in entry["address"]
-    ]
-    addresses = [address for address, _is_internal, is_selected in entries if is_selected]
-    addresses = addresses or [address for address, is_internal, _is_selected in entries if is_internal]
+    addresses = node_addresses(cluster["nodes"], parse_subnet(cluster.get("subnet", "")))
     port = next(one["nodePort"] for one in spec["ports"] if one.get("name") == "https")
     preferred = sorted(addresses, key=lambda one: (one not in cluster["certified"], is_public(one)))
     return f"{preferred[0]}:{port}" if preferred else ""
+
+
+def node_addresses(nodes: Sequence[Mapping[str, Any]], subnet: IPv4Network | None) -> list[str]:
+    """The IPv4 addresses of the ready nodes in the subnet or, if it has none, their internal ones."""
+    # An ExternalIP may be translated, so that pods cannot reach it
+    entries = [
+        (entry["address"], entry["type"] == "InternalIP", subnet is not None and ip_address(entry["address"]) in subnet)
+        for node in sorted(filter(is_ready, nodes), key=lambda node: str(node["metadata"]["name"]))
+        for entry in node["status"].get("addresses", [])
+        if entry["type"] in ("InternalIP", "ExternalIP") and ":" not in entry["address"]
+    ]
+    selected = [address for address, _is_internal, is_selected in entries if is_selected]
+    return selected or [address for address, is_internal, _is_selected in entries if is_internal]

@@ -11,13 +11,16 @@
   register: __eks_openwhisk_classes
   when: eks_openwhisk_persistence | bool
 
-- name: Check the node port, Pod Security and the DNS Service
+- name: Check the nodes' addresses, the node port, Pod Security and the DNS Service
   lambdafs.cluster._openwhisk_admission_info:
     kubeconfig: "{{ __lambdafs_kubeconfig }}"
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     release: "{{ lambdafs_openwhisk_release }}"
     values: "{{ __eks_openwhisk_values }}"
     log_keeper: "{{ __eks_openwhisk_log_keeper if eks_openwhisk_kept_logs_mb | int > 0 else omit }}"
+    subnet: >-
+      {{ lambdafs_subnet | lambdafs.cluster._or_empty
+         if eks_openwhisk_ingress_type == 'NodePort' and not eks_openwhisk_api_host | lambdafs.cluster._or_empty else '' }}
     timeout: "{{ eks_openwhisk_timeout }}"
   register: __eks_openwhisk_admission
 

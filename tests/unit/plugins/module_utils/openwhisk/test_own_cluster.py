@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._admission import exposure
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._admission import exposure, network_findings
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._api_host import api_host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._certificate import (
     address_in,
@@ -68,6 +70,24 @@ def test_a_node_port_is_on_the_selected_subnet_or_else_on_a_private_address():
     found = {"nodes": nodes, "certified": ["128.110.0.1"]}
     assert api_host([NODE_PORT], found | {"subnet": "10.10.1.0/24"}) == "10.10.1.2:31001"
     assert api_host([NODE_PORT], found | {"subnet": "10.99.0.0/24"}) == "128.110.0.1:31001"
+
+
+@pytest.mark.parametrize(
+    ("subnet", "is_ready", "is_installed", "counts"),
+    [
+        ("", False, False, (0, 0)),
+        ("10.10.1.0/24", True, False, (0, 0)),
+        ("10.10.1.0/24", False, False, (1, 0)),
+        ("10.10.2.0/24", True, False, (1, 0)),
+        ("10.10.2.0/24", True, True, (0, 1)),
+    ],
+)
+def test_an_api_outside_the_selected_subnet_is_named(subnet, is_ready, is_installed, counts):
+    release = SimpleNamespace(name="owdev", get={"services/owdev-nginx": NODE_PORT if is_installed else None}.get)
+    nodes = [node(1), with_address(node(2, ready=is_ready), "InternalIP", "10.10.1.2")]
+    problems, warnings = network_findings(release, nodes, subnet)
+    assert (len(problems), len(warnings)) == counts
+    assert all(name in text for text in problems + warnings for name in ("10.0.0.1", "--node-ip", "--flannel-iface"))
 
 
 def test_public_node_addresses_are_named():
