@@ -58,11 +58,16 @@ def bundle(site):
 def test_the_software_of_upstreams_amis_is_exported(site, bundle):
     page = (site.checkout / "docs" / "software.md").read_text(encoding="utf-8")
     (site.checkout / "export.yml").write_text(re.findall(r"```yaml\n(.*?)```", page, re.DOTALL)[0], encoding="utf-8")
-    site.shell("ansible-playbook site.yml -e @export.yml --tags provision").succeeded()
+    lab = ("-i", "inventory/lab")  # the commands' own -i replaces ANSIBLE_INVENTORY
+    site.shell(
+        "ansible-playbook -i inventory/lambdafs.aws_ec2.yml site.yml -e @export.yml --tags provision", *lab
+    ).succeeded()
     source = replace(site, settings=("@export.yml",), cluster="export")
     source.play(EXPORT, "--limit", DRIVER).failed("--limit")
     assert not bundle.exists()
-    site.shell("ansible-playbook playbooks/export_software.yml -e @export.yml").succeeded()
+    site.shell(
+        "ansible-playbook -i inventory/lambdafs.aws_ec2.yml playbooks/export_software.yml -e @export.yml", *lab
+    ).succeeded()
     source.shell(
         "ansible-playbook playbooks/export_software.yml -e software_export_dir=~/lambdafs-software"
     ).unchanged()
@@ -71,7 +76,11 @@ def test_the_software_of_upstreams_amis_is_exported(site, bundle):
         checked = subprocess.check_output(["sha256sum", "-c", "SHA256SUMS"], cwd=directory, text=True)
         assert checked.count(": OK") == len(list(directory.iterdir())) - 1 == 7
     assert source.ssh(site.instance(HOPSFS_DRIVER), "find /var/tmp -maxdepth 1 -name 'lambdafs-*'") == ""
-    site.shell("ansible-playbook playbooks/teardown.yml -e @export.yml -e confirm_teardown=export").succeeded()
+    site.shell(
+        "ansible-playbook -i inventory/lambdafs.aws_ec2.yml playbooks/teardown.yml -e @export.yml "
+        "-e confirm_teardown=export",
+        *lab,
+    ).succeeded()
     assert not resource_counts(site.client("ec2"))
 
 

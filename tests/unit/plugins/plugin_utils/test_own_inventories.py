@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 
 import pytest
@@ -39,6 +40,13 @@ def test_a_run_that_names_no_inventory_is_rejected(root, file, option):
 def test_aws_can_still_be_chosen(root, arguments):
     shutil.copy(ROOT / "examples/own_machines.yml", root / "hosts.yml")
     assert unchosen_inventory_problem(root, AWS, arguments, {} if arguments else {"ANSIBLE_INVENTORY": AWS}) == ""
+
+
+def test_the_manuals_export_from_the_amis_runs_beside_own_machines(root):
+    shutil.copy(ROOT / "examples/own_machines.yml", root / "inventory/own/hosts.yml")
+    page = (ROOT / "docs/software.md").read_text(encoding="utf-8")
+    commands = re.findall(r"^ansible-playbook (.*@export\.yml.*)", page, re.MULTILINE)
+    assert [unchosen_inventory_problem(root, AWS, command.split(), {}) for command in commands] == [""] * 3
 
 
 @pytest.mark.parametrize(
