@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
 
@@ -15,12 +15,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connec
     port_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._datanode_size import datanode_memory_mb
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import OWNER_FILE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._listing import listing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._network import parse_subnet
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._plan import Plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE, Record, read_record
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import defaults, fixed_settings
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import HEADER, OWNER_FILE, RECORD_FILE
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import given, setting_defaults
 
 _SPEC = {
@@ -62,7 +62,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         )
         memory_mb = datanode_memory_mb(plan, replicas)
         given_mb = _number(hostvars, groups["ndb_mgmd"][0], "ndb_mgmd_datanode_memory_mb")
-        record = Record(recorded.id, plan.recorded_hosts, given_mb or memory_mb)
+        record = Record(recorded.id, plan.recorded_hosts, given_mb or memory_mb, plan.known.generation)
         known_hosts = "".join(
             f"{name} {key}\n" for name, host in sorted(record.hosts.items()) for key in host.host_keys
         )
@@ -73,7 +73,6 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "problems": problems,
             "connections": connection_tests(plan) if playbook == "site" and not problems else {},
             "origin": plan.origin,
-            "other_machines": list(plan.other_machines_problems()),
             "absent": plan.absent,
             "unreachable_hosts": [f"{name} is unreachable: {reason}" for name, reason in plan.unreachable.items()],
             "undeployed": plan.undeployed,
@@ -81,6 +80,18 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "exposure": list(plan.exposure_warnings()),
             "mark": {"path": OWNER_FILE, "content": f"{plan.owner}\n"},
             "record": {"path": str(directory / HOSTS_FILE), "content": record.text},
+            # New hosts are recorded only after they are marked, so that an interrupted run can be repeated
+            "identity": {
+                "path": str(directory / HOSTS_FILE),
+                "content": (plan.known if plan.known.hosts else replace(record, hosts={})).text,
+            },
+            "removal": {"path": str(directory / HOSTS_FILE), "content": replace(recorded, is_being_removed=True).text},
+            "installed": {"path": RECORD_FILE, "content": HEADER},
+            "to_mark": plan.to_mark,
+            "marks": plan.marks,
+            "proven": plan.proven,
+            "unproven_servers": plan.unproven_servers,
+            "missing": plan.missing,
             "known_hosts": {"path": str(directory / "known_hosts"), "content": known_hosts},
         }
 

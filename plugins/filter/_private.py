@@ -127,6 +127,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import (
     kubeconfig_problems,
     output_problems,
+    own_state_files,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path, local_source
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.control_node import missing_requirements
@@ -250,6 +251,7 @@ class FilterModule:
             "_or_empty": or_empty,
             "_output_problems": output_problems,
             "_own_group": select_group,
+            "_own_state_files": own_state_files,
             "_own_teardown_plan": own_teardown_plan,
             "_peak_instances": peak_instances,
             "_pending_problems": pending_problems,

@@ -28,14 +28,6 @@ options:
     description: Maps each symbolic link to the target that it must have to be deleted.
     type: dict
     default: {}
-  files:
-    description: Maps each file to the checksum that it must have to be deleted.
-    type: dict
-    default: {}
-  test_link:
-    description: The entry of O(links) whose directories below C(/home) are deleted too, if they hold nothing else.
-    type: str
-    default: ''
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
@@ -76,15 +68,13 @@ def main() -> None:
             "checksums": {"type": "list", "elements": "str", "default": []},
             "api_key_id": {"type": "str", "default": "", "no_log": False},
             "links": {"type": "dict", "default": {}},
-            "files": {"type": "dict", "default": {}},
-            "test_link": {"type": "str", "default": ""},
         },
         supports_check_mode=True,
     )
     given = module.params
     if given["home"]:
         apply_and_exit(module, home_leftovers(Path(given["home"]), given["checksums"], given["api_key_id"]))
-    apply_and_exit(module, host_leftovers(Path("/"), given["links"], given["files"], given["test_link"]))
+    apply_and_exit(module, host_leftovers(Path("/"), given["links"]))
 
 
 if __name__ == "__main__":

@@ -17,11 +17,11 @@ options:
     type: path
     required: true
   authorize:
-    description: A line that C(authorized_keys) must have. It replaces other lines with the same key.
+    description: A line that C(authorized_keys) must have.
     type: str
     default: ''
   revoke:
-    description: Public keys that C(authorized_keys) must not have.
+    description: Public keys whose lines are removed from C(authorized_keys), if they have the form of O(authorize).
     type: list
     elements: str
     default: []

@@ -83,8 +83,12 @@ connections:
   description: For each host, the ports to listen on and the targets to connect to before a new tier is installed.
   returned: success
   type: dict
-other_machines:
-  description: The one of RV(problems) that says that the inventory has none of the recorded servers, if any.
+marks:
+  description: The mark of each host that has one of the deployment.
+  returned: success
+  type: dict
+missing:
+  description: The recorded hosts that were not reached.
   returned: success
   type: list
   elements: str

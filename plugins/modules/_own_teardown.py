@@ -10,7 +10,8 @@ short_description: Remove a deployment from one of the user's own machines (inte
 version_added: 0.7.0
 description:
   - This module is internal to the collection's roles and may change in any release.
-  - Changes only a host that has the deployment's mark, and deletes only what provably belongs to the deployment.
+  - Changes only a host that has the deployment's mark, and deletes only what the deployment has recorded, and what
+    its servers have written.
 options:
   mark:
     description: The content of the deployment's mark.
@@ -21,19 +22,10 @@ options:
     type: str
     choices: [stopped, absent]
     required: true
-  groups:
-    description: The groups of the host.
-    type: list
-    elements: str
-    default: []
   hadoop_home:
     description: What an earlier call has returned, if the shell profile that names it was deleted since.
     type: str
     default: ""
-  has_monitoring:
-    description: Whether C(monitoring.yml) has run.
-    type: bool
-    default: false
   settings:
     description: The host's settings that name directories and archives. The action plugin sets it.
     type: dict
@@ -89,9 +81,7 @@ def main() -> None:
         argument_spec={
             "mark": {"type": "str", "required": True},
             "state": {"type": "str", "choices": ["stopped", "absent"], "required": True},
-            "groups": {"type": "list", "elements": "str", "default": []},
             "hadoop_home": {"type": "str", "default": ""},
-            "has_monitoring": {"type": "bool", "default": False},
             "settings": {"type": "dict", "default": {}},
         },
         supports_check_mode=True,

@@ -15,6 +15,13 @@ description:
 author:
   - lambdafs.cluster developers (@lambdafs)
 options:
+  record:
+    description:
+      - Whether C(teardown.yml) deletes the paths that this task creates, if the host is one of the user's own machines
+        of a deployment. This needs root.
+    type: bool
+    default: false
+    version_added: 0.8.0
   files:
     description: The files and directories.
     type: list
@@ -78,8 +85,11 @@ changed_paths:
   sample: [/etc/systemd/system/example.service]
 """
 
+from pathlib import Path
+
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import NO_LOG, MixedSecretsModule, hide
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import remember
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import ensure
 
 
@@ -88,6 +98,7 @@ def main() -> None:
     """Run the module."""
     module = MixedSecretsModule(
         argument_spec={
+            "record": {"type": "bool", "default": False},
             "files": {
                 "type": "list",
                 "elements": "dict",
@@ -102,7 +113,7 @@ def main() -> None:
                     "group": {"type": "str"},
                     "mode": {"type": "raw", "required": True},
                 },
-            }
+            },
         },
         supports_check_mode=True,
     )
@@ -111,6 +122,8 @@ def main() -> None:
     differences = {}
     for wanted in module.params["files"]:
         try:
+            if module.params["record"] and not module.check_mode:
+                remember([Path(wanted["path"])])
             found = ensure(module, wanted)
         except OSError as error:
             module.fail_json(msg=f"{wanted['path']} cannot be written: {error.strerror}")

@@ -9,6 +9,7 @@ import csv
 import json
 import re
 import shlex
+import shutil
 import tarfile
 from functools import partial
 from pathlib import Path
@@ -16,8 +17,9 @@ from pathlib import Path
 import pytest
 
 from lab import podman
-from lab.own_machines import JAVA_8, SSH_PORT, control_network
+from lab.own_machines import HOME, JAVA_8, SSH_PORT, control_network
 from tests.e2e.experiments import SHORT_BENCHMARK
+from tests.e2e.foreign_files import damaged, plant, with_their_directories
 from tests.e2e.journals import failing
 from tests.e2e.own_machines import HOSTS, INVENTORY, PAGE, SQL_PORT, researcher
 from tests.e2e.result import Task
@@ -28,6 +30,8 @@ pytestmark = pytest.mark.e2e
 # ZooKeeper's ports, and those of NDB's management server, data nodes and SQL node
 CLUSTER_PORTS = {2181, 2888, 3888, 1186, 2202, SQL_PORT}
 TEARDOWN = "playbooks/teardown.yml -e confirm_teardown=lambdafs"
+STOP_SSH = "systemctl stop ssh; pkill sshd; ! systemctl is-active ssh"
+BACKUPS_ON_A_HOST = "/var/lib/lambdafs/backups"
 # What belongs to the owner of node1: a parent directory, MariaDB's process and units, and the default Java
 OF_THE_OWNER = (
     "stat -c '%U:%G %a' /scratch; systemctl show -p MainPID -p LoadState mariadb mysql; mariadb -Ne 'SELECT @@port'; "
@@ -40,7 +44,7 @@ def fresh(tmp_path_factory):
     with researcher(tmp_path_factory.mktemp("own")) as user:
         with user.edited_inventory() as inventory:
             inventory["all"]["hosts"]["unrelated"] = {"ansible_host": "127.0.0.1", "ansible_port": 9}
-            inventory["all"]["vars"]["ndb_sql_data_dir"] = "/scratch/sql"
+            inventory["all"]["vars"] |= {"ndb_sql_data_dir": "/scratch/sql", "ansible_become_user": "root"}
         (user.checkout / "group_vars/all/settings.yml").write_text(
             "lambdafs_stop_after: 8h\n", encoding="ascii"
         )  # AWS's
@@ -215,8 +219,8 @@ def test_the_state_of_other_machines_is_neither_taken_over_nor_deleted(user):
         host |= {"address": "192.0.2.1", "host_keys": []}
     (user.home / "other").mkdir()
     (user.home / "other/hosts.json").write_text(json.dumps(record), encoding="ascii")
-    for playbook in ("site.yml", TEARDOWN):
-        user.play(f"{playbook} -e lambdafs_state_dir=~/other -e lambdafs_eks=false").rejected("confirm_new_hosts")
+    for playbook, setting in (("site.yml", "confirm_new_hosts"), (TEARDOWN, "confirm_lost_hosts")):
+        user.play(f"{playbook} -e lambdafs_state_dir=~/other -e lambdafs_eks=false").rejected(setting)
     assert {path.name for path in (user.home / "other").iterdir()} == {"hosts.json", "lock"}
 
 
@@ -297,7 +301,7 @@ def test_a_teardown_without_confirmation_or_in_check_mode_changes_nothing(user):
 
 
 def test_a_support_bundle_names_a_host_that_is_down(user):
-    user.on("node4", "systemctl stop ssh; pkill sshd; ! systemctl is-active ssh")
+    user.on("node4", STOP_SSH)
     user.play("playbooks/support_bundle.yml").unchanged()
     (path,) = (user.state_dir / "support").glob("*.tar.gz")
     with tarfile.open(path) as archive:
@@ -305,24 +309,59 @@ def test_a_support_bundle_names_a_host_that_is_down(user):
     assert ["node4" in problem for problem in status["problems"]] == [True]
 
 
+@pytest.fixture(scope="module")
+def planted(user, before):
+    """The owner's files, by host. node3 has none, so that its directories can go. node1 gets the only backup."""
+    files = {host: plant(user, host, before[host]) for host in ("node1", "node2", "node4")}
+    user.on("node1", f"mkdir -p {Path(BACKUPS_ON_A_HOST).parent}")
+    podman.podman("cp", str(user.home / "lambdafs-backups"), f"{user.machines.container('node1')}:{BACKUPS_ON_A_HOST}")
+    return files
+
+
 @failing("ndb-datanode")  # one that is stopped with its peer starts again, and waits for it
-def test_a_teardown_names_a_host_that_is_down_and_keeps_the_state(user):
-    user.play(TEARDOWN).failed("node4")
-    assert [host for host in HOSTS if user.on(host, "find /etc -maxdepth 1 -name lambdafs")] == ["node4"]
+def test_a_teardown_names_a_host_that_is_down_and_keeps_the_state(user, planted):
+    user.on("node4", STOP_SSH)
+    result = user.play(TEARDOWN).failed("node4", "confirm_lost_hosts")
+    assert [
+        path for path in ("/scratch/sql/dump.sql", "/data/ndb/", "/var/lib/lambdafs") if path not in result.output
+    ] == []
+    assert [host for host in HOSTS if user.on(host, "find /etc -path /etc/lambdafs/deployment")] == ["node4"]
     assert (user.state_dir / "hosts.json").exists()
 
 
-def test_the_next_teardown_leaves_only_what_the_page_lists(user, before, owners_view):
+def test_the_next_teardown_leaves_only_what_the_page_lists(user, before, owners_view, planted):
     user.on("node4", "systemctl start ssh")
     user.shell("ansible-playbook -i inventory/own playbooks/teardown.yml -e confirm_teardown=lambdafs").succeeded()
+    assert {host: damaged(user, host, paths) for host, paths in planted.items()} == {host: [] for host in planted}
+    # The hosts share the home
+    in_home = [path for paths in planted.values() for path in paths if path.startswith(HOME)]
+    left = {}
+    for host, changed in changes(user, before, [*STAYING, f"{BACKUPS_ON_A_HOST}*"]).items():
+        foreign = with_their_directories([*planted.get(host, ()), *in_home])
+        left |= {(host, name): change for name, change in changed.items() if name not in foreign}
     # The directory that existed before keeps NDB's user as its owner
-    assert changes(user, before, STAYING) == {"node3": {"/data/ndb": ("d root:root 755 ", "d mysql:mysql 750 ")}}
+    assert left == {("node3", "/data/ndb"): ("d root:root 755 ", "d mysql:mysql 750 ")}
     assert view_of_the_owner(user) == owners_view
     assert "openwhisk" not in {one["metadata"]["name"] for one in user.kubectl("get", "namespaces")["items"]}
+
+
+def test_results_and_backups_stay(user):
+    assert any((user.home / "lambdafs-backups").iterdir())
     kept = {"backup_passphrase", "benchmarks", "experiments", "lock", "monitoring", "support"}
     assert {path.name for path in user.state_dir.iterdir()} == kept
-    assert any((user.home / "lambdafs-backups").iterdir())
 
 
 def test_a_further_teardown_changes_nothing(user):
     user.play(TEARDOWN).unchanged()
+
+
+def test_the_backup_on_a_host_brings_the_file_systems_back(user):
+    shutil.rmtree(user.home / "lambdafs-backups")
+    podman.podman("cp", f"{user.machines.container('node1')}:{BACKUPS_ON_A_HOST}", str(user.home / "lambdafs-backups"))
+    # The owner's files are in the way of the servers, and the message says to move them
+    occupied = set(re.findall(r"(node\d): (/\S+) has content", user.play("site.yml").failed("/scratch/sql").output))
+    for host, path in occupied:
+        user.on(host, f"mv {path} {path}.mine")
+    user.shell("ansible-playbook -i inventory/own site.yml").succeeded()
+    user.shell("ansible-playbook -i inventory/own playbooks/restore.yml -e confirm_restore=lambdafs").succeeded()
+    assert ("/serverless" in root_entries(user, "node1"), "/serverful" in root_entries(user, "node2")) == (True, True)

@@ -13,18 +13,22 @@ from pathlib import Path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import Edit, content_of, rewritten
 
 _BLOCK = re.compile(rb"^# BEGIN lambdafs\.cluster\n.*?^# END lambdafs\.cluster\n", re.MULTILINE | re.DOTALL)
+_ADDED = re.compile(rb"[\w@.-]+ (\S+) lambdafs \S+\s*")
 # The key comes last, because it proves whose the others are
 _LOGIN_FILES = ("known_hosts_lambdafs", "id_lambdafs.earlier", "id_lambdafs")
 
 
 def authorization_edits(home: Path, authorize: str, revoke: Sequence[str]) -> Iterator[Edit]:
-    """Add a line to authorized_keys, unless it is empty, and remove the lines of the revoked public keys."""
+    """Add a line to authorized_keys, unless it is empty, and remove the lines that were added for the revoked keys."""
     path = home / ".ssh/authorized_keys"
     before = content_of(path)
     wanted = f"{authorize}\n".encode() if authorize else b""
-    bodies = {_body(key) for key in (authorize, *revoke) if key}
-    lines = before.splitlines(keepends=True)
-    kept = [line for line in lines if line == wanted or line.lstrip().startswith(b"#") or not bodies & {*line.split()}]
+    revoked = {_body(key) for key in revoke}
+    kept = [
+        line
+        for line in before.splitlines(keepends=True)
+        if not ((added := _ADDED.fullmatch(line)) and added[1] in revoked)
+    ]
     after = b"".join(kept)
     if wanted not in kept:
         # An unterminated last line stays the last

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import hashlib
 import os
-import pwd
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -16,6 +15,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._home
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import Edit, content_of
 
 _BENCHMARK_KEY_COMMENT = "benchmark utility"
+_HADOOP_LOG = re.compile(r"SecurityAuth-[\w.-]+\.audit|hadoop\.log")
 _NAMED_FILES = ("etc/profile.d/lambdafs.sh", "etc/chrony/sources.d/lambdafs.sources")
 
 
@@ -38,22 +38,15 @@ def home_leftovers(home: Path, checksums: Sequence[str], api_key_id: str) -> Ite
     yield from _logs(home / ".hadoop/logs")
 
 
-def host_leftovers(root: Path, links: Mapping[str, str], files: Mapping[str, str], test_link: str) -> Iterator[Edit]:
+def host_leftovers(root: Path, links: Mapping[str, str]) -> Iterator[Edit]:
     """The files that root wrote.
 
     Args:
         root: the root directory.
         links: the target that each symbolic link has if it is ours.
-        files: the checksum that each file has if it is ours.
-        test_link: the one of `links` for which directories were created.
     """
     yield from (Edit(root / name) for name in _NAMED_FILES if (root / name).is_file())
-    yield from (Edit(Path(path)) for path, checksum in files.items() if _checksum(Path(path)) == checksum)
-    for link, target in links.items():
-        if _target_of(link) == target:
-            yield Edit(Path(link))
-            if link == test_link:
-                yield from _emptied_parents(Path(link), root / "home")
+    yield from (Edit(Path(link)) for link, target in links.items() if _target_of(link) == target)
 
 
 def _benchmark_key(directory: Path) -> Iterator[Edit]:
@@ -73,21 +66,9 @@ def _logs(directory: Path) -> Iterator[Edit]:
     """Hadoop's log directory stays if anything was logged there."""
     with suppress(FileNotFoundError, NotADirectoryError):
         files = sorted(directory.iterdir())
-        if all(file.is_file() and not file.stat().st_size for file in files):
+        if all(_HADOOP_LOG.fullmatch(file.name) and file.is_file() and not file.stat().st_size for file in files):
             is_alone = [*directory.parent.iterdir()] == [directory]
             yield from map(Edit, [*files, directory, *([directory.parent] if is_alone else [])])
-
-
-def _emptied_parents(path: Path, top: Path) -> Iterator[Edit]:
-    """The directories below `top` that belong to root, hold nothing but the path, and are nobody's home."""
-    homes = {user.pw_dir for user in pwd.getpwall()}
-    for parent in path.parents:
-        if top not in parent.parents or str(parent) in homes or parent.is_symlink() or os.path.ismount(parent):
-            return
-        if parent.stat().st_uid != os.geteuid() or [*parent.iterdir()] != [path]:
-            return
-        yield Edit(parent)
-        path = parent
 
 
 def _checksum(path: Path) -> str:

@@ -18,11 +18,10 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import SIGNATURES, UNIT_DIR
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import OWNER_FILE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.processes import _listening_ports
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
 
-OWNER_FILE = "/etc/lambdafs/deployment"
-"""Holds the name and the ID of the deployment that uses the host."""
 MINIMUM_PYTHON = (3, 10)
 _LOCAL_ADDRESS = re.compile(r"\|-- (\S+)\n(?: +/.*\n)*? +/32 host LOCAL")
 # Reserved for documentation. A UDP socket only looks its route up, and sends nothing

@@ -7,8 +7,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import OWNER_FILE
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._recognition import is_same_deployment
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import UNIT_DIR
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import OWNER_FILE
 
 
 class _Needs(NamedTuple):
@@ -98,7 +99,7 @@ def obstacles(
 
 def owner_problems(host: str, found: str, own: str) -> Iterator[str]:
     """A message if the host is marked by another deployment. `found` and `own` have the form of OWNER_FILE."""
-    if found not in ("", own):
+    if found and not is_same_deployment(found, own):
         yield (
             f"{host} belongs to the deployment {found.split()[0]} of another state directory, says {OWNER_FILE}; "
             "expected a host that is unused or this deployment's. If that deployment is yours, set its "

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import uuid
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -25,6 +26,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstac
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._recognition import (
     has_recorded_address,
     has_recorded_keys,
+    is_same_deployment,
     recorded_names,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Host, Record, assign_indexes
@@ -60,7 +62,7 @@ class Plan:
     @property
     def owner(self) -> str:
         """What marks a host as this deployment's."""
-        return f"{self.cluster_name} {self.recorded.id}"
+        return self._mark_of(self.known)
 
     @property
     def origin(self) -> str:
@@ -75,8 +77,10 @@ class Plan:
 
     @cached_property
     def known(self) -> Record:
-        """The record, without machines that are confirmed to be gone."""
-        return Record(self.recorded.id) if self.confirms_new_hosts and self._has_other_machines else self.recorded
+        """The record, without machines that are confirmed to be gone. Those that replace them get another mark."""
+        if self.confirms_new_hosts and self._has_other_machines:
+            return Record(self.recorded.id, generation=uuid.uuid4().hex[:8])
+        return self.recorded
 
     @cached_property
     def hosts(self) -> dict[str, Host]:
@@ -117,6 +121,46 @@ class Plan:
     def unmarked(self) -> list[str]:
         """The reached hosts that no deployment has marked."""
         return [name for name, found in self.reached.items() if not found["owner"]]
+
+    @property
+    def to_mark(self) -> list[str]:
+        """The reached hosts that lack the deployment's current mark."""
+        return [name for name, found in self.reached.items() if found["owner"] != self.owner]
+
+    @property
+    def marks(self) -> dict[str, str]:
+        """The mark of each reached host that has one of the deployment, also from before `confirm_new_hosts`."""
+        return {
+            name: one["owner"] for name, one in self.reached.items() if is_same_deployment(one["owner"], self.owner)
+        }
+
+    @property
+    def proven(self) -> list[str]:
+        """The hosts that are recorded machines, by their mark or because a teardown has removed it."""
+        return [
+            name
+            for name, host in self._earlier.items()
+            if (found := self.reached.get(name))
+            and (found["owner"] == self.owner or (self.recorded.is_being_removed and not found["owner"]))
+            and (has_recorded_address(found, host) or has_recorded_keys(found, host))
+        ]
+
+    @property
+    def unproven_servers(self) -> list[str]:
+        """The recorded servers, unless one of them shows that the inventory is that of the deployment."""
+        servers = {name for name, host in self.known.hosts.items() if _SERVERS & host.indexes.keys()}
+        return sorted(servers) if servers.isdisjoint(map(self._recorded_names.get, self.proven)) else []
+
+    @property
+    def missing(self) -> list[str]:
+        """The recorded hosts that this run has not reached. One that was reinstalled counts as reached."""
+        reached = {
+            self._recorded_names[name]
+            for name, host in self._earlier.items()
+            if (found := self.reached.get(name))
+            and (found["owner"] == self.owner or (not found["owner"] and has_recorded_address(found, host)))
+        }
+        return sorted(self.known.hosts.keys() - reached)
 
     @property
     def undeployed(self) -> list[str]:
@@ -199,12 +243,16 @@ class Plan:
         servers = [name for name, tiers in self._tiers.items() if _SERVERS.intersection(tiers)]
         found = [self.reached[name] for name in servers if name in self.reached]
         is_limited = any(name not in self.found and name in self.recorded.hosts for name in servers)
-        # A run that was interrupted before it had marked the hosts has recorded them already
+        # Only a mark proves identity, because testbeds reuse addresses and host keys. A teardown removes the marks
         return bool(self.recorded.hosts and found and not is_limited) and not any(
-            one["owner"] == self.owner or (has_recorded_address(one, host) and has_recorded_keys(one, host))
+            one["owner"] == self._mark_of(self.recorded)
+            or (self.recorded.is_being_removed and has_recorded_address(one, host) and has_recorded_keys(one, host))
             for one in found
             for host in self.recorded.hosts.values()
         )
+
+    def _mark_of(self, record: Record) -> str:
+        return " ".join(filter(None, (self.cluster_name, record.generation, record.id)))
 
     @cached_property
     def _recorded_names(self) -> dict[str, str]:

@@ -12,6 +12,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record
 Found = Mapping[str, Any]
 
 
+def is_same_deployment(mark: str, own: str) -> bool:
+    """Whether two marks have the same name and ID. Between the two stands the generation of the machines, if any."""
+    return bool(mark) and (mark.split()[0], mark.split()[-1]) == (own.split()[0], own.split()[-1])
+
+
 def has_recorded_keys(found: Found, host: Host) -> bool:
     """Whether a machine has an SSH host key of this record. Machines from one image may share their keys."""
     return not set(found["host_keys"]).isdisjoint(host.host_keys)
@@ -44,7 +49,7 @@ def recorded_names(
             if name in fitting or len(fitting) == 1:
                 names[name] = name if name in fitting else fitting[0]
 
-    marked = [name for name, found in reached.items() if found["owner"] == owner]
+    marked = [name for name, found in reached.items() if is_same_deployment(found["owner"], owner)]
     match(marked, lambda name, one: has_recorded_address(reached[name], recorded[one]))
     match(marked, lambda name, one: has_recorded_keys(reached[name], recorded[one]))
     match(listed, lambda name, one: name == one)

@@ -17,6 +17,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import fi
 HOSTS_FILE = "hosts.json"
 # Format 1 lacks ssh_port and datanode_memory_mb
 _FORMAT = 2
+_OPTIONAL = ("generation", "is_being_removed")
 
 
 @dataclass(frozen=True)
@@ -41,16 +42,21 @@ class Record:
         id: tells the deployment from others of the same name.
         hosts: by name. A host or tier that leaves the inventory stays here, because its data stays on the machine.
         datanode_memory_mb: what NDB was sized for; 0 if that is not recorded.
+        generation: tells the machines from those that `confirm_new_hosts` has replaced; empty for the first ones.
+        is_being_removed: whether a teardown has begun, so that a recorded host may have lost its mark.
     """
 
     id: str = field(default_factory=lambda: uuid.uuid4().hex)
     hosts: dict[str, Host] = field(default_factory=dict)
     datanode_memory_mb: int = 0
+    generation: str = ""
+    is_being_removed: bool = False
 
     @property
     def text(self) -> str:
         """The content of HOSTS_FILE."""
-        return json.dumps({"format": _FORMAT, **asdict(self)}, indent=2, sort_keys=True) + "\n"
+        stored = {key: value for key, value in asdict(self).items() if value or key not in _OPTIONAL}
+        return json.dumps({"format": _FORMAT, **stored}, indent=2, sort_keys=True) + "\n"
 
 
 def read_record(directory: Path) -> Record:
@@ -65,7 +71,8 @@ def read_record(directory: Path) -> Record:
         if stored["format"] not in range(1, _FORMAT + 1):
             raise ValueError(f"format {stored['format']}")
         hosts = {name: Host(**host) for name, host in stored["hosts"].items()}
-        return Record(stored["id"], hosts, int(stored.get("datanode_memory_mb", 0)))
+        optional = {key: stored[key] for key in _OPTIONAL if key in stored}
+        return Record(stored["id"], hosts, int(stored.get("datanode_memory_mb", 0)), **optional)
     except FileNotFoundError:
         return Record()
     except (OSError, ValueError, KeyError, TypeError, AttributeError) as error:

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Reads the files, their ages and the mounts of one of the user's own machines."""
+"""Reads the files and the mounts of one of the user's own machines."""
 
 from __future__ import annotations
 
-import re
+import os
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -23,29 +23,14 @@ class Host:
         """A path that is the same on every host."""
         return self.root / name.lstrip("/")
 
-    def is_newer(self, path: Path, moment: float) -> bool:
-        """Whether a path was provably created at that moment or later."""
-        return self._birth(path) >= moment
-
-    def is_older(self, path: Path, moment: float) -> bool:
-        """Whether it was provably created before. Neither holds on a file system that does not record it."""
-        return 0 < self._birth(path) < moment
-
     def mount_points(self) -> list[Path]:
         """Those of bind mounts too."""
         return [Path(row[1]) for row in mount_rows(text_of(self.path("/proc/self/mounts")))]
 
-    def _birth(self, path: Path) -> float:
-        if not is_there(path):
-            return 0
-        # Python cannot read it on Linux
-        found = re.match(r"(\d+)\D(\d+)", self.run(["stat", "--format=%.9W", "--", str(path)]))
-        return float(".".join(found.groups())) if found else 0
-
 
 def is_there(path: Path) -> bool:
     """True for a dangling link too."""
-    return path.is_symlink() or path.exists()
+    return os.path.lexists(path)
 
 
 def entries(directory: Path) -> list[Path]:
@@ -56,3 +41,8 @@ def entries(directory: Path) -> list[Path]:
 def text_of(path: Path) -> str:
     """Empty for anything but a file. Writing it back with the same error handler preserves any encoding."""
     return path.read_text(encoding="utf-8", errors="surrogateescape") if path.is_file() else ""
+
+
+def is_directory(path: Path) -> bool:
+    """False for a link to one."""
+    return path.is_dir() and not path.is_symlink()

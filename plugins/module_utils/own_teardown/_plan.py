@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import owner_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE
 
@@ -22,6 +23,7 @@ def teardown_plan(
     has_kubeconfig: bool,
     groups: Mapping[str, Sequence[str]],
     state_dir: str,
+    lost_hosts: Sequence[str] = (),
 ) -> dict[str, Any]:
     """Plan the teardown.
 
@@ -32,73 +34,101 @@ def teardown_plan(
         has_kubeconfig: whether the run reaches Kubernetes.
         groups: those of the inventory.
         state_dir: its path.
+        lost_hosts: the recorded hosts that the user has declared gone.
 
     Returns:
-        `hosts` that have the deployment's mark, the `hadoop_hosts` among them, recorded hosts that are `down`,
-        the `advice` for those, `problems` that reject the run, and the lines `to_delete` and `staying`.
+        `hosts` that have a mark of the deployment, and the `hadoop_hosts` among them; `is_current`, which is false if
+        they are machines that the deployment has left; why the teardown stays `unfinished`; `problems` that reject
+        the run; and the lines `to_delete` and `staying`.
     """
     found = {name: one["found"] for name, one in inspected.items()}
     directory, mark = Path(state_dir), hosts_plan["mark"]["content"].strip()
     is_recorded = (directory / HOSTS_FILE).exists()
-    hosts = [name for name, one in found.items() if one.get("is_ours")]
+    is_current = {*hosts_plan["unproven_servers"]} <= {*lost_hosts}
+    # Beside former machines, an inventory may list a client that the deployment still uses
+    kept = () if is_current else hosts_plan["proven"]
+    hosts = [name for name, one in found.items() if one.get("is_ours") and name not in kept]
     unreachable = [name for name, one in found.items() if "owner" not in one and name not in hosts_plan["unmarked"]]
-    # A host is recorded before it is marked
-    down = [name for name in unreachable if name in hosts_plan["hosts"]]
+    missing = hosts_plan["missing"]
+    has_release = (directory / "openwhisk" / "keys.json").exists()
+    # Unless the user has set it, lambdafs_eks is false because lambdafs_kubeconfig is missing
+    misses_release = has_release and not has_kubeconfig and "lambdafs_eks" in hosts_plan["settings"]["localhost"]
+    unfinished = list(_unfinished([name for name in missing if name not in lost_hosts], misses_release))
     with_hadoop = {name for group in _HADOOP_GROUPS for name in groups.get(group, ())}
-    with_hadoop |= {name for name in hosts if found[name]["hadoop_home"]}
-    hadoop_hosts = [name for name in hosts if name in with_hadoop]
+    hadoop_hosts = [name for name in hosts if name in with_hadoop or found[name]["hadoop_home"]]
     to_delete = [f"{name}: {', '.join(found[name]['removed'])}" for name in hosts]
-    if has_kubeconfig and (directory / "openwhisk").exists():
+    if is_current and has_kubeconfig and has_release:
         to_delete.append("Kubernetes: OpenWhisk, and the NameNodes' logs on the nodes")
     if hadoop_hosts:
-        to_delete.append(f"{', '.join(hadoop_hosts)}: the shell profile, and the deployment's entries in the home")
-    if is_recorded and not down:
+        home = ", and the deployment's entries in the home" if is_current else ""
+        to_delete.append(f"{', '.join(hadoop_hosts)}: the shell profile{home}")
+    if is_recorded and is_current and not unfinished:
         to_delete.append(f"{directory}: the deployment's records and secrets")
     staying = [
         *(f"{name}: {phrase}" for name in hosts for phrase in found[name]["remaining"]),
         *([f"{', '.join(hosts)}: {_ON_EVERY_HOST}"] if hosts else []),
         *(f"{name}: {_why_untouched(one, name in unreachable)}" for name, one in found.items() if name not in hosts),
-        *(f"{name}: everything, because the inventory no longer lists it" for name in hosts_plan.get("absent", ())),
-        *_staying_here(directory, has_kubeconfig, down),
     ]
-    foreign = [text for name, one in found.items() for text in owner_problems(name, one.get("owner", ""), mark)]
-    unproven = [_unproven(unreachable, directory)] if unreachable and not hosts else []
+    if is_current:
+        staying += [f"{name}: everything, because the inventory no longer lists it" for name in hosts_plan["absent"]]
+        staying += _staying_here(directory, has_release and not has_kubeconfig, bool(unfinished))
+    else:
+        staying.append(
+            f"{directory}, Kubernetes and the home: everything, because the deployment now has other machines"
+        )
+    problems = [text for name, one in found.items() for text in owner_problems(name, one.get("owner", ""), mark)]
+    if is_recorded:
+        problems = (
+            [] if is_current or hosts else [_unproven(sorted({*missing, *hosts_plan["unproven_servers"]}), unreachable)]
+        )
     return {
         "hosts": hosts,
         "hadoop_hosts": hadoop_hosts,
-        "down": down,
-        "advice": _advice(directory),
-        "problems": (list(hosts_plan["other_machines"]) or unproven) if is_recorded else foreign,
+        "is_current": is_current,
+        "unfinished": unfinished,
+        "problems": problems,
         "to_delete": to_delete or [f"Nothing: no host belongs to the deployment of {directory}"],
-        "staying": staying,
+        "staying": [*staying, "Backups and the software bundle"],
     }
 
 
-def _unproven(unreachable: Sequence[str], directory: Path) -> str:
+def _unproven(recorded: Sequence[str], unreachable: Sequence[str]) -> str:
     return (
-        f"Could not reach {', '.join(unreachable)}, and no other host has the deployment's mark; expected a host of "
-        f"the deployment. Check the inventory, and {_advice(directory)}"
+        "No server of this inventory has the mark of the deployment in the state directory"
+        f"{f' (could not reach {abridged(unreachable, 4)})' if unreachable else ''}; expected its hosts "
+        f"{abridged(recorded, 4)}. Use that deployment's inventory, or correct lambdafs_cluster_name. If its machines "
+        f"are gone or were reinstalled, add -e confirm_lost_hosts={','.join(recorded)}"
     )
 
 
-def _advice(directory: Path) -> str:
-    record = directory / HOSTS_FILE
-    return f"run teardown.yml again when they are up. If all of them are gone for good, first delete {record}"
+def _unfinished(missing: Sequence[str], misses_release: bool) -> Iterator[str]:
+    if missing:
+        yield (
+            f"{', '.join(missing)} could not be reached, or the inventory no longer lists them; expected every host of "
+            "the deployment, so the state directory stays. Run teardown.yml again when they are up and listed. If they "
+            f"are gone for good, add -e confirm_lost_hosts={','.join(missing)}"
+        )
+    if misses_release:
+        yield (
+            "lambdafs_kubeconfig is not set, expected the cluster that has its OpenWhisk, so the state directory "
+            "stays. Set it and run teardown.yml again. If that cluster is gone, add -e lambdafs_eks=false"
+        )
 
 
 def _why_untouched(found: Mapping[str, Any], is_unreachable: bool) -> str:
     if is_unreachable:
         return "everything, because the host is unreachable"
+    if found.get("is_ours"):
+        return "everything, because the deployment still uses the host"
     if found.get("owner"):
         return f"everything, because the host belongs to another deployment, named {found['owner'].split()[0]}"
     return "everything, because no deployment has marked the host, or it is already torn down"
 
 
-def _staying_here(directory: Path, has_kubeconfig: bool, down: Sequence[str]) -> Iterator[str]:
-    if not has_kubeconfig and (directory / "openwhisk").exists():
+def _staying_here(directory: Path, keeps_release: bool, is_unfinished: bool) -> Iterator[str]:
+    if keeps_release:
         yield "Kubernetes: everything, because lambdafs_kubeconfig is not set, or lambdafs_eks is false"
-    if down:
-        yield f"{directory}: everything, to finish the teardown of {', '.join(down)}"
+    if is_unfinished:
+        yield f"{directory}: everything, to finish the teardown later"
     elif kept := [name for name in _RESULTS if (directory / name).exists()]:
         yield f"{directory}: {', '.join(kept)}"
-    yield "Backups and the software bundle"

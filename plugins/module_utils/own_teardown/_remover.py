@@ -10,34 +10,31 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host, entries, is_there
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import (
+    Host,
+    entries,
+    is_directory,
+    is_there,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._servers import Content
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import real_path
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._replacement import replace_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import parse_properties
 
-# A container's overlay gives a directory a new age when the first file is written to it
-_OF_THE_SYSTEM = ("/home", "/media", "/mnt", "/opt", "/srv", "/tmp", "/usr/local/lib", "/var/opt", "/var/tmp")  # noqa: S108
-_SHOWN = 3
+_SHOWN = 10
 
 
 class Remover:
-    """`removed` has a phrase for each change."""
+    """`removed` has a phrase for each change other than a deletion."""
 
     def __init__(self, host: Host, check_mode: bool) -> None:
         self.removed: list[str] = []
         self._host = host
         self._check_mode = check_mode
-        self._gone: dict[Path, None] = {}
-        self._parents: set[Path] = set()
-        self._cleared: set[Path] = set()
-        self._blocked: list[str] = []
+        self._gone: set[Path] = set()
+        # Those that the deployment has created or filled
+        self._directories: set[Path] = set()
         self._mounts = host.mount_points()
-
-    @property
-    def deleted(self) -> list[str]:
-        """The paths, without the content of the deployment's own directories."""
-        own = self._gone.keys() - self._parents
-        shown = (path for path in self._gone if own.isdisjoint(path.parents))
-        return [str(path) if path in own else f"{path} (then empty)" for path in shown]
 
     def run(self, *command: str) -> None:
         """Run a command that changes the host."""
@@ -58,50 +55,46 @@ class Remover:
         self.removed += [f"the service {unit}" for unit in units if unit in (*active, *failed, *enabled)]
 
     def delete(self, path: Path) -> None:
-        """Delete a file, a link or a tree, unless something is mounted there."""
-        if not is_there(path) or path in self._gone:
+        """Delete a file, a link, or a directory if it is empty and no mount point. No link leads to the path."""
+        if not is_there(path) or path in self._gone or real_path(path) != path:
             return
-        is_tree = path.is_dir() and not path.is_symlink()
-        if is_tree and any(path.resolve() in (mount, *mount.parents) for mount in self._mounts):
-            self._blocked.append(f"{path}, because a file system is mounted there")
-            return
-        if not self._check_mode:
-            (shutil.rmtree if is_tree else Path.unlink)(path)
-        self._gone[path] = None
-
-    def clear(self, contents: Iterable[Content], since: float) -> None:
-        """Delete the entries, and then the directories that did not exist before that moment and are now empty."""
-        directories = set()
-        for content in contents:
-            directories.add(content.directory)
-            self._cleared |= {content.directory} if content.names else set()
-            self.delete_entries(content, since)
-        for directory in sorted(directories, reverse=True):
-            self.prune(directory, since)
-
-    def delete_entries(self, content: Content, since: float) -> None:
-        """Delete those that are not older than that moment."""
-        for path in entries(content.directory):
-            if re.fullmatch(content.names, path.name) and not self._host.is_older(path, since):
-                self.delete(path)
-
-    def prune(self, directory: Path, since: float) -> None:
-        """Delete a directory and its parents, as far as they are empty and were created since that moment."""
-        for path in (directory, *directory.parents):
-            if not is_there(path) or path in self._gone:
-                continue
-            is_fixed = (
-                path.is_symlink() or path.resolve() in self._mounts or path in map(self._host.path, _OF_THE_SYSTEM)
-            )
-            if is_fixed or not path.is_dir() or self.left_in(path) or not self._host.is_newer(path, since):
+        if is_directory(path):
+            self._directories.add(path)
+            if path in self._mounts or any(entry not in self._gone for entry in path.iterdir()):
                 return
+        if not self._check_mode:
+            (path.rmdir if is_directory(path) else path.unlink)()
+        self._gone.add(path)
+
+    def delete_all(self, paths: Iterable[Path]) -> None:
+        """Delete each, after those below it."""
+        for path in sorted(paths, reverse=True):
+            self.delete(path)
+
+    def delete_scratch(self, path: Path) -> None:
+        """Delete a temporary directory with all that it holds, unless something is mounted there."""
+        if is_directory(path) and real_path(path) == path and not any(path in (m, *m.parents) for m in self._mounts):
             if not self._check_mode:
-                if any(path.iterdir()):  # lost+found
-                    return
-                path.rmdir()
-            self._gone[path] = None
-            if path != directory:
-                self._parents.add(path)
+                shutil.rmtree(path)
+            self._gone.add(path)
+
+    def clear(self, content: Content) -> None:
+        """Delete the paths below a directory that have its program's names. The directory may be a link."""
+        top = content.directory.resolve()
+        if not top.is_dir():
+            return
+        if content.is_dedicated:
+            self._directories.add(top)
+
+        def own(directory: Path) -> Iterator[Path]:
+            for path in entries(directory):
+                name = path.relative_to(top).as_posix() + "/" * is_directory(path)
+                if not re.fullmatch(content.names, name) or path.is_symlink():
+                    continue
+                if not content.has_one_owner or path.stat().st_uid == top.stat().st_uid:
+                    yield from (path, *own(path))
+
+        self.delete_all(own(top))
 
     def unmount(self, directory: Path) -> None:
         """Fails while the file system is in use."""
@@ -110,31 +103,36 @@ class Remover:
             self._mounts.remove(directory.resolve())
 
     def rewrite(self, file: Path, text: str, phrase: str) -> None:
-        """Replace a file of the owner atomically, to remove what the phrase names."""
+        """Replace a file of the owner, to remove what the phrase names."""
         if not self._check_mode:
-            file = file.resolve()
-            new = file.with_name(f".{file.name}.lambdafs")
-            self.run("cp", "--archive", "--", str(file), str(new))
-            new.write_text(text, encoding="utf-8", errors="surrogateescape")
-            self.run("sync", "--", str(new))
-            new.replace(file)
+            replace_file(file.resolve(), text.encode(errors="surrogateescape"))
         self.removed.append(phrase)
 
-    def left_in(self, directory: Path) -> list[str]:
-        """The names of the entries that are not deleted."""
-        return [path.name for path in entries(directory) if path not in self._gone]
+    def left_in(self, directory: Path) -> list[Path]:
+        """The entries that are not deleted."""
+        return [path for path in entries(directory.resolve()) if path not in self._gone]
+
+    def deleted(self) -> list[str]:
+        """The paths, without those below a directory of the deployment."""
+        tops = {self._top_of(path) for path in self._gone}
+        return [str(path) if path in self._gone else f"the deployment's files in {path}" for path in sorted(tops)]
 
     def staying(self) -> Iterator[str]:
-        """A phrase for each directory that the deployment has used, and that is not deleted."""
-        yield from self._blocked
-        for directory in sorted(one for one in self._cleared if one.is_dir() and one not in self._gone):
-            names = self.left_in(directory)
-            shown = abridged(names, _SHOWN)
-            yield (
-                f"{directory} with {shown}, which may not be the deployment's"
-                if names
-                else f"the empty directory {directory}, which is a mount point or may have existed before"
-            )
+        """A phrase for each directory of the deployment that stays, with the other files in it."""
+        others: dict[Path, list[str]] = {}
+        for directory in sorted(self._directories - self._gone):
+            names = [str(path) for path in self.left_in(directory) if path not in self._directories]
+            others.setdefault(self._top_of(directory), []).extend(names)
+        for top, names in others.items():
+            if names:
+                yield f"{abridged(names, _SHOWN)}, which the deployment has not recorded as its own"
+            elif not self.left_in(top):
+                yield f"the empty directory {top}, which is a mount point or may have existed before"
+
+    def _top_of(self, path: Path) -> Path:
+        """The highest directory of the deployment above a path. One like /data only holds those of several tiers."""
+        above = (one for one in reversed(path.parents) if one in self._directories and one.parent != self._host.root)
+        return next(above, path)
 
     def _state(self, unit: str) -> dict[str, str]:
         return parse_properties(self._host.run(["systemctl", "show", "--property=ActiveState,UnitFileState", unit]))

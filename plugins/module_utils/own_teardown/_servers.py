@@ -5,30 +5,31 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import SIGNATURES, UNIT_DIR
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host, entries, text_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown import _names
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host, text_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import Installed
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import settings as zoo_cfg
-
-DIRECTORY_SETTINGS = {
-    "zookeeper": ("zookeeper_data_dir", "zookeeper_data_log_dir", "zookeeper_conf_dir"),
-    "ndb_mgmd": ("ndb_mgmd_data_dir", "ndb_mgmd_conf_dir", "ndb_sql_data_dir", "ndb_sql_conf_dir"),
-    "ndb_datanode": ("ndb_common_datanode_data_dir",),
-    "ndb_sql": ("ndb_sql_data_dir", "ndb_sql_conf_dir"),
-}
-EVERYTHING = r".+"
-_OF_NDB = r"ndb_\d+[_.].+|BACKUP"
 
 
 @dataclass(frozen=True)
 class Content:
-    """The entries of a directory whose names match a regular expression."""
+    """What a program writes below a directory.
+
+    Attributes:
+        names: one of the expressions of `_names`.
+        has_one_owner: whether a path must also have the owner of the directory.
+        is_dedicated: whether the directory is for this program alone, so that other files in it are reported.
+    """
 
     directory: Path
     names: str
+    has_one_owner: bool = False
+    is_dedicated: bool = True
 
 
 @dataclass
@@ -38,14 +39,16 @@ class Servers:
     Attributes:
         units: the text of each unit that is ours.
         data: found through `configuration`, which is found through the units. So they are deleted in this order.
-        files: single files that are found through `configuration`.
+        sql_directories: those that only an installation can have created.
+        super_digest: that of ZooKeeper's superuser.
         staying: a phrase for each thing that may be ours, but not provably.
     """
 
     units: dict[str, str] = field(default_factory=dict)
     data: list[Content] = field(default_factory=list)
-    files: list[Path] = field(default_factory=list)
     configuration: list[Content] = field(default_factory=list)
+    sql_directories: list[Path] = field(default_factory=list)
+    super_digest: str = ""
     staying: list[str] = field(default_factory=list)
 
     def path_in(self, unit: str, pattern: str) -> Iterator[Path]:
@@ -53,8 +56,8 @@ class Servers:
         return _paths(self.units.get(f"{unit}.service", ""), pattern)
 
 
-def find_servers(host: Host, settings: Mapping[str, str], groups: Collection[str], marked_at: float) -> Servers:
-    """Settings may have changed since. They only locate what an interrupted run has created before its units."""
+def find_servers(host: Host, installed: Installed) -> Servers:
+    """The settings may have changed since. A server fills a directory only after its unit was written."""
     found = Servers()
     for name, signature in SIGNATURES.items():
         text = text_of(host.path(UNIT_DIR) / name)
@@ -62,44 +65,31 @@ def find_servers(host: Host, settings: Mapping[str, str], groups: Collection[str
             found.units[name] = text
         elif text:
             found.staying.append(f"the unit {name}, which the deployment did not write")
-    _add_zookeeper(found, host, settings, marked_at)
-    _add_sql_node(found, host, marked_at)
-    found.data += [Content(path, _OF_NDB) for path in found.path_in("ndb-datanode", r"^RequiresMountsFor=(.+)")]
-    found.data += [Content(path, _OF_NDB) for path in found.path_in("ndb-mgmd", r" --configdir=(\S+)")]
-    for path in found.path_in("ndb-mgmd", r" --config-file=(\S+)"):
-        found.configuration.append(Content(path.parent, r"config\.ini(\.previous)?"))
-    names = {name for group in groups for name in DIRECTORY_SETTINGS.get(group, ())}
-    unused = (Path(settings[name]) for name in sorted(names))
-    found.configuration += [Content(path, "") for path in unused if path.is_absolute() and not entries(path)]
+    for file in found.path_in("zookeeper", r"--target-directory=/run/zookeeper (\S+)"):
+        config = zoo_cfg.parse(text_of(file))
+        directories = (Path(config.get(key, "")) for key in ("dataDir", "dataLogDir"))
+        found.data += [Content(path, _names.ZOOKEEPER_DATA) for path in directories if path.is_absolute()]
+        found.configuration.append(Content(file.parent, _names.ZOOKEEPER_CONFIGURATION))
+        found.super_digest = config.get(zoo_cfg.SUPER_DIGEST_KEY, "")
+    for unit, pattern in (("ndb-datanode", r"^RequiresMountsFor=(.+)"), ("ndb-mgmd", r" --configdir=(\S+)")):
+        found.data += [Content(path, _names.NDB_DATA) for path in found.path_in(unit, pattern)]
+    for file in found.path_in("ndb-mgmd", r" --config-file=(\S+)"):
+        found.configuration.append(Content(file.parent, _names.NDB_CONFIGURATION))
+    for file in found.path_in("ndb-sql", r" --defaults-file=(\S+)"):
+        found.configuration.append(Content(file.parent, _names.SQL_CONFIGURATION))
+        for directory in _paths(text_of(file), r"^datadir = (.+)"):
+            _add_sql_data(found, directory, installed)
     return found
 
 
-def _add_zookeeper(found: Servers, host: Host, settings: Mapping[str, str], marked_at: float) -> None:
-    named = next(found.path_in("zookeeper", r"--target-directory=/run/zookeeper (\S+)"), None)
-    file = named or Path(settings["zookeeper_conf_dir"], "zoo.cfg")
-    config = zoo_cfg.parse(text_of(file))
-    is_like_ours = zoo_cfg.SUPER_DIGEST_KEY in config and config.get(zoo_cfg.DYNAMIC_FILE_KEY, "").startswith(str(file))
-    is_own = named or (is_like_ours and not host.is_older(file, marked_at))
-    password = Path(settings["zookeeper_super_password_file"])
-    if is_own and zoo_cfg.super_digest(text_of(password).strip()) == config.get(zoo_cfg.SUPER_DIGEST_KEY):
-        found.files.append(password)
-    elif password.exists():
-        found.staying.append(f"{password}, which the deployment's ZooKeeper does not use")
-    if is_own:
-        directories = (Path(config.get(key, "")) for key in ("dataDir", "dataLogDir"))
-        found.data += [Content(path, "myid|version-2") for path in directories if path.is_absolute()]
-        found.configuration.append(Content(file.parent, r"zoo\.cfg(\.(bak|tmp|dynamic.*))?"))
-
-
-def _add_sql_node(found: Servers, host: Host, marked_at: float) -> None:
-    for file in found.path_in("ndb-sql", r" --defaults-file=(\S+)"):
-        found.configuration.append(Content(file.parent, r"my\.cnf|init\.sql"))
-        for data in _paths(text_of(file), r"^datadir = (.+)"):
-            # A database may have any name, so only the directory as a whole can be ours
-            if any(host.is_older(path, marked_at) for path in entries(data)):
-                found.staying.append(f"{data}, because it has data from before the deployment")
-            else:
-                found.data += [Content(path, EVERYTHING) for path in (data, data.with_name(f".{data.name}"))]
+def _add_sql_data(found: Servers, directory: Path, installed: Installed) -> None:
+    """Any MySQL writes these names. Without a record, the database ndbinfo shows that it is ours, and so goes last."""
+    if directory.resolve() in installed.paths or (not installed.is_complete and (directory / "ndbinfo").is_dir()):
+        databases = Content(directory, _names.SQL_DATABASES, has_one_owner=True)
+        found.data += [Content(directory, _names.SQL_DATA), databases, Content(directory, "ndbinfo/")]
+        found.sql_directories.append(directory.resolve())
+    elif directory.exists():
+        found.staying.append(f"{directory}, because the deployment did not create it")
 
 
 def _paths(text: str, pattern: str) -> Iterator[Path]:

@@ -8,87 +8,87 @@ Each proof of ownership is deleted after what it proves, and the host's mark las
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import mount_rows
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import configured_home
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inspection import OWNER_FILE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import UNIT_DIR
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import (
-    Host,
-    entries,
-    text_of,
-)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown import _names, _unrecorded
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host, entries, text_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._remover import Remover
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._servers import (
-    DIRECTORY_SETTINGS,
-    EVERYTHING,
     Content,
     Servers,
     find_servers,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._software import (
-    Installation,
-    find_software,
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._software import find_software
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import (
+    OWNER_FILE,
+    RECORD_FILE,
+    read_installed,
 )
 
-SETTINGS = frozenset(
-    {
-        *(name for names in DIRECTORY_SETTINGS.values() for name in names),
-        *(f"{prefix}_{name}" for prefix in ("ndb_common", "zookeeper") for name in ("archive", "archive_dir")),
-        "driver_vm_archive_dir",
-        "file_system_log_dir",
-        "ndb_common_preinstalled_base_dir",
-        "ndb_common_preinstalled_bin_dir",
-        "ndb_datanode_known_file",
-        "zookeeper_preinstalled_home",
-        "zookeeper_super_password_file",
-    }
-)
+SETTINGS = _unrecorded.SETTINGS | {"file_system_log_dir"}
 """The settings that `tear_down` reads."""
 APPARMOR_MARKER = "of what Ansible manages for ndb-sql.service"
 VOLUME_LABEL, VOLUME_OPTIONS = "ndb-data", "defaults,noatime,nofail"
 _VOLUME = re.compile(rf"^LABEL={VOLUME_LABEL}[ \t]+/\S+[ \t]+\S+[ \t]+{VOLUME_OPTIONS}\s.*\n?", re.MULTILINE)
 _APPARMOR_BLOCK = re.compile(rf"# BEGIN {APPARMOR_MARKER}\n.*?# END {APPARMOR_MARKER}\n?", re.DOTALL)
 _BENCHMARK_UNITS = tuple(f"lambdafs-benchmark-{name}.service" for name in ("leader", "follower", "cpu"))
-_DIRECTORIES = ("/usr/local/lib/lambdafs", "/var/lib/lambdafs", "/var/log/lambdafs", "/var/tmp/lambdafs")  # noqa: S108
-_NEEDRESTART = "/etc/needrestart/conf.d/lambdafs.conf"
-# The task that writes the first file creates its directory a moment earlier
-_PARENT_SECONDS = 10
+_HADOOP = re.compile(r"hadoop-(lambdafs|hopsfs)-[0-9a-f]{12}")
+# Modules create these when they first need them
+_LOG_DIR, _MARKS_DIR = "/var/log/lambdafs", "/var/lib/lambdafs"
 
 
 def tear_down(host: Host, options: Mapping[str, Any], check_mode: bool) -> dict[str, Any]:
     """The result of the module _own_teardown for its options."""
-    mark, needrestart = host.path(OWNER_FILE), host.path(_NEEDRESTART)
+    mark = host.path(OWNER_FILE)
     owner = text_of(mark).strip()
-    if owner != options["mark"].strip():
+    if not owner or owner != options["mark"].strip():
         return {"changed": False, "owner": owner, "is_ours": False, "removed": [], "remaining": []}
-    marked_at = mark.stat().st_mtime
-    # Release 0.6.0 marks a host only after the installation, which begins with that file
-    began = min(path.stat().st_mtime for path in (mark, needrestart) if path.exists())
-    settings = options["settings"]
+    settings, installed = options["settings"], read_installed(host.root)
     hadoop_home = options["hadoop_home"] or configured_home(host.path("/etc/profile.d/lambdafs.sh"))
-    servers = find_servers(host, settings, options["groups"], marked_at)
-    software = find_software(host, servers, Installation(settings, began, hadoop_home, options["has_monitoring"]))
+    servers = find_servers(host, installed)
+    earlier = _unrecorded.Unrecorded(set(), [])
+    if not installed.is_complete:
+        earlier = _unrecorded.find_unrecorded(host, servers, settings, hadoop_home)
+    archives = [path for path in earlier.archives if path not in installed.paths]
+    software = find_software(host, installed.paths | earlier.paths)
+    homes = _hadoop_homes([*archives, *(path.parent for path in installed.paths)])
     staying = [*servers.staying, *software.staying]
+    staying += [f"{path}, because an earlier release has unpacked it without a record" for path in archives]
+    if hadoop_home and not _HADOOP.fullmatch(Path(hadoop_home).resolve().name) and Path(hadoop_home).exists():
+        staying.append(f"the configuration in {hadoop_home}/etc/hadoop, which can hold the NDB password")
 
     remover = Remover(host, check_mode)
     remover.stop([*_BENCHMARK_UNITS, *software.units, *servers.units])
     if options["state"] == "absent":
-        remover.clear(servers.data, marked_at)
-        staying += _remove_volume(host, remover, marked_at)
-        for path in (*software.paths, *servers.files):
-            remover.delete(path)
-        remover.clear(servers.configuration, marked_at)
+        written = [
+            *(Content(home, _names.HADOOP_HOME, is_dedicated=False) for home in homes),
+            *(
+                Content(path, _names.LOGS, is_dedicated=False)
+                for path in (host.path(_LOG_DIR), Path(settings["file_system_log_dir"]))
+            ),
+            Content(host.path(_MARKS_DIR), _names.BACKUP_MARKS, is_dedicated=False),
+            Content(host.path("/run"), _names.RUNTIME, is_dedicated=False),
+        ]
+        for content in (*servers.data, *written):
+            remover.clear(content)
+        for path in installed.scratch:
+            remover.delete_scratch(path)
+        remover.delete_all(servers.sql_directories)
+        remover.delete_all(earlier.paths & software.paths)  # zoo.cfg proves whose the password is
+        for content in servers.configuration:
+            remover.clear(content)
         staying += _remove_units(host, remover, servers)
-        _remove_common_files(host, remover, settings, began)
-        remover.delete_entries(Content(mark.parent, f"(?!{mark.name}$).+"), began)
-        for file in (needrestart, mark):
-            remover.delete(file)
-            remover.prune(file.parent, began - _PARENT_SECONDS)
-    removed = [*remover.removed, *remover.deleted]
+        remover.delete_all(software.paths)
+        staying += _remove_volume(host, remover)
+        remover.delete_all({*software.paths, host.path(_LOG_DIR), host.path(_MARKS_DIR)})  # with the mount point
+        for path in (host.path(RECORD_FILE), mark, mark.parent):
+            remover.delete(path)
+    removed = [*remover.removed, *remover.deleted()]
     return {
         "changed": bool(removed),
         "owner": owner,
@@ -99,7 +99,11 @@ def tear_down(host: Host, options: Mapping[str, Any], check_mode: bool) -> dict[
     }
 
 
-def _remove_volume(host: Host, remover: Remover, marked_at: float) -> Iterator[str]:
+def _hadoop_homes(directories: Iterable[Path]) -> list[Path]:
+    return sorted({path for path in directories if _HADOOP.fullmatch(path.name)})
+
+
+def _remove_volume(host: Host, remover: Remover) -> Iterator[str]:
     """Unmount the data node's device once it is empty. Its file system stays, for the next deployment too."""
     fstab = host.path("/etc/fstab")
     text = text_of(fstab)
@@ -111,7 +115,6 @@ def _remove_volume(host: Host, remover: Remover, marked_at: float) -> Iterator[s
         return
     was_mounted = directory.resolve() in host.mount_points()
     remover.unmount(directory)
-    remover.prune(directory, marked_at)
     remover.rewrite(fstab, text.replace(entry[0], ""), f"the mount of {directory} and its line in {fstab}")
     remover.run("systemctl", "daemon-reload")
     state = "now empty" if was_mounted else "which was not mounted and may hold data"
@@ -127,14 +130,3 @@ def _remove_units(host: Host, remover: Remover, servers: Servers) -> Iterator[st
         if (overrides := host.path(UNIT_DIR) / f"{name}.d").exists():
             yield f"{overrides}, which the deployment did not write"
     remover.run("systemctl", "daemon-reload")
-
-
-def _remove_common_files(host: Host, remover: Remover, settings: Mapping[str, str], began: float) -> None:
-    known = Path(settings["ndb_datanode_known_file"])
-    for content in (
-        Content(known.parent, re.escape(known.name)),
-        Content(Path(settings["file_system_log_dir"]), r"(basic-test|format)-\d{8}T\d{6}Z\.log"),
-        Content(host.path("/run"), r"lambdafs-(job|znodes-.+\.gz|benchmark-cpu\.log)"),
-    ):
-        remover.delete_entries(content, began)
-    remover.clear([Content(host.path(name), EVERYTHING) for name in _DIRECTORIES], began)

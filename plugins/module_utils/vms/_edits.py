@@ -4,15 +4,16 @@
 
 from __future__ import annotations
 
-import os
-import stat
-import tempfile
 from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._replacement import (
+    create_private_directory,
+    replace_file,
+)
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
@@ -41,23 +42,14 @@ def rewritten(path: Path, before: bytes, after: bytes) -> list[Edit]:
 
 
 def apply(edit: Edit) -> None:
-    """Replace a file atomically and keep its mode, or delete it."""
+    """Replace a file or delete it."""
     path = edit.path
     if edit.content is None:
         with suppress(FileNotFoundError):
             (path.rmdir if path.is_dir() and not path.is_symlink() else path.unlink)()
         return
-    path.parent.mkdir(mode=0o700, exist_ok=True)
-    handle, name = tempfile.mkstemp(dir=path.parent, prefix=".lambdafs-")
-    temporary = Path(name)
-    try:
-        with os.fdopen(handle, "wb") as stream:
-            stream.write(edit.content)
-        with suppress(FileNotFoundError):
-            temporary.chmod(stat.S_IMODE(path.stat().st_mode))
-        temporary.replace(path)
-    finally:
-        temporary.unlink(missing_ok=True)
+    create_private_directory(path.parent)
+    replace_file(path, edit.content)
 
 
 def apply_and_exit(module: AnsibleModule, edits: Iterable[Edit]) -> None:

@@ -5,10 +5,11 @@
 from __future__ import annotations
 
 import os
-import tempfile
 from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._replacement import replace_file
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
@@ -47,7 +48,7 @@ def ensure(module: AnsibleModule, wanted: Mapping[str, Any]) -> list[dict[str, A
         differences = [{**headers, "before": shown[0], "after": shown[1]}]
         if not module.check_mode:
             _create_parents(path)
-            put(module, path, text.encode())
+            replace_file(path, text.encode())
     owner, group = wanted["owner"] or str(os.geteuid()), wanted["group"] or str(os.getegid())
     attributes: dict[str, Any] = {}
     differs = set_attributes(module, path, owner, group, wanted["mode"], False, attributes)
@@ -71,14 +72,9 @@ def _text_of(path: Path) -> str | None:
     return path.read_bytes().decode("utf-8", "replace")
 
 
-def put(module: AnsibleModule, path: Path, content: bytes) -> None:
+def put(module: AnsibleModule, path: Path, content: bytes) -> None:  # a released signature
     """Write a file atomically; a new file is accessible only to its owner until its mode is set."""
-    path.touch(mode=0o600)
-    handle, temporary = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)
-    module.add_cleanup_file(temporary)
-    with os.fdopen(handle, "wb") as stream:
-        stream.write(content)
-    module.atomic_move(temporary, str(path))
+    replace_file(path, content)
 
 
 def create_directory(module: AnsibleModule, path: Path, owner: str, group: str, mode: str) -> bool:

@@ -11,6 +11,7 @@ from copy import copy
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import remember
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.files import (
     IdentityChanged,
     WantedFile,
@@ -53,6 +54,8 @@ def apply(module: AnsibleModule, values: Mapping[str, Any], files: list[WantedFi
     """Write the directories and files unless in check mode; returns the paths that changed."""
     owner, group, log_dir = values["owner"], values["group"], _log_dir(values)
     password_dir = Path(values["super_password_file"]).parent
+    if not module.check_mode:
+        remember([log_dir, *(file.path for file in files)])
     is_created = not password_dir.is_dir() and make_directory(module, password_dir, "root", "root", "0755")
     created = [password_dir] if is_created else []
     created += [

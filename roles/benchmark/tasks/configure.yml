@@ -6,7 +6,8 @@
   lambdafs.cluster.hadoop_config_info:
     files: "{{ [{'path': __benchmark_jar, 'state': 'file'}, {'path': __benchmark_key, 'state': 'file'}] + __benchmark_setup }}"
   become: true
-  become_user: "{{ lambdafs_ssh_user }}" # the home may deny root
+  vars:
+    ansible_become_user: "{{ lambdafs_ssh_user }}" # the home may deny root
   register: __benchmark_compared
 
 - name: Set up the benchmark utility if its files differ

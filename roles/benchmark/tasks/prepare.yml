@@ -20,6 +20,7 @@
 
 - name: Create the followers' output directories
   lambdafs.cluster.vm_files:
+    record: true
     files: "{{ __benchmark_follower_directories }}"
   loop: "{{ benchmark_followers }}"
   delegate_to: "{{ item }}"

@@ -8,8 +8,14 @@
 
 - name: Write the utility's configuration and create its output directories
   lambdafs.cluster.vm_files:
+    record: true
     files: "{{ __benchmark_setup }}"
   when: __benchmark_installed
+
+- name: Record the key for the teardown
+  lambdafs.cluster._record_paths:
+    paths: ["{{ __benchmark_key }}", "{{ __benchmark_key }}.pub"]
+  when: __benchmark_installed and __benchmark_has_private_home
 
 # The key is not authorized anywhere
 - name: Generate the SSH key that the utility loads
@@ -17,6 +23,7 @@
     argv: [ssh-keygen, -q, -t, rsa, -b, "3072", -m, PEM, -N, "", -C, "benchmark utility", -f, "{{ __benchmark_key }}"]
     creates: "{{ __benchmark_key }}"
   become: true
-  become_user: "{{ lambdafs_ssh_user }}"
+  vars:
+    ansible_become_user: "{{ lambdafs_ssh_user }}"
   throttle: 1 # the drivers may share the home
   when: __benchmark_installed

@@ -5,6 +5,27 @@
     name: lambdafs.cluster.settings
     tasks_from: needrestart.yml
 
+- name: Check that the SQL exporter has no queries of the host's owner
+  ansible.builtin.command:
+    argv: [grep, --files-without-match, --no-messages, "name: ndb_answer_time_seconds", /etc/prometheus-sql-exporter.yml]
+  register: __deployment_metrics_foreign
+  changed_when: false
+  check_mode: false
+  failed_when: false # the next task reports the file
+  when: __deployment_metrics_has_sql and not __lambdafs_on_aws
+
+- name: Refuse to replace the queries of the host's owner
+  ansible.builtin.fail:
+    msg: >-
+      {{ inventory_hostname }} has a /etc/prometheus-sql-exporter.yml that lambdafs.cluster did not write, expected none:
+      move it away if the deployment may use that exporter
+  when: __deployment_metrics_foreign.stdout | default('') | length > 0
+
+- name: Record the node exporter for the teardown unless it is enabled already
+  lambdafs.cluster._record_paths:
+    paths: [/etc/systemd/system/multi-user.target.wants/prometheus-node-exporter.service]
+  when: not __lambdafs_on_aws
+
 - name: Install the Prometheus exporters
   ansible.builtin.apt:
     name: "{{ ['prometheus-node-exporter'] + (['prometheus-sql-exporter'] if __deployment_metrics_has_sql else []) }}"

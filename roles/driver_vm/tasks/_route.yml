@@ -1,6 +1,7 @@
 ---
 - name: Write the unit of the routing rule
   lambdafs.cluster.vm_files:
+    record: true
     files:
       - path: /etc/systemd/system/{{ __driver_vm_route_unit }}
         content: "{{ lookup('ansible.builtin.template', __driver_vm_route_unit ~ '.j2') }}"

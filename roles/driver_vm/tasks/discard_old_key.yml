@@ -4,7 +4,8 @@
     home: "~{{ lambdafs_ssh_user }}"
     revoke: ["{{ __driver_vm_old_key }}"]
   become: true
-  become_user: "{{ lambdafs_ssh_user }}"
+  vars:
+    ansible_become_user: "{{ lambdafs_ssh_user }}"
   throttle: "{{ 0 if __lambdafs_on_aws else 1 }}" # the hosts may share the home
   when: _driver_vm_key_renewing
 

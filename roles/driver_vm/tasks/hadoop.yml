@@ -34,4 +34,5 @@
 
 - name: Write the shell profile and the driver's SSH key and known hosts
   lambdafs.cluster.vm_files:
+    record: true
     files: "{{ [_driver_vm_plan.profile] + __driver_vm_identity_files + _driver_vm_plan.known_hosts }}"

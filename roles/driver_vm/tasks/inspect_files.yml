@@ -5,6 +5,7 @@
       {{ __driver_vm_hadoop_files | map('combine', {'owner': 'root'})
          + _driver_vm_plan.expected_files + [__driver_vm_key_line] + __driver_vm_identity_files }}
   become: true
-  become_user: "{{ lambdafs_ssh_user }}" # the home may deny root
+  vars:
+    ansible_become_user: "{{ lambdafs_ssh_user }}" # the home may deny root
   register: __driver_vm_inspected
   when: _driver_vm_plan.expected_files | length > 0 and __driver_vm_public_key.stdout is defined

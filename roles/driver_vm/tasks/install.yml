@@ -25,6 +25,7 @@
 
 - name: Create the missing directories of the basic test and kubectl
   lambdafs.cluster.vm_files:
+    record: true
     files:
       - {path: "{{ item }}", state: directory, mode: "0755", force: false}
   loop: "{{ _driver_vm_plan.missing_files | map(attribute='path') | map('dirname') }}"
@@ -45,6 +46,11 @@
   loop_control:
     loop_var: __driver_vm_item
     label: "{{ __driver_vm_item.path }}"
+
+- name: Record the links for the teardown
+  lambdafs.cluster._record_paths:
+    paths: "{{ _driver_vm_plan.missing_links | list }}"
+  when: _driver_vm_plan.missing_links | length > 0
 
 # A link is switched only after its target is complete
 - name: Link to the installed versions, and link helm into the PATH

@@ -6,6 +6,11 @@
     get_checksum: false
   register: __driver_vm_identity
 
+- name: Record the copy for the teardown
+  lambdafs.cluster._record_paths:
+    paths: ["{{ __driver_vm_old_identity }}"]
+  when: __driver_vm_identity.stat.exists
+
 - name: Keep a copy of the old SSH key until the rotation ends
   ansible.builtin.copy:
     src: "{{ driver_vm_ssh_identity }}"

@@ -2,13 +2,16 @@
 # The proof of what is ours is in the state directory, so this runs before that is deleted
 - name: Remove the deployment's entries from the home
   become: true
-  become_user: "{{ lambdafs_ssh_user }}"
+  vars:
+    ansible_become_user: "{{ lambdafs_ssh_user }}"
   throttle: 1 # the hosts may share the home
+  when: not _driver_vm_keeps_home | default(false)
   block:
     - name: Revoke the deployment's SSH keys, and remove the driver's login
       lambdafs.cluster._home_ssh:
         home: "~{{ lambdafs_ssh_user }}"
-        revoke: "{{ __driver_vm_public_keys }}"
+        # A key that the user has supplied may be their login, and release 0.7.0 has replaced their own line for it
+        revoke: "{{ __driver_vm_public_keys if __driver_vm_key_is_generated else [] }}"
         remove_login: "{{ __driver_vm_public_keys }}"
 
     - name: Delete the deployment's files in the home
@@ -34,14 +37,11 @@
       ansible.builtin.import_tasks: _remove_route.yml
       when: __driver_vm_route_file.stat.exists
 
-    - name: Delete the shell profile, the admin tools and the basic test's link
+    - name: Delete the shell profile, and the links to helm and to the basic test's configuration
       lambdafs.cluster._driver_leftovers:
         links: >-
           {{ {'/usr/local/bin/helm': driver_vm_archive_dir ~ '/helm-lambdafs/helm',
               __driver_vm_test_link: driver_vm_archive_dir ~ '/hadoop-lambdafs/etc/hadoop/hdfs-site.xml'} }}
-        files:
-          /usr/local/bin/kubectl: "{{ driver_vm_kubectl_checksum | lambdafs.cluster._or_empty }}"
-        test_link: "{{ __driver_vm_test_link }}"
       vars:
         __driver_vm_test_link: >-
           {{ file_system_basic_test_config

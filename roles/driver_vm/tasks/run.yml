@@ -54,13 +54,15 @@
             authorize: "{{ __driver_vm_key_line.line }}"
             remove_login: "{{ [] if __lambdafs_on_aws else [__driver_vm_key_line.line] + __driver_vm_public_keys }}"
           become: true
-          become_user: "{{ lambdafs_ssh_user }}"
+          vars:
+            ansible_become_user: "{{ lambdafs_ssh_user }}"
           throttle: "{{ 0 if __lambdafs_on_aws else 1 }}" # the hosts may share the home
           when: __driver_vm_public_key.stdout is defined
 
         # After the login of earlier releases has left the home, so that an interrupted run repeats both
         - name: Write the SSH client configuration for the other hosts
           lambdafs.cluster.vm_files:
+            record: true
             files: "{{ _driver_vm_plan.ssh_config }}"
           when: _driver_vm_plan.is_driver and not __lambdafs_on_aws
 
@@ -101,6 +103,7 @@
   block:
     - name: Configure NTP servers
       lambdafs.cluster.vm_files:
+        record: true
         files: "{{ _driver_vm_plan.time_files }}"
       register: __driver_vm_time_sources
 

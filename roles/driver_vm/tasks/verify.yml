@@ -30,7 +30,8 @@
     stdin: "{{ _driver_vm_plan.peers | join(' ') }}"
     expand_argument_vars: false
   become: true
-  become_user: "{{ lambdafs_ssh_user }}"
+  vars:
+    ansible_become_user: "{{ lambdafs_ssh_user }}"
   changed_when: false
   when: _driver_vm_plan.is_driver and not ansible_check_mode
   tags: [driver, health]

@@ -20,6 +20,9 @@ __driver_vm_old_key: >-
 __driver_vm_public_keys: >-
   {{ query('ansible.builtin.file', *[__driver_vm_ssh_key ~ '.pub', __driver_vm_old_key_file] | select('file'))
      | select('match', 'ssh-') }}
+__driver_vm_key_is_generated: >-
+  {{ query('ansible.builtin.file', *[__driver_vm_ssh_key ~ '.pub'] | select('file'))
+     | select('search', ' lambdafs [^ ]+$') is any }}
 _driver_vm_key_renewing: >-
   {{ __driver_vm_old_key is match('ssh-') and (__driver_vm_ssh_key ~ '.pub') is file
      and __driver_vm_old_key.split()[1] not in lookup('ansible.builtin.file', __driver_vm_ssh_key ~ '.pub') }}

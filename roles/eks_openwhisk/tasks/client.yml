@@ -8,11 +8,13 @@
   block:
     - name: Install the OpenWhisk certificate
       lambdafs.cluster.vm_files:
+        record: true
         files: "{{ __eks_openwhisk_client_files | rejectattr('owner', 'defined') }}"
 
     - name: Write .wskprops
       lambdafs.cluster.vm_files:
         files: "{{ __eks_openwhisk_client_files | selectattr('owner', 'defined') }}"
       become: true
-      become_user: "{{ lambdafs_ssh_user }}" # the home may deny root
+      vars:
+        ansible_become_user: "{{ lambdafs_ssh_user }}" # the home may deny root
       throttle: 1 # and the drivers may share it

@@ -25,6 +25,12 @@
           rename one, or set eks_openwhisk_namenode_jar to {{ __eks_openwhisk_jar.source }} for the control node's
         quiet: true
 
+- name: Record the copy of the jar for the teardown
+  lambdafs.cluster._record_paths:
+    paths: ["{{ __eks_openwhisk_jar.path }}"]
+  become: true
+  when: (__eks_openwhisk_jar.url or __eks_openwhisk_jar.upload) | length > 0 and eks_openwhisk_client != 'localhost'
+
 - name: Create a directory for the NameNode jar
   ansible.builtin.file:
     path: "{{ __eks_openwhisk_jar.path | dirname }}"

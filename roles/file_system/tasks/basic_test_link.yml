@@ -1,6 +1,7 @@
 ---
 - name: Create the basic test's configuration directory
   lambdafs.cluster.vm_files:
+    record: true
     files:
       - path: "{{ file_system_basic_test_config | lambdafs.cluster._or_empty | dirname }}"
         state: directory

@@ -3,6 +3,10 @@
 - name: Install a valid MySQL repository key
   when: not ansible_check_mode and not _ndb_common_plan.has_valid_key
   block:
+    - name: Record the key's files for the teardown
+      lambdafs.cluster._record_paths:
+        paths: ["{{ _ndb_common_plan.keyring }}", "{{ _ndb_common_plan.keyring }}.new"]
+
     - name: Download the MySQL repository key
       ansible.builtin.get_url:
         url: "{{ ndb_common_apt_key }}"

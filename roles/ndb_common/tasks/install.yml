@@ -60,10 +60,12 @@
 
 # The first installation of a cluster decides the version
 - name: Pin the MySQL packages to the cluster's version
-  ansible.builtin.copy:
-    content: "{{ _ndb_common_plan.apt.preferences }}"
-    dest: /etc/apt/preferences.d/lambdafs-ndb
-    mode: "0644"
+  lambdafs.cluster.vm_files:
+    record: true
+    files:
+      - path: /etc/apt/preferences.d/lambdafs-ndb
+        content: "{{ _ndb_common_plan.apt.preferences }}"
+        mode: "0644"
   when: not _ndb_common_plan.is_pinned
 
 - name: Install missing shared libraries

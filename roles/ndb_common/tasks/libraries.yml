@@ -23,6 +23,10 @@
 - name: Locate the installed libraries
   ansible.builtin.include_tasks: inspect.yml
 
+- name: Record the links for the teardown
+  lambdafs.cluster._record_paths:
+    paths: "{{ _ndb_common_plan.server.library_links | list }}"
+
 - name: Link the libraries to the names that the binaries expect
   ansible.builtin.file:
     src: "{{ item.value }}"

@@ -23,6 +23,12 @@
 - name: Add the MySQL repository key
   ansible.builtin.include_tasks: apt_key.yml
 
+- name: Record the repository's files for the teardown
+  lambdafs.cluster._record_paths:
+    paths: >-
+      {{ ['/etc/apt/sources.list.d/mysql.sources', '/etc/apt/preferences.d/lambdafs-ndb']
+         + (['/etc/systemd/system/mysql.service'] if _ndb_common_plan.apt.installs_sql_server else []) }}
+
 - name: Add the MySQL APT repository
   ansible.builtin.import_tasks: sources.yml
   when: not ansible_check_mode

@@ -27,6 +27,7 @@
 
     - name: Write the data node's systemd unit, scripts and data directory
       lambdafs.cluster.vm_files:
+        record: true
         files: "{{ _ndb_datanode_plan.files }}"
       when: _ndb_datanode_plan.files | length > 0
 

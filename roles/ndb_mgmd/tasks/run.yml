@@ -18,6 +18,7 @@
   block:
     - name: Write the management server's systemd units, scripts and directories
       lambdafs.cluster.vm_files:
+        record: true
         files: "{{ _ndb_mgmd_plan.files }}"
       when: inventory_hostname in __ndb_mgmd_steps.configure and _ndb_mgmd_plan.files | length > 0
 

@@ -1,6 +1,7 @@
 ---
 - name: Write my.cnf and the SQL node's systemd unit
   lambdafs.cluster.vm_files:
+    record: true
     files: "{{ _ndb_sql_plan.files }}"
   when: _ndb_sql_plan.files | length > 0
 

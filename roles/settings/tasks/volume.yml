@@ -21,6 +21,7 @@
 # The module that mounts would create the parents with the user's umask
 - name: Create the mount point of the data volume
   lambdafs.cluster.vm_files:
+    record: true
     files:
       - path: "{{ _settings_volume.path }}"
         state: directory

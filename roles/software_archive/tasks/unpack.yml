@@ -23,21 +23,10 @@
     extra_opts: "{{ [] if _software_archive_top_dir is defined else ['--strip-components=1'] }}"
   when: not ansible_check_mode
 
-# tar applies the umask to directories that the archive does not list
-- name: Set the permissions of the unpacked directories
-  ansible.builtin.command:
-    argv: [find, "{{ __software_archive_staging }}", -type, d, -exec, chmod, go+rx, "{}", +]
-    chdir: / # find returns to its working directory, and the home may deny root
-  changed_when: true
-
 - name: Move the unpacked archive to the installation directory
-  ansible.builtin.command:
-    argv:
-      - mv
-      - --no-target-directory
-      - "{{ __software_archive_staging ~ ('/' ~ _software_archive_top_dir if _software_archive_top_dir is defined else '') }}"
-      - "{{ _software_archive_dest }}"
-    creates: "{{ _software_archive_dest }}"
+  lambdafs.cluster._install_tree:
+    src: "{{ __software_archive_staging ~ ('/' ~ _software_archive_top_dir if _software_archive_top_dir is defined else '') }}"
+    dest: "{{ _software_archive_dest }}"
 
 - name: Remove the archive and the staging directory
   ansible.builtin.file:

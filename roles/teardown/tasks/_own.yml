@@ -2,10 +2,8 @@
 # Runs on localhost:all, for the user's own machines
 - name: Find what the deployment has on the host
   lambdafs.cluster._own_teardown:
-    mark: "{{ _own_hosts_plan.mark.content }}"
+    mark: "{{ __teardown_mark }}"
     state: absent
-    groups: "{{ group_names }}"
-    has_monitoring: "{{ __teardown_has_monitoring }}"
   become: true
   check_mode: true
   diff: false
@@ -18,7 +16,8 @@
   ansible.builtin.set_fact:
     __teardown_own: >-
       {{ __lambdafs_hosts | lambdafs.cluster._host_variables(hostvars, {'found': '__teardown_inspected'})
-         | lambdafs.cluster._own_teardown_plan(_own_hosts_plan, lambdafs_eks | bool, groups, __lambdafs_state_dir) }}
+         | lambdafs.cluster._own_teardown_plan(_own_hosts_plan, lambdafs_eks | bool, groups, __lambdafs_state_dir,
+                                               confirm_lost_hosts | default('') | lambdafs.cluster.as_list) }}
   run_once: true
 
 - name: Check that the hosts belong to the deployment of this state directory

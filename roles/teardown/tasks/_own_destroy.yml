@@ -14,13 +14,18 @@
     tasks_from: uninstall.yml
     apply:
       tags: [teardown]
-  when: inventory_hostname == 'localhost' and lambdafs_eks | bool
+  when: inventory_hostname == 'localhost' and lambdafs_eks | bool and __teardown_own.is_current
+
+- name: Record that the hosts are about to lose their marks
+  lambdafs.cluster.vm_files:
+    files: ["{{ _own_hosts_plan.removal | combine({'mode': '0600'}) }}"]
+  connection: local
+  when: inventory_hostname == 'localhost' and __teardown_own.is_current and _own_hosts_plan.proven | length > 0
 
 - name: Stop and disable the deployment's services
   lambdafs.cluster._own_teardown:
-    mark: "{{ _own_hosts_plan.mark.content }}"
+    mark: "{{ __teardown_mark }}"
     state: stopped
-    has_monitoring: "{{ __teardown_has_monitoring }}"
   become: true
   when: inventory_hostname in __teardown_own.hosts
 
@@ -30,15 +35,15 @@
     tasks_from: remove.yml
     apply:
       tags: [teardown]
+  vars:
+    _driver_vm_keeps_home: "{{ not __teardown_own.is_current }}" # the new machines may share it
   when: inventory_hostname in __teardown_own.hadoop_hosts
 
 - name: Delete the deployment's data, software and units, and the host's mark
   lambdafs.cluster._own_teardown:
-    mark: "{{ _own_hosts_plan.mark.content }}"
+    mark: "{{ __teardown_mark }}"
     state: absent
-    groups: "{{ group_names }}"
     hadoop_home: "{{ __teardown_inspected.hadoop_home }}"
-    has_monitoring: "{{ __teardown_has_monitoring }}"
   become: true
   when: inventory_hostname in __teardown_own.hosts
 
@@ -48,14 +53,12 @@
     state: passed
 
 - name: Delete the state once every host is torn down
-  when: inventory_hostname == 'localhost'
+  when: inventory_hostname == 'localhost' and __teardown_own.is_current
   block:
-    - name: Check that every host of the deployment was reached
+    - name: Check that every host and OpenWhisk were reached
       ansible.builtin.assert:
-        that: __teardown_own.down | length == 0
-        fail_msg: >-
-          Could not reach {{ __teardown_own.down | join(', ') }}, expected every host of the deployment. The state directory
-          stays, so {{ __teardown_own.advice }}
+        that: __teardown_own.unfinished | length == 0
+        fail_msg: "{{ __teardown_own.unfinished | join('\n') }}"
         quiet: true
 
     - name: Require that every host is torn down
@@ -68,4 +71,4 @@
     - name: Delete the state on the control node
       ansible.builtin.import_tasks: _state_files.yml
       vars:
-        __teardown_files: "{{ ['hosts.json', 'records.json'] + teardown_state_files }}"
+        __teardown_files: "{{ ['records.json'] + teardown_state_files + ['hosts.json'] }}"

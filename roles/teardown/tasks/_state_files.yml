@@ -3,5 +3,4 @@
   ansible.builtin.file:
     path: "{{ __lambdafs_state_dir }}/{{ item }}"
     state: absent
-  loop: "{{ __teardown_files | default(teardown_state_files) }}"
-  when: (__lambdafs_state_dir ~ '/' ~ item) | lambdafs.cluster._output_problems('lambdafs_state_dir') | length == 0
+  loop: "{{ __teardown_files | default(teardown_state_files) | lambdafs.cluster._own_state_files(__lambdafs_state_dir) }}"

@@ -15,7 +15,4 @@ __teardown_result_format: >-
 
 # On the user's own machines
 __teardown_reached: "{{ _own_hosts_plan.listing.instances | selectattr('state', '==', 'running') | map(attribute='name') }}"
-# monitoring.yml has written this file
-__teardown_has_monitoring: >-
-  {{ (deployment_metrics_dir | default(__lambdafs_state_dir ~ '/monitoring') | lambdafs.cluster._local_path(playbook_dir)
-      ~ '/prometheus.yml') is file }}
+__teardown_mark: "{{ _own_hosts_plan.marks[inventory_hostname] | default(_own_hosts_plan.mark.content) }}"

@@ -20,5 +20,6 @@
 
 - name: Write the systemd units of ZooKeeper and its metrics exporter
   lambdafs.cluster.vm_files:
+    record: true
     files: "{{ _zookeeper_plan.files }}"
   when: _zookeeper_plan.files | length > 0

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import os
+import re
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -18,6 +19,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._left
     host_leftovers,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import apply
+
+from tests.repository import ROOT
+from tests.unit.roles.role_templates import Roles
 
 OURS, OLD = "ssh-ed25519 AAAAours lambdafs demo", "ssh-ed25519 AAAAold lambdafs demo"
 BLOCK = b"# BEGIN lambdafs.cluster\nHost 10.0.0.1\n    IdentitiesOnly yes\nHost *\n# END lambdafs.cluster\n"
@@ -113,18 +117,47 @@ def test_other_files_need_their_proof(home):
     assert tree(home) == [".ssh", *(["BasicTest.jar"] if os.geteuid() else [])]
 
 
-@pytest.mark.parametrize(
-    ("target", "other", "left"),
-    [
-        ("/ours", "", []),
-        ("/ours", "ubuntu/notes", ["ubuntu", "ubuntu/notes"]),
-        ("/theirs", "", ["ubuntu", "ubuntu/etc", "ubuntu/etc/site.xml"]),
-    ],
-)
-def test_the_link_goes_with_the_directories_that_hold_nothing_else(tmp_path, target, other, left):
-    link = tmp_path / "home/ubuntu/etc/site.xml"
-    link.parent.mkdir(parents=True)
+@pytest.mark.parametrize(("target", "left"), [("/ours", []), ("/theirs", ["site.xml"])])
+def test_a_link_goes_only_if_it_has_our_target(tmp_path, target, left):
+    link = tmp_path / "site.xml"
     link.symlink_to(target)
-    (tmp_path / "home" / other).touch()
-    run(host_leftovers(tmp_path, {str(link): "/ours"}, {str(tmp_path / "kubectl"): ""}, str(link)))
-    assert tree(tmp_path) == ["home", *(f"home/{name}" for name in left)]
+    run(host_leftovers(tmp_path, {str(link): "/ours"}))
+    assert tree(tmp_path) == left
+
+
+def test_an_empty_file_of_the_user_among_the_logs_stays(home):
+    (home / ".hadoop/logs").mkdir(parents=True)
+    (home / ".hadoop/logs/done").touch()
+    assert run(home_leftovers(home, [], "")) == 0
+
+
+@pytest.mark.parametrize("own", ["ssh-ed25519 AAAAours alice@laptop", 'from="10.*" ssh-ed25519 AAAAours lambdafs demo'])
+def test_the_users_own_line_for_the_same_key_stays(home, own):
+    file = home / ".ssh/authorized_keys"
+    file.write_text(f"{own}\n")
+    run(authorization_edits(home, OURS, []))
+    assert file.read_text() == f"{own}\n{OURS}\n"
+    run(authorization_edits(home, "", [OURS]))
+    assert file.read_text() == f"{own}\n"
+
+
+@pytest.mark.parametrize(("comment", "is_revoked"), [("lambdafs demo", True), ("alice@laptop", False)])
+def test_a_teardown_revokes_only_a_key_that_the_deployment_has_generated(tmp_path, comment, is_revoked):
+    generate(tmp_path / "key", "-t", "ed25519", "-C", comment)
+    role = Roles("settings", "driver_vm", driver_vm_ssh_key=str(tmp_path / "key"))
+    assert role.value("__driver_vm_key_is_generated") is is_revoked
+
+
+@pytest.mark.system
+@pytest.mark.parametrize("exists", [True, False])
+def test_root_leaves_authorized_keys_to_the_user(home, exists):
+    (home / ".ssh/authorized_keys").touch() if exists else (home / ".ssh").rmdir()
+    for path in (home, *home.rglob("*")):
+        os.chown(path, 1234, 5678)
+    run(authorization_edits(home, OURS, []))
+    assert [(path.stat().st_uid, path.stat().st_gid) for path in home.rglob("*")] == [(1234, 5678)] * 2
+
+
+def test_no_task_becomes_the_login_user_by_a_keyword_that_the_inventory_overrides():
+    files = [*ROOT.glob("roles/*/tasks/*.yml"), *ROOT.glob("playbooks/*.yml")]
+    assert [file for file in files if re.search(r" become_user: (?!root)", file.read_text(encoding="utf-8"))] == []

@@ -94,8 +94,20 @@ def test_other_machines_replace_those_that_are_confirmed_to_be_gone(deployed):
     assert recorded_by(plan_of(recorded=deployed, options={"confirms_new_hosts": True})) == deployed
 
 
-def test_a_run_that_was_interrupted_before_it_marked_the_hosts_continues(deployed):
-    assert recorded_by(plan_of(recorded=deployed, **{name: inspected(name) for name in "abc"})) == deployed
+def test_new_machines_get_another_mark_and_a_host_that_stays_gets_it_too(deployed):
+    plan = plan_of(GROUPS | {"client_hopsfs": ["d"]}, deployed, options={"confirms_new_hosts": True}, **OTHERS)
+    assert (list(plan.problems()), plan.owner != MARK, plan.origin, plan.to_mark) == ([], True, deployed.id, [*"abcd"])
+
+
+def test_machines_with_the_recorded_addresses_and_keys_need_the_mark_unless_a_teardown_has_removed_it(deployed):
+    unmarked = {name: inspected(name) for name in "abc"}
+    (problem,) = plan_of(recorded=deployed, **unmarked).problems()
+    assert "confirm_new_hosts" in problem
+    assert recorded_by(plan_of(recorded=replace(deployed, is_being_removed=True), **unmarked)) == deployed
+
+
+def test_a_run_that_was_interrupted_while_it_marked_the_hosts_continues(deployed):
+    assert recorded_by(plan_of(recorded=Record(deployed.id), b=inspected("b"))) == deployed
 
 
 def test_a_replacement_can_be_deployed_with_a_limit(deployed):

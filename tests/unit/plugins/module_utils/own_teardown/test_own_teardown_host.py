@@ -2,19 +2,26 @@
 
 from __future__ import annotations
 
+import os
 import re
-import shutil
-import subprocess
-import time
 from functools import cache
 from itertools import count
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown import _servers, _software, _teardown
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown import (
+    _servers,
+    _software,
+    _teardown,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._remover import Remover
-from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import install_tree
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import (
+    HEADER,
+    read_installed,
+    remember,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.settings import super_digest
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import setting_defaults
 
@@ -29,6 +36,19 @@ OF_THE_SYSTEM = (
     "etc/apt/keyrings/ etc/apt/preferences.d/ etc/apt/sources.list.d/ etc/systemd/system/multi-user.target.wants/ "
     "etc/profile.d/ etc/zookeeper/conf/zoo.cfg opt/matlab/bin proc/self/mounts run/ usr/local/lib/ var/lib/ var/log/"
 )
+
+OF_A_DATA_NODE = (
+    "BACKUP/ ndb_1.pid ndb_1_out.log ndb_1_trace.log.2_t1 ndb_1_fs/undo_log_0.log ndb_1_fs/LCP/0/T12F0.ctl "
+    "ndb_1_fs/D1/DBDICT/T7/S0.TableList ndb_1_fs/D2/DBDIH/P0.sysfile ndb_1_fs/D8/DBLQH/S15.FragLog"
+)
+OF_AN_SQL_NODE = "ibdata1 ca-key.pem #innodb_redo/#ib_redo9_tmp mysql/slow_log.CSV sys/sys_config.ibd hopsfs/ ndbinfo/"
+OF_THE_OTHERS = (
+    "data/zookeeper/version-2/snapshot.1a disk2/zookeeper/logs/version-2/log.1 "
+    "etc/zookeeper/lambdafs/zoo.cfg.dynamic.100 "
+    "etc/lambdafs-ndb/config.ini var/lib/lambdafs-ndb-mgmd/ndb_49_config.bin.1 var/lib/lambdafs/ndb-backup-3 "
+    f"var/log/lambdafs/format-20260102T030405Z.log {HADOOP}/etc/hadoop/ndb-config.properties"
+)
+FOREIGN = ("notes.txt", "ndb_1_out.log.old", "snapshot.mine", "zoo.cfg.orig", "dump.sql", "mine/ibdata1")
 
 
 @cache
@@ -46,10 +66,8 @@ class Machine:
         self.enabled: set[str] = set()
         self.packages: list[str] = []
         self.commands: list[list[str]] = []
-        self.records_births = True
         defaults = {name: str(setting_defaults()[name] or "") for name in _teardown.SETTINGS}
         self.settings = {name: f"{root}{text}" if text.startswith("/") else text for name, text in defaults.items()}
-        self.settings["ndb_common_archive"] = f"https://example.org/{NDB}.tar.gz"
         self.create(*OF_THE_SYSTEM.split())
 
     def create(self, *names: str, text: str = "") -> None:
@@ -59,11 +77,23 @@ class Machine:
             if not name.endswith("/"):
                 path.write_text(text.replace("@", str(self.root)), encoding="utf-8")
 
-    def mark(self) -> None:
-        """At a later tick of the file system's clock than everything before."""
-        clock, now = self.root.parent / "clock", time.time()
-        poll(lambda: clock.touch() or clock.stat().st_mtime, lambda moment: moment > now, 5, 0.001)
+    def mark(self, has_record: bool = True) -> None:
         self.create("etc/lambdafs/deployment", text=MARK)
+        if has_record:
+            self.create("etc/lambdafs/installed", text=HEADER)
+
+    def install(self, *names: str, text: str = "") -> None:
+        """As a role does, or as one of 0.7.0 did if the host has no record."""
+        if (self.root / "etc/lambdafs/installed").exists():
+            remember([self.root / name for name in names], root=self.root)
+        self.create(*names, text=text)
+
+    def unpack(self, home: str, *names: str) -> None:
+        if not (self.root / "etc/lambdafs/installed").exists():
+            self.create(*(f"{home}/{name}" for name in names))
+            return
+        self.create(*(f"../staging/{name}" for name in names))
+        install_tree(self.root.parent / "staging", self.root / home, self.root)
 
     def unit(self, name: str, **values: str) -> None:
         """Its template, in which each expression that has one of the names gets that value."""
@@ -78,27 +108,29 @@ class Machine:
         self.enabled.add(f"{name}.service")
 
     def configure_zookeeper(self) -> None:
-        self.create(
-            "data/zookeeper/myid", "data/zookeeper/version-2/snapshot.0", "disk2/zookeeper/logs/version-2/log.1"
-        )
-        self.create("etc/zookeeper/super-password", text="secret\n")
+        self.install("data/zookeeper/myid", "disk2/zookeeper/logs/")
+        self.install("etc/zookeeper/super-password", text="secret\n")
         config = (
             "dataDir=@/data/zookeeper\ndataLogDir=@/disk2/zookeeper/logs\n"
             f"DigestAuthenticationProvider.superDigest={super_digest('secret')}\n"
-            "dynamicConfigFile=@/etc/zookeeper/lambdafs/zoo.cfg.dynamic.100\n"
         )
-        self.create("etc/zookeeper/lambdafs/zoo.cfg", "etc/zookeeper/lambdafs/zoo.cfg.dynamic.100", text=config)
+        self.install("etc/zookeeper/lambdafs/zoo.cfg", text=config)
 
-    def deploy(self, ndb_data: str = "data/ndb", sql_data: str = "var/lib/ndb-sql/data") -> None:
-        self.mark()
-        self.create("etc/needrestart/conf.d/lambdafs.conf", "etc/lambdafs/openwhisk.crt", f"{HADOOP}/bin/hdfs")
-        self.create("usr/local/lib/lambdafs/ndb_stop_node.py", "var/lib/lambdafs/x.json", "var/log/lambdafs/x.log")
-        self.create(f"opt/{NDB}/bin/ndbmtd", f"{ndb_data}/ndb_1_fs/D1/x", f"{ndb_data}/ndb_1_out.log")
-        self.create("etc/lambdafs-ndb/config.ini", "var/lib/lambdafs-ndb-mgmd/ndb_49_config.bin.1")
-        self.create("etc/ndb-sql/init.sql", f"{sql_data}/ibdata1")
-        self.create("etc/ndb-sql/my.cnf", text=f"[mysqld]\ndatadir = @/{sql_data}\n")
+    def deploy(self, ndb_data: str = "data/ndb", sql_data: str = "var/lib/ndb-sql/data", has_record: bool = True):
+        self.mark(has_record)
+        self.install("etc/needrestart/conf.d/lambdafs.conf", "etc/lambdafs/openwhisk.crt", "etc/ndb-sql/init.sql")
+        self.install("usr/local/lib/lambdafs/ndb_stop_node.py", "var/lib/lambdafs/ndb-data-nodes.json")
+        self.install(f"{ndb_data}/", f"{sql_data}/", "etc/lambdafs-ndb/", "var/lib/lambdafs-ndb-mgmd/")
+        self.install("etc/ndb-sql/my.cnf", text=f"[mysqld]\ndatadir = @/{sql_data}\n")
+        self.unpack(HADOOP, "bin/hdfs")
+        self.unpack(f"opt/{NDB}", "bin/ndbmtd")
+        self.install("opt/hadoop-lambdafs")
+        (self.root / "opt/hadoop-lambdafs").unlink()
         (self.root / "opt/hadoop-lambdafs").symlink_to(self.root / HADOOP)
         self.configure_zookeeper()
+        # What the programs write
+        self.create(*(f"{ndb_data}/{name}" for name in OF_A_DATA_NODE.split()))
+        self.create(*(f"{sql_data}/{name}" for name in OF_AN_SQL_NODE.split()), *OF_THE_OTHERS.split())
         self.unit("zookeeper", command=zookeeper_command(), zookeeper_conf_dir="@/etc/zookeeper/lambdafs")
         self.unit("ndb-datanode", data_dir=f"@/{ndb_data}", ndbmtd=f"@/opt/{NDB}/bin/ndbmtd")
         self.unit("ndb-mgmd", data_dir="@/var/lib/lambdafs-ndb-mgmd", config="@/etc/lambdafs-ndb/config.ini")
@@ -108,8 +140,7 @@ class Machine:
             self.unit(name)
 
     def tear_down(self, check_mode: bool = False, **options) -> dict:
-        usual = {"mark": MARK, "state": "absent", "hadoop_home": "", "has_monitoring": False}
-        usual |= {"groups": list(_servers.DIRECTORY_SETTINGS), "settings": self.settings}
+        usual = {"mark": MARK, "state": "absent", "hadoop_home": "", "settings": self.settings}
         return _teardown.tear_down(Host(self._run, self.root), usual | options, check_mode)
 
     def paths(self) -> set[str]:
@@ -119,10 +150,6 @@ class Machine:
         self.commands.append(list(command))
         if command[0] == "dpkg-query":
             return "".join(f"installed {name}\n" for name in self.packages)
-        if command[0] == "stat" and not self.records_births:
-            return "0.000000000\n"
-        if command[0] not in ("systemctl", "umount"):
-            return subprocess.check_output(command, text=True)
         if command[1] == "show":
             active = "active" if command[-1] in self.running else "inactive"
             return f"ActiveState={active}\nUnitFileState={'enabled' if command[-1] in self.enabled else ''}\n"
@@ -132,8 +159,6 @@ class Machine:
 
 @pytest.fixture
 def machine(tmp_path):
-    if not int(subprocess.check_output(["stat", "--format=%W", tmp_path])):
-        pytest.skip("the file system of the temporary directory does not record when a file was created")
     return Machine(tmp_path / "root")
 
 
@@ -169,17 +194,18 @@ def test_a_host_without_our_mark_is_not_touched(machine, owner):
     assert (machine.paths(), machine.commands) == (deployed, [])
 
 
-def test_a_run_finishes_one_that_was_interrupted_after_any_deletion(machine, monkeypatch):
-    """Today's settings are of no help here."""
-    before, delete = machine.paths(), Remover.delete
-    machine.settings |= dict.fromkeys([*_servers.DIRECTORY_SETTINGS["ndb_mgmd"], "zookeeper_data_dir"], "/nonexistent")
-    machine.deploy()
-    mark = machine.root / "etc/lambdafs/deployment"
+@pytest.mark.parametrize("has_record", [True, False])
+def test_a_run_finishes_one_that_was_interrupted_after_any_deletion(machine, monkeypatch, has_record):
+    undisturbed = Machine(machine.root.parent / "other/root")
+    undisturbed.deploy(has_record=has_record)
+    undisturbed.tear_down()
+    machine.deploy(has_record=has_record)
+    mark, delete = machine.root / "etc/lambdafs/deployment", Remover.delete
 
     def delete_one(remover, path):
-        existed = path.exists() or path.is_symlink()
+        existed = os.path.lexists(path)
         delete(remover, path)
-        if existed and path.name not in (mark.name, "lambdafs.conf"):
+        if existed and not os.path.lexists(path) and mark.exists():
             raise KeyboardInterrupt
 
     monkeypatch.setattr(Remover, "delete", delete_one)
@@ -188,26 +214,66 @@ def test_a_run_finishes_one_that_was_interrupted_after_any_deletion(machine, mon
             machine.tear_down()
             break
         except KeyboardInterrupt:
-            assert mark.exists()
-    assert (machine.paths(), runs > 20) == (before, True)
+            continue
+    files = [{path for path in one.paths() if (one.root / path).is_file()} for one in (machine, undisturbed)]
+    assert (files[0], runs > 20) == (files[1], True)
 
 
 def test_a_half_installed_host_is_cleaned(machine):
     before = machine.paths()
     machine.mark()
-    machine.create(f"opt/{NDB}.tar", f"opt/{NDB}.new/x", f"{HADOOP}.tar", f"{HADOOP}.new/bin/", "data/ndb/")
+    remember([], [machine.root / "opt/.lambdafs-x.new"], machine.root)
+    machine.create("opt/.lambdafs-x.new/bin/x")
+    machine.install("opt/.lambdafs-x.tar", "data/ndb/")
     machine.configure_zookeeper()
     machine.tear_down()
     assert machine.paths() == before
 
 
-def test_what_was_installed_before_the_mark_goes_too(machine):
+@pytest.mark.parametrize("has_record", [True, False])
+def test_a_file_of_the_user_in_any_directory_stays_and_ours_go(machine, has_record):
+    before = machine.paths()
+    machine.deploy(has_record=has_record)
+    directories = [path for path in machine.paths() if (machine.root / path).resolve() == machine.root / path]
+    theirs = {f"{path}/{name}" for path in directories if (machine.root / path).is_dir() for name in FOREIGN}
+    theirs |= {"var/lib/lambdafs/backups/a/manifest.json", "data/ndb/BACKUP/BACKUP-1/BACKUP-1.1.ctl"}
+    theirs |= {"opt/mysql-cluster-9.7.4/bin/ndbmtd", "opt/hadoop-hopsfs-0123456789ab/etc/hadoop/hdfs-site.xml"}
+    machine.create(*theirs)
+    result = machine.tear_down()
+    archives = set() if has_record else {f"{HADOOP}/bin/hdfs", f"opt/{NDB}/bin/ndbmtd"}
+    assert {path for path in machine.paths() - before if (machine.root / path).is_file()} == theirs | archives
+    assert stays(result, "/var/lib/lambdafs/backups") and stays(result, "/var/lib/ndb-sql/", "dump.sql")
+
+
+def test_a_host_of_0_7_0_keeps_only_its_archives_and_empty_directories(machine):
+    before = machine.paths()
+    machine.deploy(has_record=False)
+    result = machine.tear_down()
+    left = {path for path in machine.paths() - before if not path.startswith((HADOOP, f"opt/{NDB}"))}
+    assert [path for path in left if "lambdafs" in path or "sql" in path or (machine.root / path).is_file()] == []
+    assert stays(result, HADOOP) and stays(result, NDB) and f"{HADOOP}/etc" not in machine.paths()
+
+
+def test_an_archive_fills_a_directory_that_a_teardown_has_left_and_replaces_nothing(machine):
+    machine.create(f"{HADOOP}/bin/mine", f"{HADOOP}/README", text="mine")
     before = machine.paths()
     machine.mark()
-    (machine.root / "etc/lambdafs/deployment").unlink()
-    machine.create("etc/needrestart/conf.d/lambdafs.conf", f"opt/{NDB}/bin/ndbmtd")
-    machine.mark()
+    machine.unpack(HADOOP, "bin/hdfs", "README", "lib/a.jar")
+    assert machine.paths() >= {f"{HADOOP}/bin/hdfs", f"{HADOOP}/lib/a.jar"}
     machine.tear_down()
+    assert (machine.paths(), (machine.root / HADOOP / "README").read_text()) == (before, "mine")
+
+
+def test_a_damaged_line_of_the_record_proves_nothing_and_spoils_no_other(machine):
+    machine.mark()
+    machine.create("etc/lambdafs/installed", text=HEADER + '"relative"\n7\n{}\n"@/opt/matl')
+    machine.install("opt/a\nb λ")
+    assert read_installed(machine.root).paths == {machine.root / "opt/a\nb λ"}
+
+
+def test_a_host_without_a_mark_gets_no_record(machine):
+    before = machine.paths()
+    remember([machine.root / "opt/a"], root=machine.root)
     assert machine.paths() == before
 
 
@@ -215,12 +281,10 @@ def test_directories_come_from_the_units_and_not_from_the_settings(machine):
     machine.create("scratch/")
     before = machine.paths()
     machine.deploy(ndb_data="scratch/ndb", sql_data="scratch/a/sql")
-    machine.create("data/ndb/ndb_1_fs/x", "var/lib/ndb-sql/data/ibdata1")
+    theirs = {"data/ndb/ndb_1_out.log", "var/lib/ndb-sql/data/ibdata1"}
+    machine.create(*theirs)
     machine.tear_down()
-    assert {path for path in machine.paths() - before if (machine.root / path).is_file()} == {
-        "data/ndb/ndb_1_fs/x",
-        "var/lib/ndb-sql/data/ibdata1",
-    }
+    assert {path for path in machine.paths() - before if (machine.root / path).is_file()} == theirs
     assert list((machine.root / "scratch").iterdir()) == []
 
 
@@ -234,28 +298,33 @@ def test_a_data_directory_of_the_owner_is_emptied(machine, kind):
     else:
         machine.create("data/ndb/")
     machine.deploy()
-    assert stays(machine.tear_down(), "/data/ndb")
+    assert stays(machine.tear_down(), "/big" if kind == "link" else "/data/ndb")
     assert list((machine.root / "data/ndb").iterdir()) == []
 
 
-def test_the_owners_files_among_ours_stay_and_are_named(machine):
-    machine.create("var/lib/mysql/ibdata1", f"opt/{NDB}/bin/ndbmtd")
+def test_the_data_of_another_sql_server_stays(machine):
+    machine.create("var/lib/mysql/ibdata1")
     machine.deploy(sql_data="var/lib/mysql")
-    theirs = ("data/ndb/thesis", "var/lib/mysql/new/table", "opt/hadoop-hopsfs/x", "opt/mysql-cluster-9/x", "data/x")
-    machine.create(*theirs)
-    result = machine.tear_down()
-    assert machine.paths() >= {*theirs, "var/lib/mysql/ibdata1", f"opt/{NDB}/bin/ndbmtd"}
-    assert [name for name in ("thesis", "/var/lib/mysql", "mysql-cluster-9") if not stays(result, name)] == []
+    assert stays(machine.tear_down(), "/var/lib/mysql")
+    assert "var/lib/mysql/ibdata1" in machine.paths()
 
 
-def test_no_deletion_follows_a_link_or_enters_a_mount(machine):
-    machine.create("theirs/thesis")
-    machine.create("proc/self/mounts", text="nas:/x @/data/ndb/BACKUP/my\\040nas nfs rw 0 0\n")
+@pytest.mark.system
+def test_a_table_of_another_user_stays(machine):
     machine.deploy()
-    machine.create("data/ndb/BACKUP/my nas/backup")
-    (machine.root / "data/ndb/ndb_1_link").symlink_to(machine.root / "theirs")
-    assert stays(machine.tear_down(), "BACKUP")
-    assert machine.paths() >= {"theirs/thesis", "data/ndb/BACKUP/my nas/backup"}
+    machine.create("var/lib/ndb-sql/data/mysql/copy.ibd")
+    os.chown(machine.root / "var/lib/ndb-sql/data/mysql/copy.ibd", 1234, 1234)
+    assert stays(machine.tear_down(), "copy.ibd")
+
+
+def test_no_deletion_follows_a_link(machine):
+    machine.create("theirs/hdfs", "theirs/T12F0.ctl")
+    machine.deploy()
+    for path in (machine.root / HADOOP / "bin", machine.root / "data/ndb/ndb_1_fs/LCP/0"):
+        path.rename(machine.root.parent / path.name)
+        path.symlink_to(machine.root / "theirs")
+    machine.tear_down()
+    assert machine.paths() >= {"theirs/hdfs", "theirs/T12F0.ctl"}
 
 
 def test_a_foreign_zookeeper_stays(machine):
@@ -266,15 +335,6 @@ def test_a_foreign_zookeeper_stays(machine):
     theirs = {path for path in machine.paths() if "zookeeper" in path}
     assert stays(machine.tear_down(), "zookeeper.service")
     assert (machine.paths() >= theirs, machine.running) == (True, {"zookeeper.service"})
-
-
-def test_without_times_of_creation_only_what_proves_itself_goes(machine):
-    machine.records_births = False
-    machine.deploy()
-    result = machine.tear_down()
-    assert stays(result, NDB)
-    assert stays(result, "/data/ndb")
-    assert machine.paths().isdisjoint({HADOOP, "data/ndb/ndb_1_fs", "etc/zookeeper/super-password"})
 
 
 @pytest.mark.parametrize("is_empty", [True, False])
@@ -290,16 +350,18 @@ def test_our_volume_is_unmounted_only_if_it_is_empty(machine, is_empty):
     assert any(command[0] == "umount" for command in machine.commands) == is_empty
 
 
+@pytest.mark.parametrize("has_record", [True, False])
 @pytest.mark.parametrize("packages", [[], ["mysql-cluster-community-server"]])
-def test_the_mask_of_mysql_stays_as_long_as_our_package_needs_it(machine, packages):
+def test_the_mask_of_mysql_stays_as_long_as_our_package_needs_it(machine, packages, has_record):
     machine.packages = packages
-    before = machine.paths()
-    machine.mark()
-    machine.create("etc/apt/sources.list.d/mysql.sources", text="Signed-By: /etc/apt/keyrings/mysql.asc\n")
-    machine.create("etc/apt/keyrings/mysql.asc", "etc/apt/preferences.d/lambdafs-ndb")
-    (machine.root / "etc/systemd/system/mysql.service").symlink_to("/dev/null")
+    before, mask = machine.paths(), "etc/systemd/system/mysql.service"
+    machine.mark(has_record)
+    machine.install("etc/apt/sources.list.d/mysql.sources", "etc/apt/keyrings/mysql.asc", mask)
+    machine.install("etc/apt/preferences.d/lambdafs-ndb")
+    (machine.root / mask).unlink()
+    (machine.root / mask).symlink_to("/dev/null")
     machine.tear_down()
-    assert machine.paths() - before == ({"etc/systemd/system/mysql.service"} if packages else set())
+    assert machine.paths() - before == ({mask} if packages else set())
 
 
 def test_the_owners_repository_and_apparmor_rules_stay(machine):
@@ -314,25 +376,26 @@ def test_the_owners_repository_and_apparmor_rules_stay(machine):
     assert (machine.root / "etc/apparmor.d/local/usr.sbin.mysqld").read_text(encoding="utf-8") == "/theirs/ r,\n"
 
 
-@pytest.mark.parametrize(("is_older", "has_monitoring"), [(False, True), (False, False), (True, True)])
-def test_only_our_node_exporter_is_stopped(machine, is_older, has_monitoring):
-    unit = "prometheus-node-exporter.service"
-    machine.running.add(unit)
-    steps = [machine.mark, lambda: (machine.root / "etc/systemd/system/multi-user.target.wants" / unit).symlink_to("x")]
-    for step in reversed(steps) if is_older else steps:
+@pytest.mark.parametrize("is_ours", [True, False])
+def test_only_our_node_exporter_is_stopped(machine, is_ours):
+    link = machine.root / _software.NODE_EXPORTER_LINK[1:]
+    machine.running.add(link.name)
+    machine.mark()
+    steps = [lambda: remember([link], root=machine.root), lambda: link.symlink_to("x")]
+    for step in steps if is_ours else reversed(steps):
         step()
-    result = machine.tear_down(has_monitoring=has_monitoring)
-    assert (unit in machine.running) == stays(result, unit) == (is_older or not has_monitoring)
+    result = machine.tear_down()
+    assert (link.name in machine.running) == stays(result, link.name) == (not is_ours)
 
 
-def test_hadoop_is_found_where_the_profile_said(machine):
-    machine.deploy()
-    shutil.copytree(machine.root / HADOOP, machine.root / "sw" / Path(HADOOP).name)
-    machine.create("etc/profile.d/lambdafs.sh", text="export HADOOP_HOME=@/sw/hadoop-lambdafs\n")
+def test_the_password_of_0_7_0_is_found_where_the_profile_said(machine):
+    machine.deploy(has_record=False)
+    machine.settings["driver_vm_archive_dir"] = "/nonexistent"
+    machine.create("etc/profile.d/lambdafs.sh", text="export HADOOP_HOME=@/opt/hadoop-lambdafs\n")
     home = machine.tear_down(check_mode=True)["hadoop_home"]
     (machine.root / "etc/profile.d/lambdafs.sh").unlink()
     machine.tear_down(hadoop_home=home)
-    assert list((machine.root / "sw").iterdir()) == []
+    assert machine.paths().isdisjoint({"opt/hadoop-lambdafs", f"{HADOOP}/etc/hadoop/ndb-config.properties"})
 
 
 @pytest.mark.parametrize(
@@ -340,6 +403,7 @@ def test_hadoop_is_found_where_the_profile_said(machine):
     [
         ("ndb_sql/tasks/apparmor.yml", [_teardown.APPARMOR_MARKER]),
         ("deployment_metrics/templates/sql-exporter.yml.j2", [_software.SQL_EXPORTER_QUERY]),
+        ("deployment_metrics/tasks/main.yml", [_software.SQL_EXPORTER_QUERY, _software.NODE_EXPORTER_LINK]),
     ],
 )
 def test_the_roles_write_what_the_teardown_recognizes(file, texts):
@@ -350,8 +414,6 @@ def test_the_roles_write_what_the_teardown_recognizes(file, texts):
 def test_the_plans_write_what_the_teardown_recognizes():
     volume = on_server("ndb_datanode").plan("ndb_datanode", {"data_node": BLANK_DISK})["volume"]
     assert (volume["label"], volume["opts"]) == (_teardown.VOLUME_LABEL, _teardown.VOLUME_OPTIONS)
-    plans = (on_server("driver_vm", driver_vm_system=one).plan("driver_vm_software") for one in ("lambdafs", "hopsfs"))
-    assert {Path(link).name for plan in plans for link in plan["links"].values()} == set(_software.DRIVER_LINKS)
 
 
 def test_every_unit_of_a_role_is_known():

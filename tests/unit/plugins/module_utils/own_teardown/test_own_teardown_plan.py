@@ -1,62 +1,107 @@
+"""Which hosts a teardown changes, and when it deletes OpenWhisk and the state directory."""
+
 from __future__ import annotations
 
-import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._plan import teardown_plan
+from dataclasses import replace
 
-OURS = {"is_ours": True, "owner": "lambdafs 1", "hadoop_home": "", "removed": ["/data/ndb"], "remaining": ["/x"]}
-FOREIGN = {"is_ours": False, "owner": "other 2"}
-DOWN, UNMARKED = {"skipped": True}, {"skipped": True}
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Record
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._plan import teardown_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import own_state_files
+
+from tests.unit.plugins.module_utils.own_hosts.own_plans import GROUPS, MARK, inspected, plan_of, recorded_by
+from tests.unit.plugins.module_utils.own_hosts.test_own_hosts_edits import OTHERS
+
+WITH_CLIENT = GROUPS | {"client_hopsfs": ["d"]}
+UNMARKED = {name: inspected(name) for name in "abcd"}
+DOWN = {"problem": "timed out"}
+EVERYTHING = {"a", "b", "c", "d", "Kubernetes", "state"}
+
+
+@pytest.fixture
+def deployed():
+    return recorded_by(plan_of(WITH_CLIENT))
 
 
 @pytest.fixture
 def plan(tmp_path):
-    def planned(found, recorded=(), absent=(), has_kubeconfig=True, other_machines=()):
-        if recorded:
+    def planned(recorded, groups=WITH_CLIENT, lost=(), has_kubeconfig=True, given=(), **found):
+        if recorded.hosts:
             (tmp_path / "hosts.json").touch()
-            (tmp_path / "openwhisk").mkdir()
-        hosts_plan = {"mark": {"content": "lambdafs 1\n"}, "hosts": dict.fromkeys(recorded), "absent": absent}
-        hosts_plan["other_machines"] = other_machines
-        hosts_plan["unmarked"] = [name for name, one in found.items() if one is UNMARKED]
-        inspected = {name: {"found": one} for name, one in found.items()}
-        return teardown_plan(inspected, hosts_plan, has_kubeconfig, {"client_hopsfs": ["a", "b"]}, str(tmp_path))
+            (tmp_path / "openwhisk").mkdir(exist_ok=True)
+            (tmp_path / "openwhisk/keys.json").touch()
+        hosts = plan_of(groups, recorded, **found)
+        names = ("absent", "missing", "proven", "unmarked", "unproven_servers")
+        hosts_plan = {name: getattr(hosts, name) for name in names} | {"mark": {"content": f"{hosts.owner}\n"}}
+        hosts_plan["settings"] = {"localhost": dict.fromkeys({"lambdafs_eks"} - set(given))}
+        results = {name: {"found": {"skipped": True}} for name in hosts.found}
+        for name in hosts.reached.keys() - hosts.unmarked:
+            own = {"is_ours": name in hosts.marks, "hadoop_home": "", "removed": ["/data"], "remaining": []}
+            results[name] = {"found": {"owner": hosts.reached[name]["owner"], **own}}
+        result = teardown_plan(results, hosts_plan, has_kubeconfig, groups, str(tmp_path), lost)
+        deleted = {line.partition(":")[0].replace(str(tmp_path), "state") for line in result["to_delete"]}
+        return result | {"deleted": set() if result["problems"] else deleted & EVERYTHING}
 
     return planned
 
 
-def places(lines):
-    return {line.partition(":")[0] for line in lines}
+def test_the_deployments_own_inventory_deletes_everything(plan, deployed):
+    found = plan(deployed)
+    assert (found["deleted"], found["hadoop_hosts"], found["unfinished"]) == (EVERYTHING, ["b", "d"], [])
 
 
-def test_only_hosts_with_our_mark_are_changed_and_all_others_are_named(plan, tmp_path):
-    former_driver = OURS | {"hadoop_home": "/opt/hadoop-lambdafs"}
-    found = plan({"a": OURS, "b": FOREIGN, "c": UNMARKED, "d": OURS, "e": former_driver}, "abcde", absent=["f"])
-    assert (found["hosts"], found["hadoop_hosts"], found["problems"]) == (["a", "d", "e"], ["a", "e"], [])
-    assert places(found["staying"]) >= set("abcdef")
-    assert places(found["to_delete"]) >= {"a", "d", "e", "Kubernetes", str(tmp_path)}
+def test_a_reinstalled_host_is_named_and_not_changed(plan, deployed):
+    found = plan(deployed, d=inspected("d"))
+    assert (found["deleted"], any(line.startswith("d:") for line in found["staying"])) == (EVERYTHING - {"d"}, True)
 
 
-def test_the_state_stays_for_a_recorded_host_that_is_down(plan, tmp_path):
-    found = plan({"a": OURS, "b": DOWN, "never": DOWN}, "ab")
-    assert found["down"] == ["b"]
-    assert places(found["staying"]) - places(found["to_delete"]) >= {"b", "never", str(tmp_path)}
+@pytest.mark.parametrize("situation", [{"d": DOWN}, {"groups": GROUPS}], ids=["down", "commented out"])
+def test_the_state_stays_for_a_recorded_host_until_it_is_torn_down_or_declared_lost(plan, deployed, situation):
+    first = plan(deployed, **situation)
+    assert (first["deleted"], "confirm_lost_hosts=d" in first["unfinished"][0]) == (EVERYTHING - {"d", "state"}, True)
+    begun, cleaned = replace(deployed, is_being_removed=True), {name: inspected(name) for name in "abc"}
+    assert plan(begun, **cleaned)["deleted"] == {"d", "Kubernetes", "state"}
+    assert plan(begun, lost=["d"], **cleaned | situation)["deleted"] == {"Kubernetes", "state"}
+
+
+def test_the_state_stays_for_openwhisk_unless_its_cluster_is_declared_gone(plan, deployed):
+    found = plan(deployed, has_kubeconfig=False)
+    assert (found["deleted"], "lambdafs_kubeconfig" in found["unfinished"][0]) == (set("abcd"), True)
+    assert plan(deployed, has_kubeconfig=False, given=["lambdafs_eks"])["deleted"] == {*"abcd", "state"}
+
+
+@pytest.mark.parametrize(
+    "found",
+    [UNMARKED, OTHERS, dict.fromkeys("abcd", DOWN), {name: inspected(name, owner="other 2") for name in "abcd"}],
+    ids=["the same addresses and keys", "others", "down", "of another deployment"],
+)
+def test_nothing_is_removed_unless_a_server_has_the_mark(plan, deployed, found):
+    (problem,) = plan(deployed, **found)["problems"]
+    lost = problem.rpartition("confirm_lost_hosts=")[2].split(",")
+    assert {"Kubernetes", "state"} <= plan(deployed, lost=lost, **found)["deleted"]
+
+
+@pytest.mark.parametrize("release", ["0.7.0", "current"])
+def test_the_former_machines_are_cleaned_without_the_live_deployment(plan, deployed, release):
+    """The client serves both."""
+    moved = plan_of(WITH_CLIENT, deployed, options={"confirms_new_hosts": True}, **OTHERS)
+    record = Record(deployed.id, moved.recorded_hosts, generation="" if release == "0.7.0" else moved.known.generation)
+    client = inspected("d", owner=MARK if release == "0.7.0" else moved.owner)
+    found = plan(record, **{name: inspected(name, owner=MARK) for name in "abc"}, d=client)
+    assert (found["deleted"], found["is_current"]) == (set("abc"), False)
 
 
 def test_a_state_directory_that_knows_no_host_is_rejected_if_another_has_them(plan):
-    assert plan({"a": UNMARKED})["problems"] == []
-    (problem,) = plan({"a": FOREIGN, "b": UNMARKED})["problems"]
+    assert plan(Record(), **UNMARKED)["problems"] == []
+    (problem,) = plan(Record(), **UNMARKED | {"a": inspected("a", owner="other 2")})["problems"]
     assert "lambdafs_state_dir" in problem
 
 
-def test_the_inventory_of_other_machines_does_not_delete_the_state(plan):
-    assert plan({"a": UNMARKED}, "a", other_machines=["others"])["problems"] == ["others"]
-
-
-def test_openwhisk_is_named_as_staying_without_a_kubeconfig(plan):
-    found = plan({"a": OURS}, "a", has_kubeconfig=False)
-    assert "Kubernetes" in places(found["staying"]) - places(found["to_delete"])
-
-
-@pytest.mark.parametrize("found", [{"a": DOWN, "b": DOWN}, {"other": DOWN}, {"a": UNMARKED, "b": DOWN}])
-def test_nothing_is_removed_if_no_host_proves_that_the_inventory_is_the_deployments(plan, found):
-    (problem,) = plan(found, "ab")["problems"]
-    assert list(found)[-1] in problem
+def test_a_users_file_keeps_its_directory_in_the_state_directory(tmp_path):
+    for name in ("namenode/hdfs-site.xml", "openwhisk/keys.json", "openwhisk/my-values.yml"):
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).touch()
+    names = own_state_files(["namenode", "openwhisk"], str(tmp_path))
+    assert {"namenode", "openwhisk/keys.json"} <= set(names) and {"openwhisk", "openwhisk/my-values.yml"}.isdisjoint(
+        names
+    )

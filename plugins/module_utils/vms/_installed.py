@@ -1,0 +1,66 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The record of the paths that a deployment has created on one of the user's own machines, for its teardown.
+
+A path is recorded before it is created. Each line is a JSON value: a path, or `{"scratch": PATH}` for a temporary
+directory. The first is `HEADER`, unless release 0.7.0 or older has set the host up.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Iterable
+from contextlib import suppress
+from dataclasses import dataclass, field
+from pathlib import Path
+
+OWNER_FILE = "/etc/lambdafs/deployment"
+"""The host's mark: the name and the ID of the deployment that uses it."""
+RECORD_FILE = "/etc/lambdafs/installed"
+HEADER = '{"format": 1}\n'
+
+
+@dataclass(frozen=True)
+class Installed:
+    """The content of the record. Unless it `is_complete`, it began after the first installation."""
+
+    is_complete: bool
+    paths: set[Path] = field(default_factory=set)
+    scratch: set[Path] = field(default_factory=set)
+
+
+def real_path(path: Path) -> Path:
+    """The path without links, except for its last part."""
+    return path.parent.resolve() / path.name
+
+
+def remember(paths: Iterable[Path], scratch: Iterable[Path] = (), root: Path = Path("/")) -> None:
+    """Record those of the paths, and of their parents, that do not exist yet. A host without a mark has no record."""
+    if not (root / OWNER_FILE[1:]).exists():
+        return
+    trees = [real_path(path) for path in scratch]
+    wanted = {one for path in (*map(real_path, paths), *trees) for one in (path, *path.parents)}
+    new = [str(path) for path in sorted(wanted) if not os.path.lexists(path)]
+    if entries := [*new, *({"scratch": str(path)} for path in trees)]:
+        with (root / RECORD_FILE[1:]).open("a", encoding="ascii") as stream:
+            # A run that was killed may have left half a line
+            stream.write("".join(f"\n{json.dumps(entry)}" for entry in entries))
+            stream.flush()
+            os.fsync(stream.fileno())
+
+
+def read_installed(root: Path = Path("/")) -> Installed:
+    """Read the record. A damaged line proves nothing."""
+    file = root / RECORD_FILE[1:]
+    text = file.read_text(encoding="ascii", errors="replace") if file.exists() else ""
+    found = Installed(text.startswith(HEADER))
+    for line in text.splitlines():
+        with suppress(ValueError, KeyError, TypeError):
+            entry = json.loads(line)
+            path, known = (
+                (Path(entry), found.paths) if isinstance(entry, str) else (Path(entry["scratch"]), found.scratch)
+            )
+            if path.is_absolute():
+                known.add(path)
+    return found

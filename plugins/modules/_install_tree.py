@@ -1,0 +1,57 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _install_tree
+short_description: Internal. Move an unpacked archive into place, and record its files
+version_added: 0.8.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - If O(dest) exists, as after a teardown that has left a user's files there, it gets only the files that it lacks.
+options:
+  src:
+    description: The unpacked directory.
+    type: path
+    required: true
+  dest:
+    description: The installation directory.
+    type: path
+    required: true
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes
+"""
+
+EXAMPLES = r"""
+- name: Move ZooKeeper into place
+  lambdafs.cluster._install_tree:
+    src: /opt/.lambdafs-zookeeper.new
+    dest: /opt/zookeeper
+"""
+
+from pathlib import Path
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import install_tree
+
+
+@reports_errors
+def main() -> None:
+    """Run the module."""
+    path = {"type": "path", "required": True}
+    module = AnsibleModule(argument_spec={"src": path, "dest": path}, supports_check_mode=True)
+    source, destination = Path(module.params["src"]), Path(module.params["dest"])
+    if module.check_mode:
+        module.exit_json(changed=True)
+    if not source.is_dir():
+        module.fail_json(msg=f"the archive has no directory {source.name}, expected that as its top one: replace it")
+    module.exit_json(changed=install_tree(source, destination))
+
+
+if __name__ == "__main__":
+    main()

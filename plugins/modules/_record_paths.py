@@ -1,0 +1,56 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _record_paths
+short_description: Internal. Record paths that the next tasks create
+version_added: 0.8.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - C(teardown.yml) deletes them from the user's own machines. Existing paths are not recorded, and neither is anything
+    on a host without a deployment's mark.
+options:
+  paths:
+    description: Files, links and directories.
+    type: list
+    elements: path
+    default: []
+  scratch:
+    description: Temporary directories, which are deleted with all that they hold.
+    type: list
+    elements: path
+    default: []
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes
+"""
+
+EXAMPLES = r"""
+- name: Record the pin of the MySQL packages
+  lambdafs.cluster._record_paths:
+    paths: [/etc/apt/preferences.d/lambdafs-ndb]
+"""
+
+from pathlib import Path
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import remember
+
+
+@reports_errors
+def main() -> None:
+    """Run the module."""
+    paths = {"type": "list", "elements": "path", "default": []}
+    module = AnsibleModule(argument_spec={"paths": paths, "scratch": paths}, supports_check_mode=True)
+    if not module.check_mode:
+        remember(map(Path, module.params["paths"]), map(Path, module.params["scratch"]))
+    module.exit_json(changed=False)
+
+
+if __name__ == "__main__":
+    main()
