@@ -14,8 +14,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import
 
 _BLOCK = re.compile(rb"^# BEGIN lambdafs\.cluster\n.*?^# END lambdafs\.cluster\n", re.MULTILINE | re.DOTALL)
 _ADDED = re.compile(rb"[\w@.-]+ (\S+) lambdafs \S+\s*")
-# The key comes last, because it proves whose the others are
-_LOGIN_FILES = ("known_hosts_lambdafs", "id_lambdafs.earlier", "id_lambdafs")
+_KEY, _KNOWN_HOSTS = "id_lambdafs", "known_hosts_lambdafs"
 
 
 def authorization_edits(home: Path, authorize: str, revoke: Sequence[str]) -> Iterator[Edit]:
@@ -39,12 +38,15 @@ def authorization_edits(home: Path, authorize: str, revoke: Sequence[str]) -> It
 def login_edits(home: Path, keys: Sequence[str]) -> Iterator[Edit]:
     """Remove the block in `config` and the files that it names, unless their key is none of these public keys."""
     directory = home / ".ssh"
-    private = content_of(directory / _LOGIN_FILES[-1])
+    private = content_of(directory / _KEY)
     if not keys or (private and not any(is_pair(private, key) for key in keys)):
         return
     config = content_of(directory / "config")
+    # The user's original may have the same name. A copy came with the other files, which go last, and without a .pub
+    has_login = _BLOCK.search(config) or (directory / _KNOWN_HOSTS).exists()
+    copies = (f"{_KEY}.earlier", _KEY) if has_login and not (directory / f"{_KEY}.pub").exists() else ()
+    yield from (Edit(directory / name) for name in (*copies, _KNOWN_HOSTS) if (directory / name).exists())
     yield from rewritten(directory / "config", config, _BLOCK.sub(b"", config))
-    yield from (Edit(directory / name) for name in _LOGIN_FILES if (directory / name).exists())
 
 
 def is_pair(private: bytes, public: str) -> bool:

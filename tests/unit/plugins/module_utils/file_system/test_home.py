@@ -87,6 +87,20 @@ def test_the_login_of_earlier_releases_is_removed_only_with_its_key(home, own):
     assert [path.read_bytes() for path in (home / ".ssh").iterdir()] == ([own] if own else [])
 
 
+@pytest.mark.parametrize(("has_public_key", "has_login"), [(True, False), (False, False), (True, True)])
+def test_the_users_own_key_of_that_name_stays(home, has_public_key, has_login):
+    """It is `driver_vm_ssh_key`, and the control node shares the home."""
+    key = generate(home / ".ssh/id_lambdafs")
+    if not has_public_key:
+        (home / ".ssh/id_lambdafs.pub").unlink()
+    before = tree(home)
+    if has_login:
+        (home / ".ssh/known_hosts_lambdafs").touch()
+        (home / ".ssh/config").write_bytes(BLOCK)
+    run(login_edits(home, [key]))
+    assert tree(home) == before
+
+
 @pytest.mark.parametrize(
     ("comment", "is_authorized", "stays"),
     [("benchmark utility", False, False), ("benchmark utility", True, True), ("alice", False, True)],
