@@ -38,8 +38,8 @@ def teardown_plan(
 
     Returns:
         `hosts` that have a mark of the deployment, and the `hadoop_hosts` among them; `is_current`, which is false if
-        they are machines that the deployment has left; why the teardown stays `unfinished`; `problems` that reject
-        the run; and the lines `to_delete` and `staying`.
+        they are machines that the deployment has left; why the teardown stays `unfinished`; whether it
+        `deletes_state`; `problems` that reject the run; and the lines `to_delete` and `staying`.
     """
     found = {name: one["found"] for name, one in inspected.items()}
     directory, mark = Path(state_dir), hosts_plan["mark"]["content"].strip()
@@ -49,7 +49,8 @@ def teardown_plan(
     kept = () if is_current else hosts_plan["proven"]
     hosts = [name for name, one in found.items() if one.get("is_ours") and name not in kept]
     unreachable = [name for name, one in found.items() if "owner" not in one and name not in hosts_plan["unmarked"]]
-    missing = hosts_plan["missing"]
+    # An interrupted site.yml may have marked a host without recording it
+    missing = sorted({*hosts_plan["missing"], *(unreachable if is_recorded and is_current else ())})
     has_release = (directory / "openwhisk" / "keys.json").exists()
     # Unless the user has set it, lambdafs_eks is false because lambdafs_kubeconfig is missing
     misses_release = has_release and not has_kubeconfig and "lambdafs_eks" in hosts_plan["settings"]["localhost"]
@@ -61,8 +62,8 @@ def teardown_plan(
         to_delete.append("Kubernetes: OpenWhisk, and the NameNodes' logs on the nodes")
     if hadoop_hosts:
         home = ", and the deployment's entries in the home" if is_current else ""
-        to_delete.append(f"{', '.join(hadoop_hosts)}: the shell profile{home}")
-    if is_recorded and is_current and not unfinished:
+        to_delete.append(f"{', '.join(hadoop_hosts)}: the shell profile, /var/tmp/lambdafs-benchmark{home}")
+    if deletes_state := is_recorded and is_current and not unfinished:
         to_delete.append(f"{directory}: the deployment's records and secrets")
     staying = [
         *(f"{name}: {phrase}" for name in hosts for phrase in found[name]["remaining"]),
@@ -86,6 +87,7 @@ def teardown_plan(
         "hadoop_hosts": hadoop_hosts,
         "is_current": is_current,
         "unfinished": unfinished,
+        "deletes_state": deletes_state,
         "problems": problems,
         "to_delete": to_delete or [f"Nothing: no host belongs to the deployment of {directory}"],
         "staying": [*staying, "Backups and the software bundle"],

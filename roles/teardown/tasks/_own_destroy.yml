@@ -72,3 +72,4 @@
       ansible.builtin.import_tasks: _state_files.yml
       vars:
         __teardown_files: "{{ ['records.json'] + teardown_state_files + ['hosts.json'] }}"
+      when: __teardown_own.deletes_state

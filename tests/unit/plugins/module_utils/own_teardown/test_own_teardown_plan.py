@@ -5,10 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
+import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Record
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._plan import teardown_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import own_state_files
 
+from tests.repository import ROOT
 from tests.unit.plugins.module_utils.own_hosts.own_plans import GROUPS, MARK, inspected, plan_of, recorded_by
 from tests.unit.plugins.module_utils.own_hosts.test_own_hosts_edits import OTHERS
 
@@ -50,6 +52,11 @@ def test_the_deployments_own_inventory_deletes_everything(plan, deployed):
     assert (found["deleted"], found["hadoop_hosts"], found["unfinished"]) == (EVERYTHING, ["b", "d"], [])
 
 
+def test_the_plan_names_the_directory_that_goes_with_all_it_holds(plan, deployed):
+    (*_others, task) = yaml.safe_load((ROOT / "roles/driver_vm/tasks/remove.yml").read_bytes())[-1]["block"]
+    assert task["ansible.builtin.file"]["path"] in " ".join(plan(deployed)["to_delete"])
+
+
 def test_a_reinstalled_host_is_named_and_not_changed(plan, deployed):
     found = plan(deployed, d=inspected("d"))
     assert (found["deleted"], any(line.startswith("d:") for line in found["staying"])) == (EVERYTHING - {"d"}, True)
@@ -62,6 +69,19 @@ def test_the_state_stays_for_a_recorded_host_until_it_is_torn_down_or_declared_l
     begun, cleaned = replace(deployed, is_being_removed=True), {name: inspected(name) for name in "abc"}
     assert plan(begun, **cleaned)["deleted"] == {"d", "Kubernetes", "state"}
     assert plan(begun, lost=["d"], **cleaned | situation)["deleted"] == {"Kubernetes", "state"}
+
+
+def test_the_state_stays_for_a_host_that_an_interrupted_site_may_have_marked(plan, tmp_path):
+    (tmp_path / "hosts.json").touch()
+    first = plan(Record("1234"), d=DOWN)
+    assert (first["deleted"], first["deletes_state"]) == (set("abc"), False)
+    assert "confirm_lost_hosts=d" in first["unfinished"][0]
+    assert plan(Record("1234"), lost=["d"], d=DOWN)["deletes_state"]
+
+
+def test_the_state_is_deleted_only_if_the_plan_says_so(plan, deployed):
+    for found in (plan(Record(), **UNMARKED), plan(deployed), plan(deployed, d=DOWN)):
+        assert found["deletes_state"] == ("state" in found["deleted"])
 
 
 def test_the_state_stays_for_openwhisk_unless_its_cluster_is_declared_gone(plan, deployed):
