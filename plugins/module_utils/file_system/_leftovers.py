@@ -33,7 +33,7 @@ def home_leftovers(home: Path, checksums: Sequence[str], api_key_id: str) -> Ite
         yield Edit(home / ".wskprops")
     jar = home / "BasicTest.jar"
     with suppress(FileNotFoundError):
-        if jar.lstat().st_uid == 0 and _checksum(jar) in checksums:
+        if jar.lstat().st_uid == 0 and checksum_of(jar) in checksums:
             yield Edit(jar)
     yield from _logs(home / ".hadoop/logs")
 
@@ -46,7 +46,7 @@ def host_leftovers(root: Path, links: Mapping[str, str]) -> Iterator[Edit]:
         links: the target that each symbolic link has if it is ours.
     """
     yield from (Edit(root / name) for name in _NAMED_FILES if (root / name).is_file())
-    yield from (Edit(Path(link)) for link, target in links.items() if _target_of(link) == target)
+    yield from (Edit(Path(link)) for link, target in links.items() if target_of(link) == target)
 
 
 def _benchmark_key(directory: Path) -> Iterator[Edit]:
@@ -71,11 +71,12 @@ def _logs(directory: Path) -> Iterator[Edit]:
             yield from map(Edit, [*files, directory, *([directory.parent] if is_alone else [])])
 
 
-def _checksum(path: Path) -> str:
+def checksum_of(path: Path) -> str:
+    """As the settings have it: `sha256:` and the hex digest."""
     return f"sha256:{hashlib.sha256(content_of(path)).hexdigest()}"
 
 
-def _target_of(link: str) -> str:
+def target_of(link: str) -> str:
     """Empty for anything but a link that root can read."""
     try:
         return os.readlink(link)  # noqa: PTH115 # Path.readlink came with Python 3.9

@@ -39,8 +39,8 @@ def entries(directory: Path) -> list[Path]:
 
 
 def text_of(path: Path) -> str:
-    """Empty for anything but a file. Writing it back with the same error handler preserves any encoding."""
-    return path.read_text(encoding="utf-8", errors="surrogateescape") if path.is_file() else ""
+    """Empty for anything but a file. Writing it back with the same error handler preserves every byte."""
+    return path.read_bytes().decode(errors="surrogateescape") if path.is_file() else ""
 
 
 def is_directory(path: Path) -> bool:

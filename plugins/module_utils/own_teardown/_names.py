@@ -21,8 +21,8 @@ SQL_DATA = (
     r"|undo_\d+|binlog\.(index|\d+)|#ib_\d+_\d+\.dblwr|#innodb_redo/(#ib_redo\d+(_tmp)?)?|#innodb_temp/(temp_\d+\.ibt)?"
     r"|(ca|ca-key|(client|server)-(cert|key)|(private|public)_key)\.pem"
 )
-SQL_DATABASES = r"(?!ndbinfo/)[^/]+/([^/]+\.(ibd|sdi|CSM|CSV|MYD|MYI))?"
-"""A database and a table may have any name, so they must also belong to the server's user."""
+SQL_DATABASES = r"(?!ndbinfo/)[^/]+/|(mysql|performance_schema|sys)/[^/]+\.(ibd|sdi|CSM|CSV|MYD|MYI)"
+"""The deployment's databases are empty directories, because NDB holds their tables. All belong to the server's user."""
 SQL_CONFIGURATION = r"my\.cnf|init\.sql"
 HADOOP_HOME = (
     r"etc/(hadoop/((core|hdfs)-site\.xml|ndb-config\.properties|hadoop-env\.sh)?)?"

@@ -35,6 +35,7 @@ class Remover:
         # Those that the deployment has created or filled
         self._directories: set[Path] = set()
         self._mounts = host.mount_points()
+        self._unmounted: set[Path] = set()
 
     def run(self, *command: str) -> None:
         """Run a command that changes the host."""
@@ -60,7 +61,8 @@ class Remover:
             return
         if is_directory(path):
             self._directories.add(path)
-            if path in self._mounts or any(entry not in self._gone for entry in path.iterdir()):
+            is_hidden = self._check_mode and path in self._unmounted  # by the file system, which has its lost+found
+            if path in self._mounts or not (is_hidden or self._gone.issuperset(path.iterdir())):
                 return
         if not self._check_mode:
             (path.rmdir if is_directory(path) else path.unlink)()
@@ -101,6 +103,7 @@ class Remover:
         if directory.resolve() in self._mounts:
             self.run("umount", "--", str(directory))
             self._mounts.remove(directory.resolve())
+            self._unmounted.add(directory.resolve())
 
     def rewrite(self, file: Path, text: str, phrase: str) -> None:
         """Replace a file of the owner, to remove what the phrase names."""
@@ -111,6 +114,10 @@ class Remover:
     def left_in(self, directory: Path) -> list[Path]:
         """The entries that are not deleted."""
         return [path for path in entries(directory.resolve()) if path not in self._gone]
+
+    def is_gone(self, path: Path) -> bool:
+        """Whether this run deletes the path, by whatever links it is reached."""
+        return real_path(path) in self._gone
 
     def deleted(self) -> list[str]:
         """The paths, without those below a directory of the deployment."""

@@ -12,7 +12,7 @@ from pathlib import Path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import SIGNATURES, UNIT_DIR
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown import _names
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host, text_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import Installed
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import Installed, real_path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import settings as zoo_cfg
 
 
@@ -38,6 +38,7 @@ class Servers:
 
     Attributes:
         units: the text of each unit that is ours.
+        foreign_units: the files of others with the same names.
         data: found through `configuration`, which is found through the units. So they are deleted in this order.
         sql_directories: those that only an installation can have created.
         super_digest: that of ZooKeeper's superuser.
@@ -45,6 +46,7 @@ class Servers:
     """
 
     units: dict[str, str] = field(default_factory=dict)
+    foreign_units: set[Path] = field(default_factory=set)
     data: list[Content] = field(default_factory=list)
     configuration: list[Content] = field(default_factory=list)
     sql_directories: list[Path] = field(default_factory=list)
@@ -64,6 +66,7 @@ def find_servers(host: Host, installed: Installed) -> Servers:
         if signature in text:
             found.units[name] = text
         elif text:
+            found.foreign_units.add(real_path(host.path(UNIT_DIR) / name))
             found.staying.append(f"the unit {name}, which the deployment did not write")
     for file in found.path_in("zookeeper", r"--target-directory=/run/zookeeper (\S+)"):
         config = zoo_cfg.parse(text_of(file))

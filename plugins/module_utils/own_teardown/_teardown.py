@@ -8,16 +8,18 @@ Each proof of ownership is deleted after what it proves, and the host's mark las
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
 from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import mount_rows
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import configured_home
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import UNIT_DIR
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown import _names, _unrecorded
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host, entries, text_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._remover import Remover
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._replaced import find_replaced
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._servers import (
     Content,
     Servers,
@@ -28,14 +30,15 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed im
     OWNER_FILE,
     RECORD_FILE,
     read_installed,
+    real_path,
 )
 
-SETTINGS = _unrecorded.SETTINGS | {"file_system_log_dir"}
+SETTINGS = _unrecorded.SETTINGS | {"driver_vm_kubectl_checksum", "file_system_log_dir"}
 """The settings that `tear_down` reads."""
 APPARMOR_MARKER = "of what Ansible manages for ndb-sql.service"
 VOLUME_LABEL, VOLUME_OPTIONS = "ndb-data", "defaults,noatime,nofail"
 _VOLUME = re.compile(rf"^LABEL={VOLUME_LABEL}[ \t]+/\S+[ \t]+\S+[ \t]+{VOLUME_OPTIONS}\s.*\n?", re.MULTILINE)
-_APPARMOR_BLOCK = re.compile(rf"# BEGIN {APPARMOR_MARKER}\n.*?# END {APPARMOR_MARKER}\n?", re.DOTALL)
+_APPARMOR_BLOCK = re.compile(rf"# BEGIN {APPARMOR_MARKER}\r?\n.*?# END {APPARMOR_MARKER}\r?\n?", re.DOTALL)
 _BENCHMARK_UNITS = tuple(f"lambdafs-benchmark-{name}.service" for name in ("leader", "follower", "cpu"))
 _HADOOP = re.compile(r"hadoop-(lambdafs|hopsfs)-[0-9a-f]{12}")
 # Modules create these when they first need them
@@ -55,9 +58,12 @@ def tear_down(host: Host, options: Mapping[str, Any], check_mode: bool) -> dict[
     if not installed.is_complete:
         earlier = _unrecorded.find_unrecorded(host, servers, settings, hadoop_home)
     archives = [path for path in earlier.archives if path not in installed.paths]
-    software = find_software(host, installed.paths | earlier.paths)
-    homes = _hadoop_homes([*archives, *(path.parent for path in installed.paths)])
-    staying = [*servers.staying, *software.staying]
+    created = (installed.paths | earlier.paths) - servers.foreign_units
+    replaced = find_replaced(host, created, installed, settings["driver_vm_kubectl_checksum"])
+    software = find_software(host, created - replaced)
+    in_use = [Path(hadoop_home).resolve()] if hadoop_home else []
+    homes = _hadoop_homes({*archives, *in_use, *(above for path in installed.paths for above in path.parents)})
+    staying = [*servers.staying, *software.staying, *_other_passwords(homes)]
     staying += [f"{path}, because an earlier release has unpacked it without a record" for path in archives]
     if hadoop_home and not _HADOOP.fullmatch(Path(hadoop_home).resolve().name) and Path(hadoop_home).exists():
         staying.append(f"the configuration in {hadoop_home}/etc/hadoop, which can hold the NDB password")
@@ -85,9 +91,11 @@ def tear_down(host: Host, options: Mapping[str, Any], check_mode: bool) -> dict[
         staying += _remove_units(host, remover, servers)
         remover.delete_all(software.paths)
         staying += _remove_volume(host, remover)
-        remover.delete_all({*software.paths, host.path(_LOG_DIR), host.path(_MARKS_DIR)})  # with the mount point
-        for path in (host.path(RECORD_FILE), mark, mark.parent):
-            remover.delete(path)
+        remover.delete_all(software.paths)  # with the mount point
+        staying += _replacements({path for path in replaced if not remover.is_gone(path)})
+        for path in (host.path(_LOG_DIR), host.path(_MARKS_DIR), host.path(RECORD_FILE), mark, mark.parent):
+            if path == mark or not path.is_symlink():
+                remover.delete(real_path(path))
     removed = [*remover.removed, *remover.deleted()]
     return {
         "changed": bool(removed),
@@ -101,6 +109,18 @@ def tear_down(host: Host, options: Mapping[str, Any], check_mode: bool) -> dict[
 
 def _hadoop_homes(directories: Iterable[Path]) -> list[Path]:
     return sorted({path for path in directories if _HADOOP.fullmatch(path.name)})
+
+
+def _other_passwords(homes: Sequence[Path]) -> Iterator[str]:
+    """Before the record, an upgrade left no trace of the Hadoop that it replaced."""
+    for other in _hadoop_homes({path for home in homes for path in entries(home.parent)} - {*homes}):
+        if (file := other / "etc/hadoop/ndb-config.properties").exists():
+            yield f"{file}, which can hold the NDB password, because the deployment has not recorded that Hadoop"
+
+
+def _replacements(paths: set[Path]) -> Iterator[str]:
+    if names := sorted(str(path) for path in paths if path.parent not in paths):
+        yield f"{abridged(names, 10)}, because of a change, a move or a replacement since the installation"
 
 
 def _remove_volume(host: Host, remover: Remover) -> Iterator[str]:

@@ -9,7 +9,7 @@ import stat
 from collections.abc import Iterator
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import remember
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import remember, stamp_of
 
 _TRAVERSABLE = 0o055
 
@@ -21,7 +21,8 @@ def install_tree(source: Path, destination: Path, root: Path = Path("/")) -> boo
     for member, _target in members:
         if _is_directory(member):  # tar applies the umask to directories that the archive does not list
             member.chmod(stat.S_IMODE(member.stat().st_mode) | _TRAVERSABLE)
-    remember((target for _member, target in members), root=root)
+    stamps = {target: stamp_of(member) for member, target in members if not _is_directory(member)}
+    remember((target for _member, target in members), root=root, stamps=stamps)
     for top, target in moves:
         top.rename(target)
     return bool(moves)

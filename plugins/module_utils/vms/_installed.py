@@ -2,15 +2,16 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The record of the paths that a deployment has created on one of the user's own machines, for its teardown.
 
-A path is recorded before it is created. Each line is a JSON value: a path, or `{"scratch": PATH}` for a temporary
-directory. The first is `HEADER`, unless release 0.7.0 or older has set the host up.
+A path is recorded before it is created. Each line is a JSON value: a path, `{"scratch": PATH}` for a temporary
+directory, or `{"file": PATH, "stamp": STAMP}` for a file or link of an archive. The first is `HEADER`, unless release
+0.7.0 or older has set the host up.
 """
 
 from __future__ import annotations
 
 import json
 import os
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -28,6 +29,7 @@ class Installed:
     is_complete: bool
     paths: set[Path] = field(default_factory=set)
     scratch: set[Path] = field(default_factory=set)
+    stamps: dict[Path, str] = field(default_factory=dict)
 
 
 def real_path(path: Path) -> Path:
@@ -35,13 +37,29 @@ def real_path(path: Path) -> Path:
     return path.parent.resolve() / path.name
 
 
-def remember(paths: Iterable[Path], scratch: Iterable[Path] = (), root: Path = Path("/")) -> None:
+def stamp_of(path: Path) -> str:
+    """What changes when a file or a link is edited or replaced."""
+    found = path.lstat()
+    return f"{found.st_size} {int(found.st_mtime)}"
+
+
+def remember(
+    paths: Iterable[Path],
+    scratch: Iterable[Path] = (),
+    root: Path = Path("/"),
+    stamps: Mapping[Path, str] | None = None,
+) -> None:
     """Record those of the paths, and of their parents, that do not exist yet. A host without a mark has no record."""
     if not (root / OWNER_FILE[1:]).exists():
         return
     trees = [real_path(path) for path in scratch]
     wanted = {one for path in (*map(real_path, paths), *trees) for one in (path, *path.parents)}
-    new = [str(path) for path in sorted(wanted) if not os.path.lexists(path)]
+    stamped = {real_path(path): stamp for path, stamp in (stamps or {}).items()}
+    new = [
+        {"file": str(path), "stamp": stamped[path]} if path in stamped else str(path)
+        for path in sorted(wanted)
+        if not os.path.lexists(path)
+    ]
     if entries := [*new, *({"scratch": str(path)} for path in trees)]:
         with (root / RECORD_FILE[1:]).open("a", encoding="ascii") as stream:
             # A run that was killed may have left half a line
@@ -58,9 +76,11 @@ def read_installed(root: Path = Path("/")) -> Installed:
     for line in text.splitlines():
         with suppress(ValueError, KeyError, TypeError):
             entry = json.loads(line)
-            path, known = (
-                (Path(entry), found.paths) if isinstance(entry, str) else (Path(entry["scratch"]), found.scratch)
-            )
-            if path.is_absolute():
+            entry = {"file": entry} if isinstance(entry, str) else entry
+            kind, known = ("file", found.paths) if "file" in entry else ("scratch", found.scratch)
+            if (path := Path(entry[kind])).is_absolute():
                 known.add(path)
+                found.stamps.pop(path, None)
+                if "stamp" in entry:
+                    found.stamps[path] = entry["stamp"]
     return found

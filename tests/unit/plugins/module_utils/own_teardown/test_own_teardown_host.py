@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import os
 import re
 from functools import cache
@@ -325,6 +326,100 @@ def test_no_deletion_follows_a_link(machine):
         path.symlink_to(machine.root / "theirs")
     machine.tear_down()
     assert machine.paths() >= {"theirs/hdfs", "theirs/T12F0.ctl"}
+
+
+@pytest.mark.parametrize("has_record", [True, False])
+@pytest.mark.parametrize("name", ["var/lib/lambdafs", "var/log/lambdafs", "var/lib/ndb-sql", "etc/lambdafs"])
+def test_the_users_link_to_another_disk_stays_and_what_is_ours_there_goes(machine, name, has_record):
+    machine.create("big/")
+    (machine.root / name).symlink_to(machine.root / "big")
+    machine.deploy(has_record=has_record)
+    machine.tear_down()
+    assert ((machine.root / name).is_symlink(), list((machine.root / "big").glob("*"))) == (True, [])
+
+
+@pytest.mark.parametrize("name", ["data/ndb", "var/lib/ndb-sql/data", HADOOP, "etc/needrestart", "usr/local"])
+def test_what_the_user_has_moved_keeps_its_link_and_is_named(machine, name):
+    machine.deploy()
+    (machine.root / name).rename(machine.root / "big")
+    (machine.root / name).symlink_to(machine.root / "big")
+    assert (stays(machine.tear_down(), name), (machine.root / name).is_symlink()) == (True, True)
+    assert list(machine.root.rglob("ndb-config.properties")) == []
+
+
+@pytest.mark.parametrize(
+    "name", [f"{HADOOP}/bin/hdfs", "usr/local/bin/helm", "usr/local/bin/kubectl", "etc/systemd/system/mysql.service"]
+)
+def test_what_the_user_has_put_in_place_of_ours_stays_and_is_named(machine, name):
+    machine.create("usr/local/bin/")
+    machine.deploy()
+    links = {"usr/local/bin/helm": "/opt/helm-lambdafs/helm", "etc/systemd/system/mysql.service": "/dev/null"}
+    remember([machine.root / link for link in links], root=machine.root)
+    for link, target in links.items():
+        (machine.root / link).symlink_to(target)
+    machine.install("usr/local/bin/kubectl", text="ours")
+    machine.settings["driver_vm_kubectl_checksum"] = f"sha256:{hashlib.sha256(b'ours').hexdigest()}"
+    (machine.root / name).unlink()
+    machine.create(name, text="my own build")
+    assert stays(machine.tear_down(), name)
+    assert machine.paths() & {name, "usr/local/bin/kubectl", *links} == {name}
+
+
+def test_the_files_of_an_archive_that_the_deployment_rewrites_go(machine):
+    before = machine.paths()
+    machine.mark()
+    machine.unpack(HADOOP, "etc/hadoop/hadoop-env.sh")
+    machine.unpack("opt/benchmark", "config.yaml")
+    machine.create(f"{HADOOP}/etc/hadoop/hadoop-env.sh", "opt/benchmark/config.yaml", text="configured")
+    assert (machine.tear_down()["remaining"], machine.paths()) == ([], before)
+
+
+def test_the_users_unit_in_place_of_ours_stays(machine):
+    unit = "etc/systemd/system/zookeeper.service"
+    machine.mark()
+    machine.install(unit)
+    machine.create(unit, text="[Service]\nExecStart=/usr/bin/zkServer.sh\n")
+    assert (stays(machine.tear_down(), "zookeeper.service"), unit in machine.paths()) == (True, True)
+
+
+@pytest.mark.parametrize("has_record", [True, False])
+def test_the_users_database_and_a_copy_of_ours_stay(machine, has_record):
+    machine.deploy(has_record=has_record)
+    theirs = {f"var/lib/ndb-sql/data/{name}" for name in ("results/runs.MYD", "sys.bak/sys_config.ibd")}
+    machine.create(*theirs)
+    assert (stays(machine.tear_down(), *theirs), machine.paths() >= theirs) == (True, True)
+
+
+def test_the_password_goes_from_a_hadoop_that_an_earlier_teardown_has_left(machine):
+    machine.create(f"{HADOOP}/bin/hdfs", f"{HADOOP}/etc/hadoop/log4j.properties")
+    before = machine.paths()
+    machine.deploy()
+    machine.create("etc/profile.d/lambdafs.sh", text="export HADOOP_HOME=@/opt/hadoop-lambdafs\n")
+    machine.tear_down()
+    assert machine.paths() - before == {"etc/profile.d/lambdafs.sh"}
+
+
+def test_the_password_in_a_hadoop_that_0_7_0_has_replaced_is_named(machine):
+    machine.deploy(has_record=False)
+    machine.create("opt/hadoop-lambdafs-ba9876543210/etc/hadoop/ndb-config.properties")
+    assert stays(machine.tear_down(), "hadoop-lambdafs-ba9876543210", "password")
+
+
+def test_check_mode_predicts_that_the_mount_point_of_our_volume_goes(machine, monkeypatch):
+    line = "LABEL=ndb-data @/data/ndb ext4 defaults,noatime,nofail 0 0\n"
+    machine.create("etc/fstab", text=f"# theirs\r\n{line}")
+    machine.create("proc/self/mounts", text=line)
+    machine.deploy()
+    machine.create("data/ndb/lost+found/")
+    predicted, run = machine.tear_down(check_mode=True), machine._run
+
+    def unmounting(command):
+        if command[0] == "umount":
+            (machine.root / "data/ndb/lost+found").rmdir()
+        return run(command)
+
+    monkeypatch.setattr(machine, "_run", unmounting)
+    assert (machine.tear_down(), (machine.root / "etc/fstab").read_bytes()) == (predicted, b"# theirs\r\n")
 
 
 def test_a_foreign_zookeeper_stays(machine):
