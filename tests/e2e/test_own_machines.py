@@ -340,7 +340,7 @@ def test_the_next_teardown_leaves_only_what_the_page_lists(user, before, owners_
         foreign = with_their_directories([*planted.get(host, ()), *in_home])
         left |= {(host, name): change for name, change in changed.items() if name not in foreign}
     # The directory that existed before keeps NDB's user as its owner
-    assert left == {("node3", "/data/ndb"): ("d root:root 755 ", "d mysql:mysql 750 ")}
+    assert left == {("node3", "/data/ndb"): ("d root:root 755 ", "d mysql:mysql 755 ")}
     assert view_of_the_owner(user) == owners_view
     assert "openwhisk" not in {one["metadata"]["name"] for one in user.kubectl("get", "namespaces")["items"]}
 

@@ -22,6 +22,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._replacement 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import parse_properties
 
 _SHOWN = 10
+_LISTABLE = 0o055
 
 
 class Remover:
@@ -97,6 +98,12 @@ class Remover:
                     yield from (path, *own(path))
 
         self.delete_all(own(top))
+
+    def open_if_empty(self, directory: Path) -> None:
+        """Let everyone list a directory that stays empty, because site.yml inspects it without root."""
+        top = directory.resolve()
+        if top.is_dir() and not self._check_mode and not self.left_in(top):
+            top.chmod(top.stat().st_mode | _LISTABLE)
 
     def unmount(self, directory: Path) -> None:
         """Fails while the file system is in use."""

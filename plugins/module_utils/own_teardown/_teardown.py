@@ -85,6 +85,8 @@ def tear_down(host: Host, options: Mapping[str, Any], check_mode: bool) -> dict[
         for path in installed.scratch:
             remover.delete_scratch(path)
         remover.delete_all(servers.sql_directories)
+        for content in servers.data:
+            remover.open_if_empty(content.directory)
         remover.delete_all(earlier.paths & software.paths)  # zoo.cfg proves whose the password is
         for content in servers.configuration:
             remover.clear(content)

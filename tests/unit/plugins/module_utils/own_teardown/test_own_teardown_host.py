@@ -299,7 +299,9 @@ def test_a_data_directory_of_the_owner_is_emptied(machine, kind):
     else:
         machine.create("data/ndb/")
     machine.deploy()
+    (machine.root / "data/ndb").chmod(0o750)
     assert stays(machine.tear_down(), "/big" if kind == "link" else "/data/ndb")
+    assert (machine.root / "data/ndb").stat().st_mode & 0o777 == 0o755
     assert list((machine.root / "data/ndb").iterdir()) == []
 
 
