@@ -12,7 +12,7 @@ ZOOKEEPER_CONFIGURATION = r"zoo\.cfg(\.dynamic(\.[0-9a-f]+|\.next)?|\.bak)?(\.tm
 NDB_DATA = (
     r"BACKUP/|ndb_\d+(\.pid|_(out|error|signal)\.log|_cluster\.log(\.\d+)?|_trace\.log\.(\d+(_t\d+)?|next)"
     r"|_config\.bin\.\d+(\.tmp)?)"
-    r"|ndb_\d+_fs/(ts_\d+_data_file_\d+\.dat|undo_log_\d+\.log|LCP/(\d+/(T\d+F\d+\.(Data|ctl))?)?"
+    r"|ndb_\d+_fs/((TS/)?(ts_\d+_data_file_\d+\.dat)?|(LG/)?(undo_log_\d+\.log)?|LCP/(\d+/(T\d+F\d+\.(Data|ctl))?)?"
     r"|D\d+/((DBDICT|DBDIH|DBLQH|NDBCNTR)/(T\d+/)?(S?\d*[SP]\d+\.(FragLog|FragList|TableList|SchemaLog|sysfile))?)?)?"
 )
 NDB_CONFIGURATION = r"config\.ini(\.previous)?"

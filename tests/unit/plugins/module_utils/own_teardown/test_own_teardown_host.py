@@ -40,6 +40,7 @@ OF_THE_SYSTEM = (
 
 OF_A_DATA_NODE = (
     "BACKUP/ ndb_1.pid ndb_1_out.log ndb_1_trace.log.2_t1 ndb_1_fs/undo_log_0.log ndb_1_fs/LCP/0/T12F0.ctl "
+    "ndb_1_fs/LG/undo_log_0.log ndb_1_fs/TS/ts_1_data_file_0.dat "
     "ndb_1_fs/D1/DBDICT/T7/S0.TableList ndb_1_fs/D2/DBDIH/P0.sysfile ndb_1_fs/D8/DBLQH/S15.FragLog"
 )
 OF_AN_SQL_NODE = "ibdata1 ca-key.pem #innodb_redo/#ib_redo9_tmp mysql/slow_log.CSV sys/sys_config.ibd hopsfs/ ndbinfo/"
