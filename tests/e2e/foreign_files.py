@@ -18,7 +18,9 @@ _TEXT = "the owner's"
 
 def plant(user: Researcher, host: str, before: Snapshot) -> list[str]:
     """Create the files, where the host differs from the snapshot. Returns their paths."""
-    changed = differences(before, partial(user.on, host), STAYING)
+    of_others = [pattern for pattern in STAYING if "lambdafs" not in pattern]
+    # systemd deletes a service's private /tmp when it stops
+    changed = differences(before, partial(user.on, host), [*of_others, "*/tmp/systemd-private-*"])
     directories = set()
     for name, (_earlier, now) in changed.items():
         if name.startswith("/") and now:

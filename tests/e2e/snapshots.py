@@ -13,6 +13,11 @@ STAYING = (
     # Ansible's temporary directories
     "*/.ansible",
     "*/.ansible/tmp",
+    # The results of benchmarks
+    *(
+        f"/opt/lambdafs-benchmark-{'?' * 12}{below}"
+        for below in ("", "/output*", "/latencies*", "/random_workload_data*")
+    ),
     # System users
     *(f"/etc/{name}*" for name in ("passwd", "group", "shadow", "gshadow")),
     # What packages generate when they are installed or run
