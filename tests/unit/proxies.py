@@ -1,6 +1,7 @@
 """Debian's nginx and HAProxy with the configuration of a rendered release, in front of a fake controller."""
 
 import json
+import re
 import socket
 import subprocess
 import threading
@@ -33,6 +34,7 @@ class Controller(ThreadingHTTPServer):
         self.server_bind()
         self.is_warm = threading.Event()
         self.containers = []
+        self.invocations = []
         self.pools = Pools(self._start, lambda _directory: None)
 
     def listen(self):
@@ -51,6 +53,7 @@ class _Handler(BaseHTTPRequestHandler):
         self.rfile.read(int(self.headers["Content-Length"]))
         action = self.path.removeprefix(WEB).partition("?")[0].removesuffix(".json")
         invocation = Invocation("whisk.system", action, "", "", 1, CONCURRENCY, 120000, {}, "", Path())
+        self.server.invocations.append(action)
         with self.server.pools.container(Invoker("", "uid", "", "", "", is_healthy=True), invocation):
             self.server.is_warm.wait()
         with suppress(ConnectionError):
@@ -97,7 +100,9 @@ def proxies(directory, nginx_config, haproxy_config, controller):
     for old, new in local.items():
         nginx_config = nginx_config.replace(old, new)
     (directory / "nginx.conf").write_text(nginx_config)
-    (directory / "haproxy.cfg").write_text(haproxy_config.replace(f"bind :{PORT}", f"bind 127.0.0.1:{queue_port}"))
+    (directory / "haproxy.cfg").write_text(
+        re.sub(rf":{PORT}", f"127.0.0.1:{queue_port}", haproxy_config)
+    )
     foreground = "daemon off; master_process off; pid nginx.pid; error_log stderr;"
     commands = {
         port: [*_program("nginx"), "-p", directory, "-c", "nginx.conf", "-e", "stderr", "-g", foreground],

@@ -5,6 +5,9 @@
 OpenWhisk starts a NameNode when the others of its deployment each serve `concurrency` requests. The queue admits
 concurrency times the deployment's limit, so OpenWhisk never wants more. λFS takes an error status for an empty result,
 so the queue rejects no request before its client has given up.
+
+A request passes HAProxy twice. The first pass drops it if its client leaves while it waits, or repeated requests would
+keep the queue longer than a client waits. The second pass keeps its slot, because OpenWhisk keeps running it.
 """
 
 from __future__ import annotations
@@ -19,6 +22,8 @@ PATIENCE_SECONDS = 760
 """How long a proxy holds a request. A client waits 720 s for a create, rename or delete, and 20 s for the others."""
 PORT = 8090
 _IMAGE = {"imageName": "haproxy", "imageTag": "3.2.22"}
+# Over TCP, the first pass would reset the connection, and that ends the second
+_SECOND_PASS = f"abns@queue:{PORT}"
 _WEB_ACTIONS = "/api/v1/web/whisk.system/default/"
 # After twice the action's timeout and a minute, the controller itself considers an invocation lost
 _LOST_AFTER_SECONDS = 70
@@ -43,7 +48,6 @@ defaults
     mode http
     log global
     option httplog
-    # A request keeps its slot when the client leaves, because OpenWhisk keeps running it
     no option abortonclose
     http-reuse always
     # Wait for a controller that restarts. A request that was sent is never repeated
@@ -56,10 +60,13 @@ defaults
 
 frontend namenodes
     bind :{PORT}
+    bind {_SECOND_PASS} name second
     monitor-uri /ready
     # Log only the requests that failed or took seconds
     http-request set-var(txn.arrival) date
     http-response set-log-level silent if {{ status lt 300 }} {{ date,sub(txn.arrival) lt 2 }}
+    acl admitted so_name second
+    http-request set-log-level silent if admitted
     default_backend unlimited
     use_backend unlimited if METH_OPTIONS
 """
@@ -101,11 +108,24 @@ def _wait_seconds(timeout_ms: int) -> int:
 
 
 def _haproxy_config(slots: Mapping[str, int]) -> str:
-    """One backend for each action. The environment variable CONTROLLER has the controller's host and port."""
+    """Two backends for each action. The environment variable CONTROLLER has the controller's host and port."""
     server = 'server controller "${CONTROLLER}"'
     routes, backends = "", f"\nbackend unlimited\n    {server}\n"
     for number, (action, count) in enumerate(slots.items()):
         path = _WEB_ACTIONS + quote(action, safe="@")
-        routes += f"    use_backend deployment{number} if {{ path {path} }} || {{ path_beg {path}. {path}/ }}\n"
-        backends += f"\nbackend deployment{number}\n    {server} maxconn {count}\n"
+        routes += f"""\
+    acl action{number} path {path}
+    acl action{number} path_beg {path}. {path}/
+    use_backend running{number} if action{number} admitted
+    use_backend deployment{number} if action{number}
+"""
+        backends += f"""
+backend deployment{number}
+    option abortonclose
+    option http-server-close
+    server queue {_SECOND_PASS} maxconn {count}
+
+backend running{number}
+    {server} maxconn {count}
+"""
     return _HAPROXY + routes + backends

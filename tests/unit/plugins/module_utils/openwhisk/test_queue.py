@@ -55,10 +55,10 @@ def controller():
         server.shutdown()
 
 
-def send(port, action, count=1, method="POST"):
+def send(port, action, count=1, method="POST", size=20000):
     connections = [HTTPConnection("127.0.0.1", port, timeout=30) for _ in range(count)]
     for connection in connections:
-        connection.request(method, f"{WEB}{action}?blocking=true", "x" * 20000 if method == "POST" else None)
+        connection.request(method, f"{WEB}{action}?blocking=true", "x" * size if method == "POST" else None)
     return connections
 
 
@@ -109,6 +109,28 @@ def test_a_client_that_leaves_does_not_free_its_slot(tmp_path, configs, controll
 
 
 @pytest.mark.system
+@pytest.mark.parametrize("drops", [True, False])
+def test_a_waiting_request_whose_client_has_left_is_dropped(tmp_path, configs, controller, drops):
+    """λFS's clients repeat a request after 20 s, so those that they have left would delay every later one."""
+    nginx, haproxy = configs
+    controller.listen()
+    with proxies(
+        tmp_path, nginx, haproxy if drops else haproxy.replace("  option abortonclose", ""), controller
+    ) as port:
+        running = send(port, "namenode1", 8)
+        settle(port, controller, "namenode1", 2)
+        leaving = send(port, "namenode1", 30, size=2000)
+        settle(port, controller, "namenode1", 2)
+        for connection in leaving:
+            connection.close()
+        settle(port, controller, "namenode1", 2)
+        last = send(port, "namenode1")
+        controller.is_warm.set()
+        assert statuses(running + last) == {200}
+        assert (len(controller.invocations) == 9) is drops
+
+
+@pytest.mark.system
 def test_requests_wait_for_the_controller_and_only_failed_or_slow_ones_are_logged(tmp_path, configs, controller):
     controller.is_warm.set()
     log = tmp_path / "queue.log"
@@ -145,7 +167,7 @@ def test_own_controller_options_keep_the_wait_and_come_last():
 
 
 def test_several_nginx_pods_share_the_slots():
-    assert re.findall(r"maxconn (\d+)", values_of(nginx_replicas=3)["lambdafsQueue"]["haproxy"]) == ["2", "4"]
+    assert re.findall(r"maxconn (\d+)", values_of(nginx_replicas=3)["lambdafsQueue"]["haproxy"]) == ["2", "2", "4", "4"]
 
 
 @pytest.mark.system
