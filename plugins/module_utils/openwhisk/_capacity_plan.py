@@ -24,6 +24,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import (
     Nodes,
     Room,
+    _missing_headroom_mb,
     pool_memory_mb,
     problem,
     stem_cells,
@@ -60,15 +61,24 @@ def capacity_plan(
     most = min(nodes.holds(pod) - cells * invokers, slots * invokers)
     room = most if given["api_slots"] is None else min(most, given["api_slots"])
     concurrency = given["concurrency"] or min(UPSTREAM_CONCURRENCY, given["max_concurrency"])
+    limits = _limits(given, room, pools)
     result = {
         "namenodes": nodes.holds(pod),
         "room": room,
         "pool_memory_mb": pool,
         "concurrency": concurrency,
-        "queue": {"concurrency": concurrency, "limits": dict(zip(actions, _limits(given, room, pools), strict=True))},
+        "queue": {"concurrency": concurrency, "limits": dict(zip(actions, limits, strict=True))},
         "namenode_size": {"memory_mb": pod.memory_mib, "millicpus": pod.millicpus},
     }
-    return result, [warning for warning in (placement_warning(pools), *_warnings(given, most)) if warning]
+    warnings = [placement_warning(pools), *_warnings(given, most)]
+    missing_mb = given["pool_memory_mb"] and _missing_headroom_mb(given["pool_memory_mb"], pod)
+    if missing_mb and sum(limits) >= slots * invokers > len(limits):
+        warnings.append(
+            f"a pool of {given['pool_memory_mb']} MB is full with every deployment at its limit, expected room for "
+            "OpenWhisk's small actions too; the last NameNode then evicts a busy one: set eks_openwhisk_pool_memory_mb "
+            f"to {given['pool_memory_mb'] + missing_mb}, or to 0"
+        )
+    return result, [warning for warning in warnings if warning]
 
 
 def _limits(given: Mapping[str, Any], room: int, pools: Pools) -> list[int]:

@@ -136,6 +136,11 @@ def pool_memory_mb(nodes: Nodes, pod: Room, invokers: int) -> int:
     return max(share, min(with_headroom, nodes.count * nodes.room.memory_mib // invokers))
 
 
+def _missing_headroom_mb(pool_mb: int, pod: Room) -> int:
+    """What a pool full of NameNodes lacks for small actions. OpenWhisk then evicts a NameNode together with them."""
+    return max(min(_HEADROOM_MB, pod.memory_mib - 1) - pool_mb % pod.memory_mib, 0)
+
+
 def _kib(text: str) -> int | None:
     found = MEMORY_FORM.fullmatch(text)
     return int(found[1]) * KIB[found[2].upper()] if found else None

@@ -49,6 +49,7 @@ def limits(result):
         ({"mixed_load": False}, [2] * 18 + [11] * 2),
         ({"mixed_load": False, "used_deployments": 5}, [12] * 3 + [18] * 2 + [1] * 15),
         ({"pool_memory_mb": 20_000_000}, [2] * 20),
+        ({"pool_memory_mb": 800_512}, [2] * 20),
         ({"pool_memory_mb": 500_000}, [1] * 18 + [3] * 2),
         (
             {"runtimes": {"a": [{"kind": KIND, "stemCells": [{"initialCount": 1, "memory": "20000 MB"}]}]}},
@@ -78,6 +79,7 @@ def test_limits_that_do_not_fit_are_rejected(arguments):
         ({"scheduler": True}, "_scheduler"),
         ({"invokers": 3}, "_replicas"),
         ({"pool_memory_mb": 100_000}, "_pool_memory"),
+        ({"pool_memory_mb": 800_000}, "_pool_memory_mb to 800512"),
     ],
 )
 def test_limits_that_are_not_guaranteed_are_used_with_a_warning(arguments, setting):
