@@ -1,7 +1,6 @@
 """Debian's nginx and HAProxy with the configuration of a rendered release, in front of a fake controller."""
 
 import json
-import re
 import socket
 import subprocess
 import threading
@@ -100,9 +99,7 @@ def proxies(directory, nginx_config, haproxy_config, controller):
     for old, new in local.items():
         nginx_config = nginx_config.replace(old, new)
     (directory / "nginx.conf").write_text(nginx_config)
-    (directory / "haproxy.cfg").write_text(
-        re.sub(rf":{PORT}", f"127.0.0.1:{queue_port}", haproxy_config)
-    )
+    (directory / "haproxy.cfg").write_text(haproxy_config.replace(f":{PORT}", f"127.0.0.1:{queue_port}"))
     foreground = "daemon off; master_process off; pid nginx.pid; error_log stderr;"
     commands = {
         port: [*_program("nginx"), "-p", directory, "-c", "nginx.conf", "-e", "stderr", "-g", foreground],
