@@ -8,7 +8,7 @@
     label: "{{ item.key }}"
 
 - name: Select the deployments that share the room for NameNodes
-  ansible.builtin.set_fact:
+  ansible.builtin.set_fact: # noqa: var-naming[no-role-prefix]
     _eks_openwhisk_mixed_load: "{{ __experiment_size.load.is_mixed }}"
     _eks_openwhisk_used_deployments: "{{ __experiment_size.load.deployments }}"
 
