@@ -28,10 +28,9 @@ def test_the_state_stays_until_the_user_gives_up_the_hosts(tmp_path):
     arguments = ("playbooks/teardown.yml", inventory, "-e", "lambdafs_cloud=none confirm_teardown=lambdafs")
 
     code, output = play(*arguments)
-    assert (code != 0, f"{state}/hosts.json" in output) == (True, True), output
+    assert (code != 0, "confirm_lost_hosts=a,b" in output) == (True, True), output
     assert {path.name for path in state.iterdir()} >= files.keys()
 
-    (state / "hosts.json").unlink()
-    code, output = play(*arguments)
+    code, output = play(*arguments, "-e", "confirm_lost_hosts=a,b")
     assert code == 0, output
     assert {path.name for path in state.iterdir()} & files.keys() == {"backup_passphrase"}
