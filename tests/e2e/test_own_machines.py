@@ -355,7 +355,7 @@ def test_a_further_teardown_changes_nothing(user):
     user.play(TEARDOWN).unchanged()
 
 
-def test_the_backup_on_a_host_brings_the_file_systems_back(user):
+def test_the_backup_on_a_host_restores_the_file_systems(user):
     shutil.rmtree(user.home / "lambdafs-backups")
     podman.podman("cp", f"{user.machines.container('node1')}:{BACKUPS_ON_A_HOST}", str(user.home / "lambdafs-backups"))
     # The owner's files are in the way of the servers, and the message says to move them

@@ -132,13 +132,17 @@ def pool_memory_mb(nodes: Nodes, pod: Room, invokers: int) -> int:
     """
     invokers = max(invokers, 1)
     share = max(nodes.holds(pod) * pod.memory_mib // invokers, pod.memory_mib)
-    with_headroom = share - share % pod.memory_mib + min(_HEADROOM_MB, pod.memory_mib - 1)
+    with_headroom = share - share % pod.memory_mib + _headroom_mb(pod)
     return max(share, min(with_headroom, nodes.count * nodes.room.memory_mib // invokers))
+
+
+def _headroom_mb(pod: Room) -> int:
+    return min(_HEADROOM_MB, pod.memory_mib - 1)
 
 
 def _missing_headroom_mb(pool_mb: int, pod: Room) -> int:
     """What a pool full of NameNodes lacks for small actions. OpenWhisk then evicts a NameNode together with them."""
-    return max(min(_HEADROOM_MB, pod.memory_mib - 1) - pool_mb % pod.memory_mib, 0)
+    return max(_headroom_mb(pod) - pool_mb % pod.memory_mib, 0)
 
 
 def _kib(text: str) -> int | None:
