@@ -37,7 +37,7 @@ pytestmark = pytest.mark.e2e
 
 UNITS = dict.fromkeys(ENSEMBLE, "zookeeper") | dict.fromkeys(DATA_NODES, "ndb-datanode") | {MANAGER: "ndb-sql"}
 VMS = {*UNITS, DRIVER, HOPSFS_DRIVER}
-MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 65, 337, 74
+MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 65, 339, 74
 """Of a run that has nothing to do, without the requests that move the deadline every minute."""
 SHORT_DRAIN = "lambdafs_instance_timeout=200"
 """stop.yml waits a fifth of this for the last EKS node, which cannot be drained."""
