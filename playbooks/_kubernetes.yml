@@ -14,5 +14,5 @@
     - name: Identify the Kubernetes cluster
       ansible.builtin.import_role:
         name: lambdafs.cluster.eks_openwhisk
-        tasks_from: _identify.yml
+        tasks_from: identify.yml
       when: lambdafs_eks | bool

@@ -102,7 +102,7 @@
     - name: Prepare to format the file system again
       ansible.builtin.include_role:
         name: lambdafs.cluster.file_system
-        tasks_from: _before_reformat.yml
+        tasks_from: before_reformat.yml
       when: file_system_confirm_format is truthy
     - name: Format the file system if it is not formatted
       ansible.builtin.import_role:
@@ -126,7 +126,7 @@
     - name: Restart λFS's NameNodes, whose caches hold the erased file system
       ansible.builtin.include_role:
         name: lambdafs.cluster.eks_openwhisk
-        tasks_from: _restart_namenodes.yml
+        tasks_from: restart_namenodes.yml
         apply:
           connection: local
           delegate_to: localhost

@@ -43,7 +43,7 @@
     - name: Remove the deployment from your own machines
       ansible.builtin.include_role:
         name: lambdafs.cluster.teardown
-        tasks_from: _own.yml
+        tasks_from: own_machines.yml
         apply:
           tags: [teardown]
       when: not __lambdafs_on_aws # a condition on the import of this playbook can skip end_play

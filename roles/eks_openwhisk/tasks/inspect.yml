@@ -7,7 +7,7 @@
   when: not ansible_check_mode
 
 - name: Identify the Kubernetes cluster
-  ansible.builtin.import_tasks: _identify.yml
+  ansible.builtin.import_tasks: identify.yml
 
 - name: Read the credentials of the installed OpenWhisk release
   kubernetes.core.k8s_info:

@@ -33,7 +33,7 @@
       secret: "{{ __eks_openwhisk_configuration }}"
 
 - name: Identify the Kubernetes cluster
-  ansible.builtin.import_tasks: _identify.yml
+  ansible.builtin.import_tasks: identify.yml
 
 - name: Check the capacity of the invoker nodes
   ansible.builtin.import_tasks: capacity.yml

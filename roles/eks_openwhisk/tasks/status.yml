@@ -4,7 +4,7 @@
   ansible.builtin.import_tasks: inspect_certificate.yml
 
 - name: Identify the Kubernetes cluster
-  ansible.builtin.import_tasks: _identify.yml
+  ansible.builtin.import_tasks: identify.yml
 
 - name: Query OpenWhisk
   when: __eks_openwhisk_has_cluster

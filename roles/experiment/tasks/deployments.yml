@@ -23,7 +23,7 @@
 - name: Restart the NameNodes with their new configuration
   ansible.builtin.include_role:
     name: lambdafs.cluster.eks_openwhisk
-    tasks_from: _restart_namenodes.yml
+    tasks_from: restart_namenodes.yml
     apply: *here
 
 - name: Reconfigure λFS's clients

@@ -8,7 +8,7 @@
 - name: Restart the NameNodes with the deployment's own configuration
   ansible.builtin.include_role:
     name: lambdafs.cluster.eks_openwhisk
-    tasks_from: _restart_namenodes.yml
+    tasks_from: restart_namenodes.yml
 
 - name: Record that OpenWhisk's release is restored
   ansible.builtin.file:

@@ -5,7 +5,7 @@
     - name: Identify the Kubernetes cluster
       ansible.builtin.import_role:
         name: lambdafs.cluster.eks_openwhisk
-        tasks_from: _identify.yml
+        tasks_from: identify.yml
 
     - name: Collect Kubernetes' objects, events and logs
       lambdafs.cluster._openwhisk_diagnostics_info:
