@@ -14,11 +14,11 @@
 # lambdafs_project: LambdaFS
 
 ## AWS region. Unless it is set, AWS_REGION, AWS_DEFAULT_REGION and the AWS profile take precedence over the
-## default.
+## default. Only for AWS.
 # lambdafs_region: us-east-1
 
 ## Additional tags for all AWS resources of the deployment. Unless it is set, the deployment keeps the tags that
-## it has. {} removes them.
+## it has. {} removes them. Only for AWS.
 # lambdafs_tags: null
 
 ## Directory on the control node for the state of the deployment, such as passwords and pinned host keys.
@@ -29,7 +29,7 @@
 
 ## Where passwords, keys and certificates of the deployment are stored. folder uses only lambdafs_state_dir.
 ## parameter_store also stores them encrypted in AWS Systems Manager Parameter Store, so that other control nodes
-## and AWX share them. One of folder, parameter_store.
+## and AWX share them. Only for AWS. One of folder, parameter_store.
 # lambdafs_state_store: folder
 
 ### Where the deployment runs
@@ -53,6 +53,7 @@
 
 ## A timer in AWS stops the deployment this long after the last playbook that used it, for example 8h, from 5m to
 ## 30d. never removes the timer. If empty, a deployment keeps the duration that it has, and a new one has none.
+## Only for AWS.
 # lambdafs_stop_after: ""
 
 ### The software of λFS and HopsFS where upstream's AMIs are not available
@@ -121,279 +122,292 @@
 ### Network
 
 ## ID of an existing VPC to use. The deployment creates its subnets in it, and never deletes the VPC. If empty,
-## the VPC named lambdafs_vpc_name is used, and created if it does not exist.
+## the VPC named lambdafs_vpc_name is used, and created if it does not exist. Only for AWS.
 # lambdafs_vpc_id: ""
 
-## Name of the VPC.
+## Name of the VPC. Only for AWS.
 # lambdafs_vpc_name: LambdaFS_VPC
 
-## CIDR block of the VPC.
+## CIDR block of the VPC. Only for AWS.
 # lambdafs_vpc_cidr: 10.0.0.0/16
 
 ## Two Availability Zones of the region for the subnets. If empty, the first two that support EKS and offer all
-## instance types of the deployment.
+## instance types of the deployment. Only for AWS.
 # lambdafs_availability_zones: []
 
 ## Whether clients, HopsFS NameNodes and invoker nodes run in the Availability Zone of NDB, that of the first
-## subnet. Set it before the first run if you measure latency, because existing invoker nodes do not move.
+## subnet. Set it before the first run if you measure latency, because existing invoker nodes do not move. Only
+## for AWS.
 # lambdafs_single_zone: false
 
-## CIDR blocks of the public subnets, one per Availability Zone.
+## CIDR blocks of the public subnets, one per Availability Zone. Only for AWS.
 # lambdafs_public_subnet_cidrs:
 #   - "{{ lambdafs_vpc_cidr | ansible.utils.ipsubnet(20, 0) }}"
 #   - "{{ lambdafs_vpc_cidr | ansible.utils.ipsubnet(20, 1) }}"
 
-## CIDR blocks of the private subnets, one per Availability Zone.
+## CIDR blocks of the private subnets, one per Availability Zone. Only for AWS.
 # lambdafs_private_subnet_cidrs:
 #   - "{{ lambdafs_vpc_cidr | ansible.utils.ipsubnet(20, 8) }}"
 #   - "{{ lambdafs_vpc_cidr | ansible.utils.ipsubnet(20, 9) }}"
 
-## Whether the private subnets reach the internet through a NAT gateway, which AWS charges by the hour.
+## Whether the private subnets reach the internet through a NAT gateway, which AWS charges by the hour. Only for
+## AWS.
 # lambdafs_nat_gateway: true
 
 ## Name of the security group of all VMs. If its VPC already has a group of that name, a hyphen and
-## lambdafs_cluster_name are appended.
+## lambdafs_cluster_name are appended. Only for AWS.
 # lambdafs_security_group_name: lambda-fs-security-group
 
 ## CIDR blocks that may connect to the VMs over SSH, and the default of lambdafs_eks_endpoint_cidrs for the
 ## Kubernetes API. If empty, SSH is open to the public address of this control node, as
-## lambdafs_operator_address_url reports it.
+## lambdafs_operator_address_url reports it. Only for AWS.
 # lambdafs_operator_cidrs: []
 
-## URL that returns the caller's public address; queried only if lambdafs_operator_cidrs is empty.
+## URL that returns the caller's public address; queried only if lambdafs_operator_cidrs is empty. Only for AWS.
 # lambdafs_operator_address_url: https://checkip.amazonaws.com
 
-## How long to wait, in seconds, for the NAT gateway to become available.
+## How long to wait, in seconds, for the NAT gateway to become available. Only for AWS.
 # lambdafs_nat_gateway_timeout: 600
 
 ### SSH access to the VMs, and their host keys
 
 ## Whether Ansible connects to the VMs by public address, by private address, or by private address through a
-## bastion. One of public, private, bastion.
+## bastion. Only for AWS. One of public, private, bastion.
 # lambdafs_connection: public
 
-## Bastion as user@host; required if lambdafs_connection=bastion.
+## Bastion as user@host; required if lambdafs_connection=bastion. Only for AWS.
 # lambdafs_bastion: ""
 
 ## How the SSH host keys of the VMs are obtained. console reads them from the console output of each instance.
-## first_contact trusts and pins the key that a VM presents at the first connection. One of console,
-## first_contact.
+## first_contact trusts and pins the key that a VM presents at the first connection. Only for AWS. One of
+## console, first_contact.
 # lambdafs_host_keys: console
 
-## How long to wait, in seconds, for the host keys to appear in the console output.
+## How long to wait, in seconds, for the host keys to appear in the console output. Only for AWS.
 # lambdafs_host_keys_timeout: 600
 
 ## How long to wait, in seconds, for a VM to accept SSH connections.
 # lambdafs_ssh_timeout: 300
 
-## Name of the EC2 key pair of the VMs; imported from lambdafs_ssh_public_key_file if it does not exist.
+## Name of the EC2 key pair of the VMs; imported from lambdafs_ssh_public_key_file if it does not exist. Only for
+## AWS.
 # lambdafs_key_name: "{{ lambdafs_cluster_name }}-key"
 
-## SSH user on the VMs.
+## SSH user on the VMs. Only for AWS.
 # lambdafs_ssh_user: ubuntu
 
 ## SSH private key for the VMs, readable only by its owner. Leave it empty for a key in ssh-agent, and set
-## lambdafs_ssh_public_key.
+## lambdafs_ssh_public_key. Only for AWS.
 # lambdafs_ssh_private_key_file: "{{ '~/.ssh/id_ed25519' | expanduser }}"
 
-## Public key that belongs to lambdafs_ssh_private_key_file.
+## Public key that belongs to lambdafs_ssh_private_key_file. Only for AWS.
 # lambdafs_ssh_public_key_file: "{{ lambdafs_ssh_private_key_file }}.pub"
 
-## The public key itself, as a line of ssh-add -L, instead of lambdafs_ssh_public_key_file.
+## The public key itself, as a line of ssh-add -L, instead of lambdafs_ssh_public_key_file. Only for AWS.
 # lambdafs_ssh_public_key: ""
 
 ## The public SSH keys of all operators, including yours. Every VM accepts them, and removing one revokes it.
+## Only for AWS.
 # lambdafs_operator_keys: []
 
 ### VMs, by tier
 
-## How long to wait, in seconds, for the VMs to start or terminate.
+## How long to wait, in seconds, for the VMs to start or terminate. Only for AWS.
 # lambdafs_instance_timeout: 600
 
 ## IOPS of each gp3 root volume of ZooKeeper, NDB and the drivers, 3000 to 80000. With 0, existing volumes keep
-## their value and new ones get 3000.
+## their value and new ones get 3000. Only for AWS.
 # lambdafs_root_volume_iops: 0
 
 ## Throughput in MiB/s of each gp3 root volume of ZooKeeper, NDB and the drivers, 125 to 2000. With 0, existing
-## volumes keep their value and new ones get 125.
+## volumes keep their value and new ones get 125. Only for AWS.
 # lambdafs_root_volume_throughput: 0
 
 ## IOPS of each gp3 data volume of ZooKeeper, NDB and the drivers, 3000 to 80000. With 0, existing volumes keep
-## their value and new ones get 3000.
+## their value and new ones get 3000. Only for AWS.
 # lambdafs_data_volume_iops: 0
 
 ## Throughput in MiB/s of each gp3 data volume of ZooKeeper, NDB and the drivers, 125 to 2000. With 0, existing
-## volumes keep their value and new ones get 125.
+## volumes keep their value and new ones get 125. Only for AWS.
 # lambdafs_data_volume_throughput: 0
 
-## Number of ZooKeeper servers. One of 1, 3, 5, 7.
+## Number of ZooKeeper servers. Only for AWS. One of 1, 3, 5, 7.
 # lambdafs_zookeeper_count: 3
 
-## EC2 instance type of the ZooKeeper servers. r5.4xlarge by default, t3.small with lambdafs_size=trial.
+## EC2 instance type of the ZooKeeper servers. r5.4xlarge by default, t3.small with lambdafs_size=trial. Only for
+## AWS.
 # lambdafs_zookeeper_instance_type: r5.4xlarge
 
 ## Private addresses of the ZooKeeper servers, by index; VMs beyond the list get any free address. λFS's NameNode
-## image expects the default.
+## image expects the default. Only for AWS.
 # lambdafs_zookeeper_private_ips: [10.0.8.233, 10.0.4.113, 10.0.14.89]
 
 ## AMI of the ZooKeeper servers. ubuntu for official Ubuntu. If empty, upstream's AMI if it is available,
-## otherwise official Ubuntu.
+## otherwise official Ubuntu. Only for AWS.
 # lambdafs_zookeeper_ami: ""
 
-## Size in GiB of the root volume of the ZooKeeper servers.
+## Size in GiB of the root volume of the ZooKeeper servers. Only for AWS.
 # lambdafs_zookeeper_root_volume_gib: 32
 
-## Size in GiB of a separate data volume for the ZooKeeper servers; 0 for none.
+## Size in GiB of a separate data volume for the ZooKeeper servers; 0 for none. Only for AWS.
 # lambdafs_zookeeper_data_volume_gib: 0
 
-## Number of NDB management servers.
+## Number of NDB management servers. Only for AWS.
 # lambdafs_ndb_mgmd_count: 1
 
 ## EC2 instance type of the NDB management servers. r5.4xlarge by default, m5.large with lambdafs_size=trial.
+## Only for AWS.
 # lambdafs_ndb_mgmd_instance_type: r5.4xlarge
 
 ## Private addresses of the NDB management servers, by index; VMs beyond the list get any free address. λFS's
-## NameNode image expects the default.
+## NameNode image expects the default. Only for AWS.
 # lambdafs_ndb_mgmd_private_ips: [10.0.6.227]
 
 ## AMI of the NDB management servers. ubuntu for official Ubuntu. If empty, upstream's AMI if it is available,
-## otherwise official Ubuntu.
+## otherwise official Ubuntu. Only for AWS.
 # lambdafs_ndb_mgmd_ami: ""
 
-## Size in GiB of the root volume of the NDB management servers.
+## Size in GiB of the root volume of the NDB management servers. Only for AWS.
 # lambdafs_ndb_mgmd_root_volume_gib: 32
 
-## Size in GiB of a separate data volume for the NDB management servers; 0 for none.
+## Size in GiB of a separate data volume for the NDB management servers; 0 for none. Only for AWS.
 # lambdafs_ndb_mgmd_data_volume_gib: 0
 
-## Number of NDB data nodes. 4 by default, 2 with lambdafs_size=trial.
+## Number of NDB data nodes. 4 by default, 2 with lambdafs_size=trial. Only for AWS.
 # lambdafs_ndb_datanode_count: 4
 
-## EC2 instance type of the NDB data nodes. r5.4xlarge by default, m5.large with lambdafs_size=trial.
+## EC2 instance type of the NDB data nodes. r5.4xlarge by default, m5.large with lambdafs_size=trial. Only for
+## AWS.
 # lambdafs_ndb_datanode_instance_type: r5.4xlarge
 
-## Private addresses of the NDB data nodes, by index; VMs beyond the list get any free address.
+## Private addresses of the NDB data nodes, by index; VMs beyond the list get any free address. Only for AWS.
 # lambdafs_ndb_datanode_private_ips: []
 
 ## AMIs of the NDB data nodes, one for all or one for each. ubuntu for official Ubuntu. If empty, upstream's AMIs
-## if they are available, otherwise official Ubuntu.
+## if they are available, otherwise official Ubuntu. Only for AWS.
 # lambdafs_ndb_datanode_amis: []
 
-## Size in GiB of the root volume of the NDB data nodes.
+## Size in GiB of the root volume of the NDB data nodes. Only for AWS.
 # lambdafs_ndb_datanode_root_volume_gib: 32
 
 ## Size in GiB of a separate data volume for the NDB data nodes; 0 for none. 256 by default, 32 with
-## lambdafs_size=trial.
+## lambdafs_size=trial. Only for AWS.
 # lambdafs_ndb_datanode_data_volume_gib: 256
 
-## Number of VMs for NDB SQL nodes; with 0 the SQL nodes run on the VMs of the management servers.
+## Number of VMs for NDB SQL nodes; with 0 the SQL nodes run on the VMs of the management servers. Only for AWS.
 # lambdafs_ndb_sql_count: 0
 
-## EC2 instance type of the NDB SQL nodes. r5.4xlarge by default, m5.large with lambdafs_size=trial.
+## EC2 instance type of the NDB SQL nodes. r5.4xlarge by default, m5.large with lambdafs_size=trial. Only for
+## AWS.
 # lambdafs_ndb_sql_instance_type: r5.4xlarge
 
-## Private addresses of the NDB SQL nodes, by index; VMs beyond the list get any free address.
+## Private addresses of the NDB SQL nodes, by index; VMs beyond the list get any free address. Only for AWS.
 # lambdafs_ndb_sql_private_ips: []
 
 ## AMI of the NDB SQL nodes. ubuntu for official Ubuntu. If empty, upstream's AMI if it is available, otherwise
-## official Ubuntu.
+## official Ubuntu. Only for AWS.
 # lambdafs_ndb_sql_ami: ""
 
-## Size in GiB of the root volume of the NDB SQL nodes.
+## Size in GiB of the root volume of the NDB SQL nodes. Only for AWS.
 # lambdafs_ndb_sql_root_volume_gib: 32
 
-## Size in GiB of a separate data volume for the NDB SQL nodes; 0 for none.
+## Size in GiB of a separate data volume for the NDB SQL nodes; 0 for none. Only for AWS.
 # lambdafs_ndb_sql_data_volume_gib: 0
 
-## Number of λFS client drivers.
+## Number of λFS client drivers. Only for AWS.
 # lambdafs_driver_lambdafs_count: 1
 
-## EC2 instance type of the λFS client drivers. r5.4xlarge by default, r5.large with lambdafs_size=trial.
+## EC2 instance type of the λFS client drivers. r5.4xlarge by default, r5.large with lambdafs_size=trial. Only
+## for AWS.
 # lambdafs_driver_lambdafs_instance_type: r5.4xlarge
 
-## Private addresses of the λFS client drivers, by index; VMs beyond the list get any free address.
+## Private addresses of the λFS client drivers, by index; VMs beyond the list get any free address. Only for AWS.
 # lambdafs_driver_lambdafs_private_ips: []
 
 ## AMI of the λFS client drivers. ubuntu for official Ubuntu. If empty, upstream's AMI if it is available,
-## otherwise official Ubuntu.
+## otherwise official Ubuntu. Only for AWS.
 # lambdafs_driver_lambdafs_ami: ""
 
-## Size in GiB of the root volume of the λFS client drivers.
+## Size in GiB of the root volume of the λFS client drivers. Only for AWS.
 # lambdafs_driver_lambdafs_root_volume_gib: 64
 
-## Size in GiB of a separate data volume for the λFS client drivers; 0 for none.
+## Size in GiB of a separate data volume for the λFS client drivers; 0 for none. Only for AWS.
 # lambdafs_driver_lambdafs_data_volume_gib: 0
 
-## Number of HopsFS client drivers.
+## Number of HopsFS client drivers. Only for AWS.
 # lambdafs_driver_hopsfs_count: 1
 
-## EC2 instance type of the HopsFS client drivers. r5.4xlarge by default, r5.large with lambdafs_size=trial.
+## EC2 instance type of the HopsFS client drivers. r5.4xlarge by default, r5.large with lambdafs_size=trial. Only
+## for AWS.
 # lambdafs_driver_hopsfs_instance_type: r5.4xlarge
 
-## Private addresses of the HopsFS client drivers, by index; VMs beyond the list get any free address.
+## Private addresses of the HopsFS client drivers, by index; VMs beyond the list get any free address. Only for
+## AWS.
 # lambdafs_driver_hopsfs_private_ips: []
 
 ## AMI of the HopsFS client drivers. ubuntu for official Ubuntu. If empty, upstream's AMI if it is available,
-## otherwise official Ubuntu.
+## otherwise official Ubuntu. Only for AWS.
 # lambdafs_driver_hopsfs_ami: ""
 
-## Size in GiB of the root volume of the HopsFS client drivers.
+## Size in GiB of the root volume of the HopsFS client drivers. Only for AWS.
 # lambdafs_driver_hopsfs_root_volume_gib: 64
 
-## Size in GiB of a separate data volume for the HopsFS client drivers; 0 for none.
+## Size in GiB of a separate data volume for the HopsFS client drivers; 0 for none. Only for AWS.
 # lambdafs_driver_hopsfs_data_volume_gib: 0
 
 ### Auto Scaling groups
 
 ## Number of λFS clients, the desired capacity of their Auto Scaling group. If empty, the group keeps its current
-## size, which is 0 for a new group.
+## size, which is 0 for a new group. Only for AWS.
 # lambdafs_client_count: ""
 
-## Maximum number of λFS clients in their Auto Scaling group.
+## Maximum number of λFS clients in their Auto Scaling group. Only for AWS.
 # lambdafs_client_max_count: 8
 
-## EC2 instance type of the λFS clients. r5.4xlarge by default, m5.large with lambdafs_size=trial.
+## EC2 instance type of the λFS clients. r5.4xlarge by default, m5.large with lambdafs_size=trial. Only for AWS.
 # lambdafs_client_instance_type: r5.4xlarge
 
 ## AMI of the λFS clients. ubuntu for official Ubuntu. If empty, upstream's AMI if it is available, otherwise
-## official Ubuntu.
+## official Ubuntu. Only for AWS.
 # lambdafs_client_ami: ""
 
-## Size in GiB of the root volume of the λFS clients.
+## Size in GiB of the root volume of the λFS clients. Only for AWS.
 # lambdafs_client_root_volume_gib: 64
 
 ## Number of HopsFS clients, the desired capacity of their Auto Scaling group. If empty, the group keeps its
-## current size, which is 0 for a new group.
+## current size, which is 0 for a new group. Only for AWS.
 # lambdafs_hopsfs_client_count: ""
 
-## Maximum number of HopsFS clients in their Auto Scaling group.
+## Maximum number of HopsFS clients in their Auto Scaling group. Only for AWS.
 # lambdafs_hopsfs_client_max_count: 8
 
-## EC2 instance type of the HopsFS clients. r5.4xlarge by default, m5.large with lambdafs_size=trial.
+## EC2 instance type of the HopsFS clients. r5.4xlarge by default, m5.large with lambdafs_size=trial. Only for
+## AWS.
 # lambdafs_hopsfs_client_instance_type: r5.4xlarge
 
 ## AMI of the HopsFS clients. ubuntu for official Ubuntu. If empty, upstream's AMI if it is available, otherwise
-## official Ubuntu.
+## official Ubuntu. Only for AWS.
 # lambdafs_hopsfs_client_ami: ""
 
-## Size in GiB of the root volume of the HopsFS clients.
+## Size in GiB of the root volume of the HopsFS clients. Only for AWS.
 # lambdafs_hopsfs_client_root_volume_gib: 64
 
 ## Number of HopsFS NameNodes, the desired capacity of their Auto Scaling group. If empty, the group keeps its
-## current size, which is 0 for a new group.
+## current size, which is 0 for a new group. Only for AWS.
 # lambdafs_hopsfs_namenode_count: ""
 
-## Maximum number of HopsFS NameNodes in their Auto Scaling group.
+## Maximum number of HopsFS NameNodes in their Auto Scaling group. Only for AWS.
 # lambdafs_hopsfs_namenode_max_count: 8
 
-## EC2 instance type of the HopsFS NameNodes. r5.4xlarge by default, m5.large with lambdafs_size=trial.
+## EC2 instance type of the HopsFS NameNodes. r5.4xlarge by default, m5.large with lambdafs_size=trial. Only for
+## AWS.
 # lambdafs_hopsfs_namenode_instance_type: r5.4xlarge
 
 ## AMI of the HopsFS NameNodes. ubuntu for official Ubuntu. If empty, upstream's AMI if it is available,
-## otherwise official Ubuntu.
+## otherwise official Ubuntu. Only for AWS.
 # lambdafs_hopsfs_namenode_ami: ""
 
-## Size in GiB of the root volume of the HopsFS NameNodes.
+## Size in GiB of the root volume of the HopsFS NameNodes. Only for AWS.
 # lambdafs_hopsfs_namenode_root_volume_gib: 64
 
 ### EKS: the Kubernetes cluster that OpenWhisk runs on, and its two node groups
@@ -401,47 +415,47 @@
 ## Whether the deployment has an EKS cluster; without it the stages eks and openwhisk do nothing.
 # lambdafs_eks: true
 
-## Name of the EKS cluster.
+## Name of the EKS cluster. Only for AWS.
 # lambdafs_eks_cluster_name: >-
 #   {{ 'lambda-fs-eks-cluster' if lambdafs_cluster_name == 'lambdafs' else lambdafs_cluster_name ~ '-eks-cluster' }}
 
 ## Kubernetes version of the EKS cluster, such as "1.36", which AWS must still offer. With auto, a new cluster
 ## gets the newest version of EKS, and an existing one keeps its own. An existing cluster is upgraded only with
-## -e confirm_eks_upgrade=<cluster name>, one minor version at a time.
+## -e confirm_eks_upgrade=<cluster name>, one minor version at a time. Only for AWS.
 # lambdafs_eks_version: auto
 
-## Whether the Kubernetes API is reachable from the internet.
+## Whether the Kubernetes API is reachable from the internet. Only for AWS.
 # lambdafs_eks_endpoint_public: true
 
-## Whether the Kubernetes API has a private endpoint inside the VPC.
+## Whether the Kubernetes API has a private endpoint inside the VPC. Only for AWS.
 # lambdafs_eks_endpoint_private: true
 
-## CIDR blocks that may connect to the public endpoint of the Kubernetes API.
+## CIDR blocks that may connect to the public endpoint of the Kubernetes API. Only for AWS.
 # lambdafs_eks_endpoint_cidrs: "{{ lambdafs_operator_cidrs or ['0.0.0.0/0'] }}"
 
 ## Control plane logs to send to CloudWatch, any of api, audit, authenticator, controllerManager and scheduler;
-## AWS charges for them.
+## AWS charges for them. Only for AWS.
 # lambdafs_eks_logging: []
 
 ## How the EKS cluster grants access, through access entries (API), the ConfigMap aws-auth or both. AWS allows a
-## change from CONFIG_MAP towards API, but not back. One of API, API_AND_CONFIG_MAP, CONFIG_MAP.
+## change from CONFIG_MAP towards API, but not back. Only for AWS. One of API, API_AND_CONFIG_MAP, CONFIG_MAP.
 # lambdafs_eks_authentication_mode: API_AND_CONFIG_MAP
 
-## ARNs of IAM roles and users that administer the EKS cluster, in addition to its creator.
+## ARNs of IAM roles and users that administer the EKS cluster, in addition to its creator. Only for AWS.
 # lambdafs_eks_admins: []
 
 ## Versions of EKS add-ons by name, such as v1.35.0-eksbuild.1. Others are created with their default version.
-## Add-ons are vpc-cni, kube-proxy, coredns and aws-ebs-csi-driver.
+## Add-ons are vpc-cni, kube-proxy, coredns and aws-ebs-csi-driver. Only for AWS.
 # lambdafs_eks_addon_versions: {}
 
-## How EKS resolves conflicts with add-on settings that were changed in the cluster. One of none, overwrite,
-## preserve.
+## How EKS resolves conflicts with add-on settings that were changed in the cluster. Only for AWS. One of none,
+## overwrite, preserve.
 # lambdafs_eks_addon_conflicts: overwrite
 
-## Name of the default StorageClass, whose volumes are encrypted EBS volumes of type gp3.
+## Name of the default StorageClass, whose volumes are encrypted EBS volumes of type gp3. Only for AWS.
 # lambdafs_eks_storage_class: gp3
 
-## How long to wait, in seconds, for the EKS cluster and for each of its node groups and add-ons.
+## How long to wait, in seconds, for the EKS cluster and for each of its node groups and add-ons. Only for AWS.
 # lambdafs_eks_timeout: 1800
 
 ## Path of the EKS cluster's kubeconfig on the control node, for kubectl and Helm. With lambdafs_cloud=none, the
@@ -449,42 +463,45 @@
 # lambdafs_kubeconfig: "{{ lambdafs_state_dir }}/kubeconfig"
 
 ## Number of core nodes, which run OpenWhisk itself. A size that an autoscaler chose is kept until this setting
-## changes. 3 by default, 2 with lambdafs_size=trial.
+## changes. 3 by default, 2 with lambdafs_size=trial. Only for AWS.
 # lambdafs_eks_core_count: 3
 
-## Minimum number of core nodes that an autoscaler may choose.
+## Minimum number of core nodes that an autoscaler may choose. Only for AWS.
 # lambdafs_eks_core_min_count: 0
 
 ## Maximum number of core nodes that an autoscaler may choose. By default the value of lambdafs_eks_core_count.
+## Only for AWS.
 # lambdafs_eks_core_max_count: "{{ lambdafs_eks_core_count }}"
 
-## EC2 instance type of the core nodes. r5.xlarge by default, r5.large with lambdafs_size=trial.
+## EC2 instance type of the core nodes. r5.xlarge by default, r5.large with lambdafs_size=trial. Only for AWS.
 # lambdafs_eks_core_instance_type: r5.xlarge
 
-## AMI type of the core nodes, as EKS names it.
+## AMI type of the core nodes, as EKS names it. Only for AWS.
 # lambdafs_eks_core_ami_type: AL2023_x86_64_STANDARD
 
-## Size in GiB of the root volume of the core nodes.
+## Size in GiB of the root volume of the core nodes. Only for AWS.
 # lambdafs_eks_core_disk_gib: 64
 
 ## Number of invoker nodes, which run the NameNodes. A size that an autoscaler chose is kept until this setting
-## changes. 8 by default, 1 with lambdafs_size=trial.
+## changes. 8 by default, 1 with lambdafs_size=trial. Only for AWS.
 # lambdafs_eks_invoker_count: 8
 
-## Minimum number of invoker nodes that an autoscaler may choose.
+## Minimum number of invoker nodes that an autoscaler may choose. Only for AWS.
 # lambdafs_eks_invoker_min_count: 0
 
 ## Maximum number of invoker nodes that an autoscaler may choose. By default the value of
-## lambdafs_eks_invoker_count.
+## lambdafs_eks_invoker_count. Only for AWS.
 # lambdafs_eks_invoker_max_count: "{{ lambdafs_eks_invoker_count }}"
 
-## EC2 instance type of the invoker nodes. r5.4xlarge by default, r5.2xlarge with lambdafs_size=trial.
+## EC2 instance type of the invoker nodes. r5.4xlarge by default, r5.2xlarge with lambdafs_size=trial. Only for
+## AWS.
 # lambdafs_eks_invoker_instance_type: r5.4xlarge
 
-## AMI type of the invoker nodes, as EKS names it.
+## AMI type of the invoker nodes, as EKS names it. Only for AWS.
 # lambdafs_eks_invoker_ami_type: AL2023_x86_64_STANDARD
 
-## Size in GiB of the root volume of the invoker nodes. 128 by default, 64 with lambdafs_size=trial.
+## Size in GiB of the root volume of the invoker nodes. 128 by default, 64 with lambdafs_size=trial. Only for
+## AWS.
 # lambdafs_eks_invoker_disk_gib: 128
 
 ### OpenWhisk, on the EKS cluster

@@ -17,13 +17,14 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstac
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import (
     NO_CLOUD,
+    aws_settings,
     given_problems,
-    is_of_aws,
     scope_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import given, setting_defaults
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import shared_settings
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import COLLECTION
 
 _OF_EACH_HOST = ("private_ip_address", "lambdafs_index", "ndb_datanode_data_device", *SETTINGS, *PORTS)
@@ -84,9 +85,9 @@ def _cloud_problems(hostvars: Any, hosts: list[str]) -> Iterator[str]:
 
 
 def _settings_problems(hostvars: Any, groups: Mapping[str, Any], hosts: Mapping[str, Any]) -> Iterator[str]:
-    names = {"backup_location", *filter(is_of_aws, setting_defaults())}
+    of_aws = aws_settings(read_role_options(ROLES))
     for host in ("localhost", *hosts):
-        yield from given_problems(given(hostvars, host, names), groups)
+        yield from given_problems(given(hostvars, host, {"backup_location", *of_aws}), groups, of_aws)
         # A variable overrides the keyword `become: false` of the tasks that write the user's own files
         if boolean(given(hostvars, host, ["ansible_become"]).get("ansible_become"), strict=False):
             yield "ansible_become is true, expected it unset: remove it; the playbooks use sudo where they need it"

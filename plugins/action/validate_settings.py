@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator, Mapping
-from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -18,7 +17,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._repository i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import (
     NO_CLOUD,
     in_terms_of_groups,
-    is_checked,
+    unchecked_settings,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import is_optional, or_empty
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import kubeconfig_problems
@@ -51,18 +50,19 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys impo
     read_private_key,
 )
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._blank_settings import blank_settings
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, options_of
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import (
+    ROLES,
+    SETTINGS_ROLE,
+    Options,
+    read_role_options,
+)
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import COLLECTION, check_sources
 
-SETTINGS_ROLE = "settings"
 # AWX gives each job variables such as awx_job_id
 FOREIGN_PREFIXES = {"awx"}
 # Parsers for values that were given as strings; the roles use the same ones
 TEXT_READERS = {"dict": as_dict, "list": as_list}
 _KUBECONFIG = ("lambdafs_kubeconfig", "lambdafs_state_dir", "lambdafs_region", "lambdafs_eks_cluster_name")
-
-# Argument specs by option name
-Options = dict[str, dict[str, Any]]
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
@@ -93,7 +93,8 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         profile = plain(self._templar.template(variables.get("aws_profile")))
         is_own = self._templar.template(variables.get("lambdafs_cloud")) == NO_CLOUD
         if is_own:
-            variables = {name: value for name, value in variables.items() if is_checked(name)}
+            skipped = unchecked_settings(specs)
+            variables = {name: value for name, value in variables.items() if name not in skipped}
         else:
             problems += profile_problems(profile, os.environ.get("AWS_PROFILE"))
 
@@ -180,21 +181,6 @@ def _literal_problems(options: Options, variables: Mapping[str, Any]) -> Iterato
         outcome = ArgumentSpecValidator({name: spec}).validate({name: value})
         if outcome.error_messages or is_misread(value, spec.get("type", "str"), written=True):
             yield value_problem(name, value, spec)
-
-
-def read_role_options(roles: Path) -> dict[str, Options]:
-    """The options of every entry point of each role that has an argument spec.
-
-    Raises:
-        AnsibleError: the settings role has none.
-    """
-    found = {path.parents[1].name: options_of(path) for path in sorted(roles.glob("*/meta/argument_specs.yml"))}
-    if SETTINGS_ROLE not in found:
-        raise AnsibleError(
-            f"{roles / SETTINGS_ROLE}/meta/argument_specs.yml is missing; expected it to define the collection's "
-            "settings; reinstall lambdafs.cluster"
-        )
-    return found
 
 
 def plain(value: Any) -> Any:

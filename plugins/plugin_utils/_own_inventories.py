@@ -11,8 +11,9 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import is_of_aws
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import aws_settings
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.sync import IDENTITY_FILE
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._variable_files import variables_files, variables_in
 
 _INVENTORY_OPTION = re.compile(r"--inv|-[bkvCDJK]*i")
@@ -73,7 +74,7 @@ def shared_settings(
     if not (inventory and shared):
         return [], []
     text = inventory.read_text(encoding="utf-8", errors="replace")
-    unusable = [name for name in shared if is_of_aws(name)]
+    unusable = sorted(aws_settings(read_role_options(ROLES)).intersection(shared))
     repeated = [name for name in shared if re.search(rf"^[^#\n]*\b{re.escape(name)}\s*[:=]", text, re.MULTILINE)]
     name = next(iter(unusable or repeated or shared))
     message = (

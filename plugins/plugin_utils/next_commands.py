@@ -16,11 +16,10 @@ from typing import Any
 import yaml
 from ansible.errors import AnsibleError
 from ansible.parsing.splitter import parse_kv
-from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import read_role_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import NAMES
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._awx_job import AwxJob, awx_job
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._own_inventories import own_inventories
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
 
 Options = Mapping[str, Any]
 

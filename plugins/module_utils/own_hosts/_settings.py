@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
@@ -16,16 +15,8 @@ Groups = Mapping[str, Sequence[str]]
 
 NO_CLOUD = "none"
 """The value of `lambdafs_cloud` for the user's own machines."""
-# A new deployment setting is rejected until it is listed here
-_PORTABLE = re.compile(
-    r"lambdafs_(cloud|cluster_name|project|state_dir|size|software|ssh_timeout|subnet|eks|kubeconfig|openwhisk_.+"
-    r"|namenode_(deployments|prune)|random_http_percent|straggler_mitigation|write_only_deployments"
-    r"|access_time_precision_ms|hopsfs_(cache|handlers|database)|ndb_(replicas|database|user|password))"
-)
-_OF_AWS = re.compile(
-    r"(aws_(eks|prices|scaling)|lambdafs|preflight|teardown)_.+|confirm_(eks_upgrade|resize|shrink)"
-    r"|eks_openwhisk_(internal|source_cidrs|iam_certificate)|driver_vm_(kubeconfig|copy_operator_key)"
-)
+_ONLY_FOR_AWS = "Only for AWS."
+_AWS_CONFIRMATIONS = ("confirm_eks_upgrade", "confirm_resize", "confirm_shrink")
 _INSTEAD = {
     "lambdafs_ssh_user": "set ansible_user",
     "lambdafs_ssh_private_key_file": "set ansible_ssh_private_key_file",
@@ -43,15 +34,19 @@ _PLAYBOOKS = {
 _TAGS = frozenset({"compute", "eks", "network", "provision", "scaling"})
 
 
-def is_of_aws(name: str) -> bool:
-    """Whether a setting only means something on AWS."""
-    setting = UPSTREAM_SETTINGS.get(name, name)
-    return bool(_OF_AWS.fullmatch(setting)) and not _PORTABLE.fullmatch(setting)
+def aws_settings(specs: Mapping[str, Mapping[str, Any]]) -> set[str]:
+    """The settings whose description has the sentence "Only for AWS.", with upstream's names for them.
+
+    Args:
+        specs: the options in the argument specs of each role.
+    """
+    marked = {name for role in specs.values() for name in role if _ONLY_FOR_AWS in str(role[name]["description"])}
+    return {*marked, *_AWS_CONFIRMATIONS, *(name for name, ours in UPSTREAM_SETTINGS.items() if ours in marked)}
 
 
-def is_checked(name: str) -> bool:
-    """Whether preflight validates a setting. The rules for the counts of tiers apply to the inventory's groups."""
-    return not is_of_aws(name) or name in (f"lambdafs_{tier.setting}_count" for tier in ALL)
+def unchecked_settings(specs: Mapping[str, Mapping[str, Any]]) -> set[str]:
+    """The settings that preflight skips. The rules for the counts of tiers apply to the inventory's groups."""
+    return aws_settings(specs) - {f"lambdafs_{tier.setting}_count" for tier in ALL}
 
 
 def scope_problems(playbook: str, tags: Collection[str]) -> Iterator[str]:
@@ -101,11 +96,11 @@ def defaults(given: Mapping[str, Any], datanode_memory_mb: int, host: Host | Non
     return {name: value for name, value in found.items() if name not in given}
 
 
-def given_problems(given: Mapping[str, Any], groups: Groups) -> Iterator[str]:
+def given_problems(given: Mapping[str, Any], groups: Groups, of_aws: Collection[str]) -> Iterator[str]:
     """Reject the settings of AWS. Those of a backup have the fixed values, and pass."""
     fixed = fixed_settings(groups)
     for name, value in sorted(given.items()):
-        if is_of_aws(name) and not (name in fixed and str(fixed[name]) == str(value)):
+        if name in of_aws and not (name in fixed and str(fixed[name]) == str(value)):
             advice = f"remove it, and {_INSTEAD[name]}" if name in _INSTEAD else "remove it"
             yield f"{name} is only for AWS, and lambdafs_cloud is {NO_CLOUD}: {advice}"
     if str(given.get("backup_location", "")).strip().startswith("s3://"):

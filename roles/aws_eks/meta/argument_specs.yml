@@ -23,12 +23,12 @@ argument_specs:
         type: str
         default: public.ecr.aws/eks-distro/kubernetes/pause:3.10
         description:
-          - Container image of the temporary pod that tests volume provisioning.
+          - Container image of the temporary pod that tests volume provisioning. Only for AWS.
       aws_eks_check_timeout:
         type: int
         default: 300
         description:
-          - How long to wait, in seconds, for the temporary pod to be ready with its volume.
+          - How long to wait, in seconds, for the temporary pod to be ready with its volume. Only for AWS.
   verify:
     version_added: 0.1.0
     short_description: Verify the EKS cluster

@@ -13,10 +13,10 @@ argument_specs:
         default: true
         description:
           - Whether to query the AWS Price List API, which requires the C(pricing:GetProducts) permission. Otherwise the
-            bundled list is used.
+            bundled list is used. Only for AWS.
       aws_prices_instance_types:
         type: list
         elements: str
         default: []
         description:
-          - Instance types whose prices are needed.
+          - Instance types whose prices are needed. Only for AWS.

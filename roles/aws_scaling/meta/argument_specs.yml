@@ -15,25 +15,25 @@ argument_specs:
         type: int
         default: 900
         description:
-          - How long to wait, in seconds, for the VMs of a group to enter service or terminate.
+          - How long to wait, in seconds, for the VMs of a group to enter service or terminate. Only for AWS.
       aws_scaling_refresh:
         type: list
         elements: str
         choices: [client_lambdafs, client_hopsfs, namenode_hopsfs]
         default: []
         description:
-          - Tiers whose VMs are replaced if their launch template is outdated.
+          - Tiers whose VMs are replaced if their launch template is outdated. Only for AWS.
       aws_scaling_refresh_timeout:
         type: int
         default: 3600
         description:
-          - How long to wait, in seconds, for the instance refresh of a group.
+          - How long to wait, in seconds, for the instance refresh of a group. Only for AWS.
       aws_scaling_refresh_min_healthy_percentage:
         type: int
         default: 90
         description:
           - Percentage of a group, from 0 to 100, that stays in service during an instance refresh. At least one VM is
-            replaced at a time.
+            replaced at a time. Only for AWS.
   preflight:
     version_added: 0.1.0
     short_description: Check the settings against the existing Auto Scaling groups

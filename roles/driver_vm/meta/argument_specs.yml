@@ -285,7 +285,7 @@ argument_specs:
         default: false
         description:
           - Whether λFS drivers get C(kubectl) and a kubeconfig with read-only access to OpenWhisk's namespace. It holds the
-            token of a service account, so the VM needs no AWS credentials.
+            token of a service account, so the VM needs no AWS credentials. Only for AWS.
       driver_vm_announce_private_ip:
         type: bool
         default: false
@@ -314,6 +314,7 @@ argument_specs:
         description:
           - Whether to copy the operator's private key, C(lambdafs_ssh_private_key_file), to C(~/.ssh/id_rsa) on the drivers, as
             upstream does. Anyone with access to a driver then has access to everything that this key opens.
+          - Only for AWS.
   preflight:
     short_description: Validate the settings and the host
     description:

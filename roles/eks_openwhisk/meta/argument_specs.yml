@@ -110,14 +110,14 @@ argument_specs:
         description:
           - Whether the load balancer is reachable only from inside the VPC.
           - Anyone who can reach it can invoke NameNodes without a key.
-          - Changing this replaces the load balancer, and therefore its host name.
+          - Changing this replaces the load balancer, and therefore its host name. Only for AWS.
       eks_openwhisk_source_cidrs:
         type: list
         elements: str
         default: []
         description:
           - IPv4 ranges that a public load balancer admits, besides the deployment's λFS drivers, λFS clients and NAT gateway.
-          - If empty, the ranges that have SSH access to the instances are used.
+          - If empty, the ranges that have SSH access to the instances are used. Only for AWS.
       eks_openwhisk_api_host:
         type: str
         default: ''
@@ -164,7 +164,7 @@ argument_specs:
         type: bool
         default: true
         description:
-          - Whether to upload the certificate to IAM and terminate TLS at the load balancer.
+          - Whether to upload the certificate to IAM and terminate TLS at the load balancer. Only for AWS.
       eks_openwhisk_auth_system:
         type: str
         no_log: true

@@ -27,12 +27,13 @@ argument_specs:
         description:
           - AWS region.
           - Unless it is set, E(AWS_REGION), E(AWS_DEFAULT_REGION) and the AWS profile take precedence over the default.
+          - Only for AWS.
       lambdafs_tags:
         type: dict
         default: null
         description:
           - Additional tags for all AWS resources of the deployment.
-          - Unless it is set, the deployment keeps the tags that it has. V({}) removes them.
+          - Unless it is set, the deployment keeps the tags that it has. V({}) removes them. Only for AWS.
       lambdafs_state_dir:
         type: path
         default: >-
@@ -48,7 +49,7 @@ argument_specs:
         description:
           - Where passwords, keys and certificates of the deployment are stored. V(folder) uses only O(lambdafs_state_dir).
             V(parameter_store) also stores them encrypted in AWS Systems Manager Parameter Store, so that other control
-            nodes and AWX share them.
+            nodes and AWX share them. Only for AWS.
       lambdafs_cloud:
         type: str
         choices: [aws, none]
@@ -78,6 +79,7 @@ argument_specs:
         description:
           - A timer in AWS stops the deployment this long after the last playbook that used it, for example V(8h), from V(5m)
             to V(30d). V(never) removes the timer. If empty, a deployment keeps the duration that it has, and a new one has none.
+          - Only for AWS.
       lambdafs_software:
         type: str
         default: "{{ lookup('ansible.builtin.env', 'LAMBDAFS_SOFTWARE') }}"
@@ -167,30 +169,31 @@ argument_specs:
         default: ""
         description:
           - ID of an existing VPC to use. The deployment creates its subnets in it, and never deletes the VPC.
-          - If empty, the VPC named O(lambdafs_vpc_name) is used, and created if it does not exist.
+          - If empty, the VPC named O(lambdafs_vpc_name) is used, and created if it does not exist. Only for AWS.
       lambdafs_vpc_name:
         type: str
         default: LambdaFS_VPC
         description:
-          - Name of the VPC.
+          - Name of the VPC. Only for AWS.
       lambdafs_vpc_cidr:
         type: str
         default: 10.0.0.0/16
         description:
-          - CIDR block of the VPC.
+          - CIDR block of the VPC. Only for AWS.
       lambdafs_availability_zones:
         type: list
         elements: str
         default: []
         description:
           - Two Availability Zones of the region for the subnets.
-          - If empty, the first two that support EKS and offer all instance types of the deployment.
+          - If empty, the first two that support EKS and offer all instance types of the deployment. Only for AWS.
       lambdafs_single_zone:
         type: bool
         default: false
         description:
           - Whether clients, HopsFS NameNodes and invoker nodes run in the Availability Zone of NDB, that of the first subnet.
             Set it before the first run if you measure latency, because existing invoker nodes do not move.
+          - Only for AWS.
       lambdafs_public_subnet_cidrs:
         type: list
         elements: str
@@ -198,7 +201,7 @@ argument_specs:
           - "{{ lambdafs_vpc_cidr | ansible.utils.ipsubnet(20, 0) }}"
           - "{{ lambdafs_vpc_cidr | ansible.utils.ipsubnet(20, 1) }}"
         description:
-          - CIDR blocks of the public subnets, one per Availability Zone.
+          - CIDR blocks of the public subnets, one per Availability Zone. Only for AWS.
       lambdafs_private_subnet_cidrs:
         type: list
         elements: str
@@ -206,18 +209,19 @@ argument_specs:
           - "{{ lambdafs_vpc_cidr | ansible.utils.ipsubnet(20, 8) }}"
           - "{{ lambdafs_vpc_cidr | ansible.utils.ipsubnet(20, 9) }}"
         description:
-          - CIDR blocks of the private subnets, one per Availability Zone.
+          - CIDR blocks of the private subnets, one per Availability Zone. Only for AWS.
       lambdafs_nat_gateway:
         type: bool
         default: true
         description:
           - Whether the private subnets reach the internet through a NAT gateway, which AWS charges by the hour.
+          - Only for AWS.
       lambdafs_security_group_name:
         type: str
         default: lambda-fs-security-group
         description:
           - Name of the security group of all VMs. If its VPC already has a group of that name, a hyphen and
-            O(lambdafs_cluster_name) are appended.
+            O(lambdafs_cluster_name) are appended. Only for AWS.
       lambdafs_operator_cidrs:
         type: list
         elements: str
@@ -226,27 +230,30 @@ argument_specs:
           - CIDR blocks that may connect to the VMs over SSH, and the default of O(lambdafs_eks_endpoint_cidrs) for the
             Kubernetes API.
           - If empty, SSH is open to the public address of this control node, as O(lambdafs_operator_address_url) reports it.
+          - Only for AWS.
       lambdafs_operator_address_url:
         type: str
         default: https://checkip.amazonaws.com
         description:
           - URL that returns the caller's public address; queried only if O(lambdafs_operator_cidrs) is empty.
+          - Only for AWS.
       lambdafs_nat_gateway_timeout:
         type: int
         default: 600
         description:
-          - How long to wait, in seconds, for the NAT gateway to become available.
+          - How long to wait, in seconds, for the NAT gateway to become available. Only for AWS.
       lambdafs_connection:
         type: str
         choices: [public, private, bastion]
         default: public
         description:
           - Whether Ansible connects to the VMs by public address, by private address, or by private address through a bastion.
+          - Only for AWS.
       lambdafs_bastion:
         type: str
         default: ""
         description:
-          - Bastion as C(user@host); required if O(lambdafs_connection=bastion).
+          - Bastion as C(user@host); required if O(lambdafs_connection=bastion). Only for AWS.
       lambdafs_host_keys:
         type: str
         choices: [console, first_contact]
@@ -254,12 +261,12 @@ argument_specs:
         description:
           - How the SSH host keys of the VMs are obtained.
           - V(console) reads them from the console output of each instance.
-          - V(first_contact) trusts and pins the key that a VM presents at the first connection.
+          - V(first_contact) trusts and pins the key that a VM presents at the first connection. Only for AWS.
       lambdafs_host_keys_timeout:
         type: int
         default: 600
         description:
-          - How long to wait, in seconds, for the host keys to appear in the console output.
+          - How long to wait, in seconds, for the host keys to appear in the console output. Only for AWS.
       lambdafs_ssh_timeout:
         type: int
         default: 300
@@ -270,145 +277,149 @@ argument_specs:
         default: "{{ lambdafs_cluster_name }}-key"
         description:
           - Name of the EC2 key pair of the VMs; imported from O(lambdafs_ssh_public_key_file) if it does not exist.
+          - Only for AWS.
       lambdafs_ssh_user:
         type: str
         default: ubuntu
         description:
-          - SSH user on the VMs.
+          - SSH user on the VMs. Only for AWS.
       lambdafs_ssh_private_key_file:
         type: path
         default: "{{ '~/.ssh/id_ed25519' | expanduser }}"
         description:
           - SSH private key for the VMs, readable only by its owner. Leave it empty for a key in ssh-agent,
-            and set O(lambdafs_ssh_public_key).
+            and set O(lambdafs_ssh_public_key). Only for AWS.
       lambdafs_ssh_public_key_file:
         type: path
         default: "{{ lambdafs_ssh_private_key_file }}.pub"
         description:
-          - Public key that belongs to O(lambdafs_ssh_private_key_file).
+          - Public key that belongs to O(lambdafs_ssh_private_key_file). Only for AWS.
       lambdafs_ssh_public_key:
         type: str
         default: ""
         description:
-          - The public key itself, as a line of C(ssh-add -L), instead of O(lambdafs_ssh_public_key_file).
+          - The public key itself, as a line of C(ssh-add -L), instead of O(lambdafs_ssh_public_key_file). Only for AWS.
       lambdafs_operator_keys:
         type: list
         elements: str
         default: []
         description:
           - The public SSH keys of all operators, including yours. Every VM accepts them, and removing one revokes it.
+          - Only for AWS.
       lambdafs_instance_timeout:
         type: int
         default: 600
         description:
-          - How long to wait, in seconds, for the VMs to start or terminate.
+          - How long to wait, in seconds, for the VMs to start or terminate. Only for AWS.
       lambdafs_root_volume_iops:
         type: int
         default: 0
         description:
           - IOPS of each gp3 root volume of ZooKeeper, NDB and the drivers, 3000 to 80000.
-          - With V(0), existing volumes keep their value and new ones get 3000.
+          - With V(0), existing volumes keep their value and new ones get 3000. Only for AWS.
       lambdafs_root_volume_throughput:
         type: int
         default: 0
         description:
           - Throughput in MiB/s of each gp3 root volume of ZooKeeper, NDB and the drivers, 125 to 2000.
-          - With V(0), existing volumes keep their value and new ones get 125.
+          - With V(0), existing volumes keep their value and new ones get 125. Only for AWS.
       lambdafs_data_volume_iops:
         type: int
         default: 0
         description:
           - IOPS of each gp3 data volume of ZooKeeper, NDB and the drivers, 3000 to 80000.
-          - With V(0), existing volumes keep their value and new ones get 3000.
+          - With V(0), existing volumes keep their value and new ones get 3000. Only for AWS.
       lambdafs_data_volume_throughput:
         type: int
         default: 0
         description:
           - Throughput in MiB/s of each gp3 data volume of ZooKeeper, NDB and the drivers, 125 to 2000.
-          - With V(0), existing volumes keep their value and new ones get 125.
+          - With V(0), existing volumes keep their value and new ones get 125. Only for AWS.
       lambdafs_zookeeper_count:
         type: int
         choices: [1, 3, 5, 7]
         default: 3
         description:
-          - Number of ZooKeeper servers.
+          - Number of ZooKeeper servers. Only for AWS.
       lambdafs_zookeeper_instance_type:
         type: str
         description:
           - EC2 instance type of the ZooKeeper servers.
-          - V(r5.4xlarge) by default, V(t3.small) with O(lambdafs_size=trial).
+          - V(r5.4xlarge) by default, V(t3.small) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_zookeeper_private_ips:
         type: list
         elements: str
         default: [10.0.8.233, 10.0.4.113, 10.0.14.89]
         description:
           - Private addresses of the ZooKeeper servers, by index; VMs beyond the list get any free address.
-          - λFS's NameNode image expects the default.
+          - λFS's NameNode image expects the default. Only for AWS.
       lambdafs_zookeeper_ami:
         type: str
         default: ""
         description:
           - AMI of the ZooKeeper servers.
           - V(ubuntu) for official Ubuntu. If empty, upstream's AMI if it is available, otherwise official Ubuntu.
+          - Only for AWS.
       lambdafs_zookeeper_root_volume_gib:
         type: int
         default: 32
         description:
-          - Size in GiB of the root volume of the ZooKeeper servers.
+          - Size in GiB of the root volume of the ZooKeeper servers. Only for AWS.
       lambdafs_zookeeper_data_volume_gib:
         type: int
         default: 0
         description:
-          - Size in GiB of a separate data volume for the ZooKeeper servers; 0 for none.
+          - Size in GiB of a separate data volume for the ZooKeeper servers; 0 for none. Only for AWS.
       lambdafs_ndb_mgmd_count:
         type: int
         default: 1
         description:
-          - Number of NDB management servers.
+          - Number of NDB management servers. Only for AWS.
       lambdafs_ndb_mgmd_instance_type:
         type: str
         description:
           - EC2 instance type of the NDB management servers.
-          - V(r5.4xlarge) by default, V(m5.large) with O(lambdafs_size=trial).
+          - V(r5.4xlarge) by default, V(m5.large) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_ndb_mgmd_private_ips:
         type: list
         elements: str
         default: [10.0.6.227]
         description:
           - Private addresses of the NDB management servers, by index; VMs beyond the list get any free address.
-          - λFS's NameNode image expects the default.
+          - λFS's NameNode image expects the default. Only for AWS.
       lambdafs_ndb_mgmd_ami:
         type: str
         default: ""
         description:
           - AMI of the NDB management servers.
           - V(ubuntu) for official Ubuntu. If empty, upstream's AMI if it is available, otherwise official Ubuntu.
+          - Only for AWS.
       lambdafs_ndb_mgmd_root_volume_gib:
         type: int
         default: 32
         description:
-          - Size in GiB of the root volume of the NDB management servers.
+          - Size in GiB of the root volume of the NDB management servers. Only for AWS.
       lambdafs_ndb_mgmd_data_volume_gib:
         type: int
         default: 0
         description:
-          - Size in GiB of a separate data volume for the NDB management servers; 0 for none.
+          - Size in GiB of a separate data volume for the NDB management servers; 0 for none. Only for AWS.
       lambdafs_ndb_datanode_count:
         type: int
         description:
           - Number of NDB data nodes.
-          - V(4) by default, V(2) with O(lambdafs_size=trial).
+          - V(4) by default, V(2) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_ndb_datanode_instance_type:
         type: str
         description:
           - EC2 instance type of the NDB data nodes.
-          - V(r5.4xlarge) by default, V(m5.large) with O(lambdafs_size=trial).
+          - V(r5.4xlarge) by default, V(m5.large) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_ndb_datanode_private_ips:
         type: list
         elements: str
         default: []
         description:
-          - Private addresses of the NDB data nodes, by index; VMs beyond the list get any free address.
+          - Private addresses of the NDB data nodes, by index; VMs beyond the list get any free address. Only for AWS.
       lambdafs_ndb_datanode_amis:
         type: list
         elements: str
@@ -416,193 +427,203 @@ argument_specs:
         description:
           - AMIs of the NDB data nodes, one for all or one for each.
           - V(ubuntu) for official Ubuntu. If empty, upstream's AMIs if they are available, otherwise official Ubuntu.
+          - Only for AWS.
       lambdafs_ndb_datanode_root_volume_gib:
         type: int
         default: 32
         description:
-          - Size in GiB of the root volume of the NDB data nodes.
+          - Size in GiB of the root volume of the NDB data nodes. Only for AWS.
       lambdafs_ndb_datanode_data_volume_gib:
         type: int
         description:
           - Size in GiB of a separate data volume for the NDB data nodes; 0 for none.
-          - V(256) by default, V(32) with O(lambdafs_size=trial).
+          - V(256) by default, V(32) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_ndb_sql_count:
         type: int
         default: 0
         description:
           - Number of VMs for NDB SQL nodes; with 0 the SQL nodes run on the VMs of the management servers.
+          - Only for AWS.
       lambdafs_ndb_sql_instance_type:
         type: str
         description:
           - EC2 instance type of the NDB SQL nodes.
-          - V(r5.4xlarge) by default, V(m5.large) with O(lambdafs_size=trial).
+          - V(r5.4xlarge) by default, V(m5.large) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_ndb_sql_private_ips:
         type: list
         elements: str
         default: []
         description:
-          - Private addresses of the NDB SQL nodes, by index; VMs beyond the list get any free address.
+          - Private addresses of the NDB SQL nodes, by index; VMs beyond the list get any free address. Only for AWS.
       lambdafs_ndb_sql_ami:
         type: str
         default: ""
         description:
           - AMI of the NDB SQL nodes.
           - V(ubuntu) for official Ubuntu. If empty, upstream's AMI if it is available, otherwise official Ubuntu.
+          - Only for AWS.
       lambdafs_ndb_sql_root_volume_gib:
         type: int
         default: 32
         description:
-          - Size in GiB of the root volume of the NDB SQL nodes.
+          - Size in GiB of the root volume of the NDB SQL nodes. Only for AWS.
       lambdafs_ndb_sql_data_volume_gib:
         type: int
         default: 0
         description:
-          - Size in GiB of a separate data volume for the NDB SQL nodes; 0 for none.
+          - Size in GiB of a separate data volume for the NDB SQL nodes; 0 for none. Only for AWS.
       lambdafs_driver_lambdafs_count:
         type: int
         default: 1
         description:
-          - Number of λFS client drivers.
+          - Number of λFS client drivers. Only for AWS.
       lambdafs_driver_lambdafs_instance_type:
         type: str
         description:
           - EC2 instance type of the λFS client drivers.
-          - V(r5.4xlarge) by default, V(r5.large) with O(lambdafs_size=trial).
+          - V(r5.4xlarge) by default, V(r5.large) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_driver_lambdafs_private_ips:
         type: list
         elements: str
         default: []
         description:
           - Private addresses of the λFS client drivers, by index; VMs beyond the list get any free address.
+          - Only for AWS.
       lambdafs_driver_lambdafs_ami:
         type: str
         default: ""
         description:
           - AMI of the λFS client drivers.
           - V(ubuntu) for official Ubuntu. If empty, upstream's AMI if it is available, otherwise official Ubuntu.
+          - Only for AWS.
       lambdafs_driver_lambdafs_root_volume_gib:
         type: int
         default: 64
         description:
-          - Size in GiB of the root volume of the λFS client drivers.
+          - Size in GiB of the root volume of the λFS client drivers. Only for AWS.
       lambdafs_driver_lambdafs_data_volume_gib:
         type: int
         default: 0
         description:
-          - Size in GiB of a separate data volume for the λFS client drivers; 0 for none.
+          - Size in GiB of a separate data volume for the λFS client drivers; 0 for none. Only for AWS.
       lambdafs_driver_hopsfs_count:
         type: int
         default: 1
         description:
-          - Number of HopsFS client drivers.
+          - Number of HopsFS client drivers. Only for AWS.
       lambdafs_driver_hopsfs_instance_type:
         type: str
         description:
           - EC2 instance type of the HopsFS client drivers.
-          - V(r5.4xlarge) by default, V(r5.large) with O(lambdafs_size=trial).
+          - V(r5.4xlarge) by default, V(r5.large) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_driver_hopsfs_private_ips:
         type: list
         elements: str
         default: []
         description:
           - Private addresses of the HopsFS client drivers, by index; VMs beyond the list get any free address.
+          - Only for AWS.
       lambdafs_driver_hopsfs_ami:
         type: str
         default: ""
         description:
           - AMI of the HopsFS client drivers.
           - V(ubuntu) for official Ubuntu. If empty, upstream's AMI if it is available, otherwise official Ubuntu.
+          - Only for AWS.
       lambdafs_driver_hopsfs_root_volume_gib:
         type: int
         default: 64
         description:
-          - Size in GiB of the root volume of the HopsFS client drivers.
+          - Size in GiB of the root volume of the HopsFS client drivers. Only for AWS.
       lambdafs_driver_hopsfs_data_volume_gib:
         type: int
         default: 0
         description:
-          - Size in GiB of a separate data volume for the HopsFS client drivers; 0 for none.
+          - Size in GiB of a separate data volume for the HopsFS client drivers; 0 for none. Only for AWS.
       lambdafs_client_count:
         type: str
         default: ""
         description:
           - Number of λFS clients, the desired capacity of their Auto Scaling group.
-          - If empty, the group keeps its current size, which is 0 for a new group.
+          - If empty, the group keeps its current size, which is 0 for a new group. Only for AWS.
       lambdafs_client_max_count:
         type: int
         default: 8
         description:
-          - Maximum number of λFS clients in their Auto Scaling group.
+          - Maximum number of λFS clients in their Auto Scaling group. Only for AWS.
       lambdafs_client_instance_type:
         type: str
         description:
           - EC2 instance type of the λFS clients.
-          - V(r5.4xlarge) by default, V(m5.large) with O(lambdafs_size=trial).
+          - V(r5.4xlarge) by default, V(m5.large) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_client_ami:
         type: str
         default: ""
         description:
           - AMI of the λFS clients.
           - V(ubuntu) for official Ubuntu. If empty, upstream's AMI if it is available, otherwise official Ubuntu.
+          - Only for AWS.
       lambdafs_client_root_volume_gib:
         type: int
         default: 64
         description:
-          - Size in GiB of the root volume of the λFS clients.
+          - Size in GiB of the root volume of the λFS clients. Only for AWS.
       lambdafs_hopsfs_client_count:
         type: str
         default: ""
         description:
           - Number of HopsFS clients, the desired capacity of their Auto Scaling group.
-          - If empty, the group keeps its current size, which is 0 for a new group.
+          - If empty, the group keeps its current size, which is 0 for a new group. Only for AWS.
       lambdafs_hopsfs_client_max_count:
         type: int
         default: 8
         description:
-          - Maximum number of HopsFS clients in their Auto Scaling group.
+          - Maximum number of HopsFS clients in their Auto Scaling group. Only for AWS.
       lambdafs_hopsfs_client_instance_type:
         type: str
         description:
           - EC2 instance type of the HopsFS clients.
-          - V(r5.4xlarge) by default, V(m5.large) with O(lambdafs_size=trial).
+          - V(r5.4xlarge) by default, V(m5.large) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_hopsfs_client_ami:
         type: str
         default: ""
         description:
           - AMI of the HopsFS clients.
           - V(ubuntu) for official Ubuntu. If empty, upstream's AMI if it is available, otherwise official Ubuntu.
+          - Only for AWS.
       lambdafs_hopsfs_client_root_volume_gib:
         type: int
         default: 64
         description:
-          - Size in GiB of the root volume of the HopsFS clients.
+          - Size in GiB of the root volume of the HopsFS clients. Only for AWS.
       lambdafs_hopsfs_namenode_count:
         type: str
         default: ""
         description:
           - Number of HopsFS NameNodes, the desired capacity of their Auto Scaling group.
-          - If empty, the group keeps its current size, which is 0 for a new group.
+          - If empty, the group keeps its current size, which is 0 for a new group. Only for AWS.
       lambdafs_hopsfs_namenode_max_count:
         type: int
         default: 8
         description:
-          - Maximum number of HopsFS NameNodes in their Auto Scaling group.
+          - Maximum number of HopsFS NameNodes in their Auto Scaling group. Only for AWS.
       lambdafs_hopsfs_namenode_instance_type:
         type: str
         description:
           - EC2 instance type of the HopsFS NameNodes.
-          - V(r5.4xlarge) by default, V(m5.large) with O(lambdafs_size=trial).
+          - V(r5.4xlarge) by default, V(m5.large) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_hopsfs_namenode_ami:
         type: str
         default: ""
         description:
           - AMI of the HopsFS NameNodes.
           - V(ubuntu) for official Ubuntu. If empty, upstream's AMI if it is available, otherwise official Ubuntu.
+          - Only for AWS.
       lambdafs_hopsfs_namenode_root_volume_gib:
         type: int
         default: 64
         description:
-          - Size in GiB of the root volume of the HopsFS NameNodes.
+          - Size in GiB of the root volume of the HopsFS NameNodes. Only for AWS.
       lambdafs_eks:
         type: bool
         default: true
@@ -613,7 +634,7 @@ argument_specs:
         default: >-
           {{ 'lambda-fs-eks-cluster' if lambdafs_cluster_name == 'lambdafs' else lambdafs_cluster_name ~ '-eks-cluster' }}
         description:
-          - Name of the EKS cluster.
+          - Name of the EKS cluster. Only for AWS.
       lambdafs_eks_version:
         type: str
         default: auto
@@ -621,64 +642,65 @@ argument_specs:
           - Kubernetes version of the EKS cluster, such as V("1.36"), which AWS must still offer.
           - With V(auto), a new cluster gets the newest version of EKS, and an existing one keeps its own.
           - An existing cluster is upgraded only with C(-e confirm_eks_upgrade=<cluster name>), one minor version at a time.
+          - Only for AWS.
       lambdafs_eks_endpoint_public:
         type: bool
         default: true
         description:
-          - Whether the Kubernetes API is reachable from the internet.
+          - Whether the Kubernetes API is reachable from the internet. Only for AWS.
       lambdafs_eks_endpoint_private:
         type: bool
         default: true
         description:
-          - Whether the Kubernetes API has a private endpoint inside the VPC.
+          - Whether the Kubernetes API has a private endpoint inside the VPC. Only for AWS.
       lambdafs_eks_endpoint_cidrs:
         type: list
         elements: str
         default: "{{ lambdafs_operator_cidrs or ['0.0.0.0/0'] }}"
         description:
-          - CIDR blocks that may connect to the public endpoint of the Kubernetes API.
+          - CIDR blocks that may connect to the public endpoint of the Kubernetes API. Only for AWS.
       lambdafs_eks_logging:
         type: list
         elements: str
         default: []
         description:
           - Control plane logs to send to CloudWatch, any of V(api), V(audit), V(authenticator),
-            V(controllerManager) and V(scheduler); AWS charges for them.
+            V(controllerManager) and V(scheduler); AWS charges for them. Only for AWS.
       lambdafs_eks_authentication_mode:
         type: str
         choices: [API, API_AND_CONFIG_MAP, CONFIG_MAP]
         default: API_AND_CONFIG_MAP
         description:
           - How the EKS cluster grants access, through access entries (V(API)), the ConfigMap aws-auth or both.
-          - AWS allows a change from V(CONFIG_MAP) towards V(API), but not back.
+          - AWS allows a change from V(CONFIG_MAP) towards V(API), but not back. Only for AWS.
       lambdafs_eks_admins:
         type: list
         elements: str
         default: []
         description:
-          - ARNs of IAM roles and users that administer the EKS cluster, in addition to its creator.
+          - ARNs of IAM roles and users that administer the EKS cluster, in addition to its creator. Only for AWS.
       lambdafs_eks_addon_versions:
         type: dict
         default: {}
         description:
           - Versions of EKS add-ons by name, such as V(v1.35.0-eksbuild.1). Others are created with their default version.
-          - Add-ons are C(vpc-cni), C(kube-proxy), C(coredns) and C(aws-ebs-csi-driver).
+          - Add-ons are C(vpc-cni), C(kube-proxy), C(coredns) and C(aws-ebs-csi-driver). Only for AWS.
       lambdafs_eks_addon_conflicts:
         type: str
         choices: [none, overwrite, preserve]
         default: overwrite
         description:
-          - How EKS resolves conflicts with add-on settings that were changed in the cluster.
+          - How EKS resolves conflicts with add-on settings that were changed in the cluster. Only for AWS.
       lambdafs_eks_storage_class:
         type: str
         default: gp3
         description:
-          - Name of the default StorageClass, whose volumes are encrypted EBS volumes of type gp3.
+          - Name of the default StorageClass, whose volumes are encrypted EBS volumes of type gp3. Only for AWS.
       lambdafs_eks_timeout:
         type: int
         default: 1800
         description:
-          - How long to wait, in seconds, for the EKS cluster and for each of its node groups and add-ons.
+          - How long to wait, in seconds, for the EKS cluster and for each of its node groups and add-ons. Only for AWS.
       lambdafs_kubeconfig:
         type: path
         default: "{{ lambdafs_state_dir }}/kubeconfig"
@@ -690,63 +712,63 @@ argument_specs:
         description:
           - Number of core nodes, which run OpenWhisk itself.
           - A size that an autoscaler chose is kept until this setting changes.
-          - V(3) by default, V(2) with O(lambdafs_size=trial).
+          - V(3) by default, V(2) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_eks_core_min_count:
         type: int
         default: 0
         description:
-          - Minimum number of core nodes that an autoscaler may choose.
+          - Minimum number of core nodes that an autoscaler may choose. Only for AWS.
       lambdafs_eks_core_max_count:
         type: int
         description:
           - Maximum number of core nodes that an autoscaler may choose.
-          - By default the value of O(lambdafs_eks_core_count).
+          - By default the value of O(lambdafs_eks_core_count). Only for AWS.
       lambdafs_eks_core_instance_type:
         type: str
         description:
           - EC2 instance type of the core nodes.
-          - V(r5.xlarge) by default, V(r5.large) with O(lambdafs_size=trial).
+          - V(r5.xlarge) by default, V(r5.large) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_eks_core_ami_type:
         type: str
         default: AL2023_x86_64_STANDARD
         description:
-          - AMI type of the core nodes, as EKS names it.
+          - AMI type of the core nodes, as EKS names it. Only for AWS.
       lambdafs_eks_core_disk_gib:
         type: int
         default: 64
         description:
-          - Size in GiB of the root volume of the core nodes.
+          - Size in GiB of the root volume of the core nodes. Only for AWS.
       lambdafs_eks_invoker_count:
         type: int
         description:
           - Number of invoker nodes, which run the NameNodes.
           - A size that an autoscaler chose is kept until this setting changes.
-          - V(8) by default, V(1) with O(lambdafs_size=trial).
+          - V(8) by default, V(1) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_eks_invoker_min_count:
         type: int
         default: 0
         description:
-          - Minimum number of invoker nodes that an autoscaler may choose.
+          - Minimum number of invoker nodes that an autoscaler may choose. Only for AWS.
       lambdafs_eks_invoker_max_count:
         type: int
         description:
           - Maximum number of invoker nodes that an autoscaler may choose.
-          - By default the value of O(lambdafs_eks_invoker_count).
+          - By default the value of O(lambdafs_eks_invoker_count). Only for AWS.
       lambdafs_eks_invoker_instance_type:
         type: str
         description:
           - EC2 instance type of the invoker nodes.
-          - V(r5.4xlarge) by default, V(r5.2xlarge) with O(lambdafs_size=trial).
+          - V(r5.4xlarge) by default, V(r5.2xlarge) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_eks_invoker_ami_type:
         type: str
         default: AL2023_x86_64_STANDARD
         description:
-          - AMI type of the invoker nodes, as EKS names it.
+          - AMI type of the invoker nodes, as EKS names it. Only for AWS.
       lambdafs_eks_invoker_disk_gib:
         type: int
         description:
           - Size in GiB of the root volume of the invoker nodes.
-          - V(128) by default, V(64) with O(lambdafs_size=trial).
+          - V(128) by default, V(64) with O(lambdafs_size=trial). Only for AWS.
       lambdafs_openwhisk_namespace:
         type: str
         default: openwhisk

@@ -13,18 +13,18 @@ argument_specs:
         default: "{{ confirm_teardown | default('') }}"
         description:
           - Name of the deployment, as a confirmation. Without it nothing is deleted.
-          - Pass it on the command line as C(-e confirm_teardown=<cluster name>).
+          - Pass it on the command line as C(-e confirm_teardown=<cluster name>). Only for AWS.
       teardown_wait_timeout:
         type: int
         default: 1800
         description:
           - How long to wait, in seconds, for the deletion of instances, NAT gateways, Auto Scaling groups, and the EKS
-            cluster with its node groups.
+            cluster with its node groups. Only for AWS.
       teardown_release_timeout:
         type: int
         default: 120
         description:
-          - How long to wait, in seconds, for a resource that is still in use to be released.
+          - How long to wait, in seconds, for a resource that is still in use to be released. Only for AWS.
       teardown_state_files:
         type: list
         elements: str
@@ -50,4 +50,4 @@ argument_specs:
           - vm_ssh_key.pub
           - deployment.json
         description:
-          - Files and directories in C(lambdafs_state_dir) that are deleted with the deployment.
+          - Files and directories in C(lambdafs_state_dir) that are deleted with the deployment. Only for AWS.

@@ -11,16 +11,19 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._invent
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._job import job_state_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import SETTINGS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import (
+    aws_settings,
     defaults,
     fixed_settings,
     given_problems,
     scope_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import setting_defaults
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
 
 from tests.repository import ROOT
 
 GROUPS = {"zookeeper": ["a"], "ndb_mgmd": ["a"], "ndb_datanode": ["b", "c"], "web": ["d"]}
+OF_AWS = aws_settings(read_role_options(ROLES))
 
 
 @pytest.mark.parametrize(
@@ -28,12 +31,17 @@ GROUPS = {"zookeeper": ["a"], "ndb_mgmd": ["a"], "ndb_datanode": ["b", "c"], "we
     ["lambdafs_vpc_id", "lambdafs_zookeeper_count", "lambdafs_eks_version", "aws_region", "eks_openwhisk_internal"],
 )
 def test_a_setting_of_aws_is_rejected_by_name(name):
-    (problem,) = given_problems({name: "5", "lambdafs_ndb_replicas": 1, "zookeeper_jvm_heap_size": 9}, GROUPS)
+    (problem,) = given_problems({name: "5", "lambdafs_ndb_replicas": 1, "zookeeper_jvm_heap_size": 9}, GROUPS, OF_AWS)
     assert name in problem
 
 
+def test_a_new_setting_applies_everywhere_unless_its_description_says_otherwise():
+    options = {"lambdafs_new": {"description": "New."}, "lambdafs_billed": {"description": ["New.", "Only for AWS."]}}
+    assert aws_settings({"settings": options}) & options.keys() == {"lambdafs_billed"}
+
+
 def test_the_settings_that_a_backup_has_saved_are_accepted():
-    assert list(given_problems(fixed_settings(GROUPS) | defaults({}, 4000, None), GROUPS)) == []
+    assert list(given_problems(fixed_settings(GROUPS) | defaults({}, 4000, None), GROUPS, OF_AWS)) == []
 
 
 def test_every_derived_or_inspected_setting_exists():
