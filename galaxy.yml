@@ -5,7 +5,7 @@ version: 0.7.0
 readme: README.md
 authors:
   - lambdafs.cluster developers
-description: Deploy, verify and operate λFS and HopsFS on AWS
+description: Deploy, verify and operate λFS and HopsFS on AWS or your own machines
 license_file: COPYING
 tags:
   - aws

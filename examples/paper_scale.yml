@@ -1,5 +1,5 @@
 ---
-# The scale of the λFS paper's evaluation; see docs/experiments.md. To print its vCPU quota and cost, and create nothing:
+# The scale of the λFS paper's evaluation; see docs/paper.md. To print its vCPU quota and cost, and create nothing:
 #   ansible-playbook site.yml --check -e @examples/paper_scale.yml
 lambdafs_size: paper
 lambdafs_single_zone: true

@@ -45,7 +45,7 @@
 ### Selects the defaults for counts, instance types and disks
 
 ## Selects the defaults for numbers and types of VMs. paper is the size of upstream's setup script, with about a
-## quarter of the NameNode vCPUs of the λFS paper; see docs/experiments.md. trial is the smallest size in which
+## quarter of the NameNode vCPUs of the λFS paper; see docs/paper.md. trial is the smallest size in which
 ## everything works, for less than 2 dollars an hour. One of paper, trial.
 # lambdafs_size: paper
 

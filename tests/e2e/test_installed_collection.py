@@ -1,4 +1,4 @@
-"""The installed collection deploys with the newest Ansible, by the steps of the README.
+"""The installed collection deploys with the newest Ansible, by the steps of docs/installation.md.
 
 The operator is not root, cannot write to the collection, and has a shell that was set up for other work.
 """
@@ -65,7 +65,7 @@ def deploy(operator: Operator, collections: Path, log: Path, *arguments: str, **
     own = {"collection": str(collections / COLLECTION), "ANSIBLE_COLLECTIONS_PATH": str(collections)}
     # A connection that an earlier run left open would keep the VM's earlier environment
     own["ANSIBLE_SSH_CONTROL_PATH_DIR"] = str(operator.home / ".ssh" / log.stem)
-    own["ANSIBLE_PYTHON_INTERPRETER"] = "auto_silent"  # as in the README's ansible.cfg
+    own["ANSIBLE_PYTHON_INTERPRETER"] = "auto_silent"  # as in that page's ansible.cfg
     result = operator.run(command, **own | variables)
     log.write_text(result.output, encoding="utf-8")
     return result.succeeded()

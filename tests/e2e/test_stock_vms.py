@@ -48,7 +48,7 @@ def site(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def bundle(site):
-    """The directory that docs/software.md names, in a home directory of the test."""
+    """The directory that docs/bundle.md names, in a home directory of the test."""
     home = site.state_root / "home"
     home.mkdir()
     site.environment["HOME"] = str(home)
@@ -56,7 +56,7 @@ def bundle(site):
 
 
 def test_the_software_of_upstreams_amis_is_exported(site, bundle):
-    page = (site.checkout / "docs" / "software.md").read_text(encoding="utf-8")
+    page = (site.checkout / "docs" / "bundle.md").read_text(encoding="utf-8")
     (site.checkout / "export.yml").write_text(re.findall(r"```yaml\n(.*?)```", page, re.DOTALL)[0], encoding="utf-8")
     lab = ("-i", "inventory/lab")  # the commands' own -i replaces ANSIBLE_INVENTORY
     site.shell(

@@ -112,3 +112,8 @@ def test_documented_messages_exist_in_the_sources() -> None:
 
 def test_the_settings_reference_is_current():
     assert text_of(settings_reference.PAGE) == settings_reference.render(), "run make settings"
+
+
+def test_the_index_links_to_every_page():
+    linked = {target for target, _anchor in LINK.findall(text_of(ROOT / "docs/README.md"))}
+    assert {page.name for page in ROOT.glob("docs/*.md")} - linked == {"README.md"}

@@ -12,7 +12,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import COM
 _EXPORT = "playbooks/export_software.yml"
 _ALWAYS = (
     "Set lambdafs_software to a directory or URL with these files and their SHA256SUMS. Build them, or get a bundle "
-    "from someone who has one; see docs/software.md.",
+    "from someone who has one; see docs/bundle.md.",
     "Set your own AMIs that include the software, for example with lambdafs_driver_lambdafs_ami.",
     "Skip a file system, for example with lambdafs_driver_hopsfs_count=0.",
     "If you set archives for single hosts or groups, which this check cannot see, set preflight_check_software=false.",

@@ -71,7 +71,7 @@ argument_specs:
         default: paper
         description:
           - Selects the defaults for numbers and types of VMs. V(paper) is the size of upstream's setup script, with about a
-            quarter of the NameNode vCPUs of the λFS paper; see C(docs/experiments.md). V(trial) is the smallest size in which
+            quarter of the NameNode vCPUs of the λFS paper; see C(docs/paper.md). V(trial) is the smallest size in which
             everything works, for less than 2 dollars an hour.
       lambdafs_stop_after:
         type: raw

@@ -44,7 +44,7 @@ def test_aws_can_still_be_chosen(root, arguments):
 
 def test_the_manuals_export_from_the_amis_runs_beside_own_machines(root):
     shutil.copy(ROOT / "examples/own_machines.yml", root / "inventory/own/hosts.yml")
-    page = (ROOT / "docs/software.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs/bundle.md").read_text(encoding="utf-8")
     commands = re.findall(r"^ansible-playbook (.*@export\.yml.*)", page, re.MULTILINE)
     assert [unchosen_inventory_problem(root, AWS, command.split(), {}) for command in commands] == [""] * 3
 
