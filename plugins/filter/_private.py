@@ -65,12 +65,15 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._role_checks 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import node_stop_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._storage_class_plan import storage_class_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.health import _small_node_groups
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import axis_problem, point_variables
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._build_parts import build_parts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import (
+    group_sizes,
     memory_verdict,
     missing_hosts,
     peak_instances,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._forecast import forecast
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import deployment_tuning
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._configuration_files import (
     configuration_drift,
@@ -192,6 +195,10 @@ class FilterModule:
             "_eks_role_binding_problems": binding_problems,
             "_eks_role_ownership_problems": ownership_problems,
             "_excluded_hosts": excluded_hosts,
+            "_experiment_axis_problem": axis_problem,
+            "_experiment_forecast": forecast,
+            "_experiment_group_sizes": group_sizes,
+            "_experiment_point_variables": point_variables,
             "_failure_text": failure_text,
             "_firewall_problems": firewall_problems,
             "_format_problems": format_problems,

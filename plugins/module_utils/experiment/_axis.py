@@ -171,3 +171,28 @@ def changes_of(definition: Definition, system: str, value: Any) -> dict[str, Any
         "changes_release": bool(variables) or scale_out,
         "starts_namenodes": name == TOTAL_LIMIT or scale_out,
     }
+
+
+def point_variables(point: Mapping[str, Any], namenode_properties: Mapping[str, Any]) -> dict[str, Any]:
+    """The variables that apply a result of `changes_of`. Its properties are added to the deployment's own."""
+    if not point["properties"]:
+        return dict(point["variables"])
+    hdfs_site = {**(namenode_properties.get("hdfs_site") or {}), **point["properties"]}
+    return {**point["variables"], "file_system_namenode_properties": {**namenode_properties, "hdfs_site": hdfs_site}}
+
+
+def axis_problem(definition: Definition, deployments: int, allows_scheduler: bool, overrides_limit: bool) -> str:
+    """Why the deployment cannot take the values of the axis, or empty. The flags describe `eks_openwhisk_values`."""
+    if (most := max(definition[DEPLOYMENTS], default=0)) > deployments:
+        return (
+            f"{DEPLOYMENTS} asks for {most}, expected no more than the {deployments} of the deployment: raise "
+            "lambdafs_namenode_deployments and run site.yml, or remove that number"
+        )
+    name, values = axis_of(definition)
+    if name == TOTAL_LIMIT and (min(values) < deployments or not allows_scheduler or overrides_limit):
+        return (
+            f"The axis {name} starts at {min(values)}, expected at least one NameNode for each of the {deployments} "
+            "deployments, and neither scheduler.enabled=false nor whisk.limits.actionsInvokesConcurrent in "
+            "eks_openwhisk_values: correct the axis or those settings"
+        )
+    return ""

@@ -37,7 +37,8 @@
 
 - name: Write the tables and figures
   lambdafs.cluster.experiment_report:
-    folders: "{{ [__experiment.folder] + __experiment_other_result_dirs }}"
+    folders: >-
+      {{ [__experiment.folder] + [__experiment_dir] | product(experiment_beside | lambdafs.cluster.as_list) | map('join', '/') }}
     path: "{{ __experiment.folder }}"
     prices: "{{ aws_prices_found | default(omit) }}"
   register: __experiment_report

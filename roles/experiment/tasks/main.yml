@@ -37,7 +37,7 @@
       lambdafs: "{{ __experiment_groups_found.client_lambdafs }}"
       hopsfs: "{{ __experiment_groups_found.client_hopsfs }}"
       hopsfs_namenode: "{{ __experiment_groups_found.namenode_hopsfs }}"
-    hourly_prices: "{{ __experiment_of_cloud.client_prices }}"
+    hourly_prices: "{{ __experiment_client_prices if __lambdafs_on_aws else {} }}"
   register: __experiment
 
 - name: Check that each system has a driver
@@ -49,27 +49,17 @@
     quiet: true
   loop: "{{ _experiment_wanted | map('extract', __experiment_platforms) | unique }}"
 
-- name: Check that enough NameNode deployments exist
+- name: Check that the NameNode deployments and OpenWhisk's values allow the axis
   ansible.builtin.assert:
-    that: __experiment_max_deployments | int <= lambdafs_namenode_deployments | int
-    fail_msg: >-
-      namenode_deployments asks for {{ __experiment_max_deployments }}, expected no more than the
-      {{ lambdafs_namenode_deployments }} of the deployment: raise lambdafs_namenode_deployments and run site.yml, or remove
-      that number
+    that: __experiment_axis_problem | length == 0
+    fail_msg: "{{ __experiment_axis_problem }}"
     quiet: true
-
-- name: Check that OpenWhisk can enforce the auto-scaling limits
-  ansible.builtin.assert:
-    that:
-      - __experiment_namenode_limits | min >= lambdafs_namenode_deployments | int
-      - eks_openwhisk_values.scheduler.enabled | default(true) | bool
-      - eks_openwhisk_values.whisk.limits.actionsInvokesConcurrent is not defined
-    fail_msg: >-
-      The axis eks_openwhisk_concurrent_invocations starts at {{ __experiment_namenode_limits | min }}, expected at least one
-      NameNode for each of the {{ lambdafs_namenode_deployments }} deployments, and neither scheduler.enabled=false nor
-      whisk.limits.actionsInvokesConcurrent in eks_openwhisk_values: correct the axis or those settings
-    quiet: true
-  when: __experiment_namenode_limits | length > 0
+  vars:
+    __experiment_axis_problem: >-
+      {{ __experiment.definition | lambdafs.cluster._experiment_axis_problem(
+           deployments=lambdafs_namenode_deployments | int,
+           allows_scheduler=eks_openwhisk_values.scheduler.enabled | default(true) | bool,
+           overrides_limit=eks_openwhisk_values.whisk.limits.actionsInvokesConcurrent is defined) }}
 
 - name: Check that OpenWhisk runs as the results are labeled
   when: "'lambdafs' in _experiment_wanted and __experiment_release_marker is not file and not __experiment_ran_elsewhere"
@@ -108,10 +98,7 @@
 
 - name: Report the remaining runs, duration and cost
   ansible.builtin.debug:
-    msg: >-
-      {{ __experiment.definition.name }}: {{ __experiment.plan.left }} of {{ __experiment.plan.total }} runs are left,
-      plus {{ __experiment.plan.warmups }} warm-ups and {{ __experiment.plan.preparations }} preparations;
-      about {{ __experiment_minutes }} minutes{{ __experiment_estimate_note }}{{ __experiment_of_cloud.cost_note }}
+    msg: "{{ __experiment | lambdafs.cluster._experiment_forecast(__experiment_hourly if __lambdafs_on_aws else none) }}"
 
 - name: Check that the account and NDB have room for the remaining runs
   ansible.builtin.include_tasks: check_capacity.yml
@@ -122,7 +109,7 @@
     msg: >-
       Clients, HopsFS NameNodes and invoker nodes may run in another Availability Zone than NDB, so chance affects the
       latencies: set lambdafs_single_zone to true and run site.yml
-  when: __experiment.plan.left > 0 and __experiment_of_cloud.has_several_zones
+  when: __experiment.plan.left > 0 and __lambdafs_on_aws and not lambdafs_single_zone | bool
 
 - name: Warn that figures cannot be drawn
   ansible.builtin.debug:

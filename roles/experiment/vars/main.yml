@@ -48,8 +48,6 @@ __experiment_scratch_file: "{{ hostvars['localhost'].__experiment.folder }}/scra
 # What inspect.yml has found on the drivers
 __experiment_inspections: "{{ __experiment_drivers | map('extract', hostvars, '__experiment_inspection') | select('defined') }}"
 __experiment_builds: "{{ __experiment_inspections | items2dict(key_name='platform', value_name='build') }}"
-__experiment_memory: >-
-  {{ __experiment.estimate.inodes | lambdafs.cluster._memory_verdict(__experiment_inspections | map(attribute='free_bytes')) }}
 __experiment_peak: >-
   {{ __experiment.plan | lambdafs.cluster._peak_instances(__experiment_groups, __experiment_group_limits, _preflight_account) }}
 __experiment_group_limits:
@@ -68,21 +66,7 @@ __experiment_groups_found:
   client_hopsfs: "{{ __lambdafs_scaled.client_hopsfs | length }}"
   namenode_hopsfs: "{{ __lambdafs_scaled.namenode_hopsfs | length }}"
 
-__experiment_of_cloud: "{{ __experiment_clouds['aws' if __lambdafs_on_aws else 'none'] }}"
-__experiment_clouds:
-  aws:
-    client_prices: "{{ __experiment_client_prices }}"
-    cost_note: >-
-      ; about ${{ __experiment_cost }}, including the ${{ '%.2f' | format(__experiment_hourly | float) }} an hour that the
-      deployment costs anyway
-    has_several_zones: "{{ not lambdafs_single_zone | bool }}"
-    size_problems: "{{ __experiment_peak.problems + __experiment_account.problems }}"
-  none:
-    client_prices: {}
-    cost_note: ""
-    has_several_zones: false
-    size_problems: "{{ __experiment.plan | lambdafs.cluster._missing_hosts(__experiment_groups_found) }}"
-
+# Prices, on AWS only
 __experiment_clients:
   - name: lambdafs
     instance_type: "{{ lambdafs_client_instance_type }}"
@@ -101,33 +85,17 @@ __experiment_client_prices: >-
      | items2dict(key_name='name', value_name='per_hour') }}
 __experiment_hourly: >-
   {{ (__experiment_listed.resources | lambdafs.cluster.aws_costs(lambdafs_region, aws_prices_found)).per_hour }}
-__experiment_minutes: "{{ (__experiment.estimate.seconds / 60) | round(0, 'ceil') | int }}"
-__experiment_estimate_note: "{{ '' if __experiment.estimate.measured else ' (a guess until the first runs have finished)' }}"
-__experiment_cost: >-
-  {{ '%.2f' | format(__experiment_hourly * __experiment.estimate.seconds / 3600 + __experiment.estimate.client_usd) }}
 
 _experiment_wanted: "{{ __experiment.plan.systems | dict2items | selectattr('value.sizes') | map(attribute='key') }}"
-__experiment_other_result_dirs: >-
-  {{ [__experiment_dir ~ '/'] | product(experiment_beside | lambdafs.cluster.as_list) | map('join') }}
-
-__experiment_max_deployments: "{{ ([0] + __experiment.definition.namenode_deployments) | max }}"
-__experiment_namenode_limits: "{{ __experiment.definition.axis.eks_openwhisk_concurrent_invocations | default([]) }}"
-# The remaining points of λFS that change the deployment
-__experiment_lambdafs_changes: >-
-  {{ hostvars['localhost'].__experiment.plan.systems.lambdafs.sizes | default([]) | selectattr('reconfigure') }}
 
 # One point, on the driver. The control node keeps the deployment's own values
 __experiment_capacity: "{{ _eks_openwhisk_capacity | default(hostvars['localhost']._eks_openwhisk_capacity) | default({}) }}"
-__experiment_namenode_properties: >-
-  {{ hostvars['localhost'].file_system_namenode_properties | default({})
-     | combine({'hdfs_site': __experiment_size.properties}, recursive=true) }}
 __experiment_variables: >-
-  {{ __experiment_size.variables
-     | combine({'file_system_namenode_properties': __experiment_namenode_properties} if __experiment_size.properties else {}) }}
+  {{ __experiment_size
+     | lambdafs.cluster._experiment_point_variables(hostvars['localhost'].file_system_namenode_properties | default({})) }}
 __experiment_sizes_wanted: >-
-  {{ hostvars['localhost'].__experiment_groups
-     | combine({'client_' ~ __experiment_platform: __experiment_size.clients})
-     | combine({'namenode_hopsfs': __experiment_size.hopsfs_namenodes} if __experiment_platform == 'hopsfs' else {}) }}
+  {{ __experiment_size
+     | lambdafs.cluster._experiment_group_sizes(_experiment_system, hostvars['localhost'].__experiment_groups) }}
 __experiment_hopsfs_clients: "{{ [inventory_hostname] + groups['client_hopsfs'] | default([]) }}"
 __experiment_hopsfs_addresses: >-
   {{ __lambdafs_scaled.namenode_hopsfs | map('extract', hostvars, 'private_ip_address') | sort

@@ -1,0 +1,62 @@
+"""What the role experiment checks, announces and applies for a plan."""
+
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
+    TOTAL_LIMIT,
+    axis_problem,
+    point_variables,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import group_sizes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._forecast import forecast
+
+
+@pytest.mark.parametrize(
+    ("system", "expected"), [("lambdafs", [8, 2, 3]), ("hopsfs", [1, 8, 5]), ("hopsfs_cache", [1, 8, 5])]
+)
+def test_a_point_scales_only_the_groups_of_its_system(system, expected):
+    original = {"client_lambdafs": 1, "client_hopsfs": 2, "namenode_hopsfs": 3}
+    assert group_sizes({"clients": 8, "hopsfs_namenodes": 5}, system, original) == dict(
+        zip(original, expected, strict=True)
+    )
+
+
+def test_a_point_keeps_the_other_properties_of_the_deployment():
+    own = {"core_site": {"a": 1}, "hdfs_site": {"b": 1, "c": 1}}
+    assert point_variables({"variables": {"v": 1}, "properties": {}}, own) == {"v": 1}
+    assert point_variables({"variables": {"v": 1}, "properties": {"c": 2}}, own) == {
+        "v": 1,
+        "file_system_namenode_properties": {"core_site": {"a": 1}, "hdfs_site": {"b": 1, "c": 2}},
+    }
+
+
+def test_an_axis_cannot_add_deployments():
+    definition = {"namenode_deployments": [2, 5]}
+    assert axis_problem(definition, 5, allows_scheduler=False, overrides_limit=True) == ""
+    assert "asks for 5" in axis_problem(definition, 4, allows_scheduler=True, overrides_limit=False)
+
+
+@pytest.mark.parametrize(
+    ("deployments", "allows_scheduler", "overrides_limit", "is_rejected"),
+    [(4, True, False, False), (5, True, False, True), (4, False, False, True), (4, True, True, True)],
+)
+def test_openwhisk_must_be_able_to_enforce_a_total_limit(deployments, allows_scheduler, overrides_limit, is_rejected):
+    definition = {"namenode_deployments": [], "axis": {TOTAL_LIMIT: [4, 8]}}
+    assert bool(axis_problem(definition, deployments, allows_scheduler, overrides_limit)) is is_rejected
+
+
+@pytest.mark.parametrize(
+    ("measured", "hourly_usd", "end"),
+    [
+        (True, None, ""),
+        (False, None, " (a guess until the first runs have finished)"),
+        (True, 4, "; about $3.50, including the $4.00 an hour that the deployment costs anyway"),
+    ],
+)
+def test_the_forecast_has_a_cost_only_on_aws(measured, hourly_usd, end):
+    experiment = {
+        "definition": {"name": "x"},
+        "plan": {"left": 3, "total": 4, "warmups": 1, "preparations": 2},
+        "estimate": {"seconds": 1801, "client_usd": 1.5, "measured": measured},
+    }
+    start = "x: 3 of 4 runs are left, plus 1 warm-ups and 2 preparations; about 31 minutes"
+    assert forecast(experiment, hourly_usd) == start + end
