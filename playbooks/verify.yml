@@ -50,4 +50,4 @@
   when: __scope_nested is not defined
 
 - name: Verify each tier
-  ansible.builtin.import_playbook: _checks.yml
+  ansible.builtin.import_playbook: _verify_tiers.yml

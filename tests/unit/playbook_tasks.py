@@ -27,6 +27,12 @@ class Task:
     """Conditions that Ansible evaluates on the task itself, which then registers `skipped`."""
     included_if: frozenset[str] = frozenset()
     """Conditions of the dynamic includes around it. If one is false, the task registers nothing."""
+    play_tags: frozenset[str] = frozenset()
+
+    @property
+    def called(self) -> list[Path]:
+        """The files that the task imports or includes."""
+        return _files(self, "import") + _files(self, "include")
 
 
 @cache
@@ -65,7 +71,9 @@ def _expand(entries: list[dict[str, Any]], parent: Task, includes: bool = True) 
         for path in _files(task, "import"):
             yield from _expand(_load(path), replace(task, file=path), includes)
         for path in _files(task, "include") if includes else []:
-            yield from _expand(_load(path), Task(path, {}, included_if=task.included_if | task.inherited))
+            yield from _expand(
+                _load(path), Task(path, {}, frozenset(), task.included_if | task.inherited, task.play_tags)
+            )
 
 
 def static_tasks(file: Path) -> Iterator[Task]:
@@ -85,6 +93,19 @@ def tasks_of(playbook: Path, inherited: frozenset[str] = frozenset(), place: str
 
 def tasks_of_play(playbook: Path, play: dict[str, Any], inherited: frozenset[str] = frozenset()) -> Iterator[Task]:
     """The tasks of one play of the playbook."""
+    play = play.get("<<", {}) | play
     roles = [role | {"ansible.builtin.import_role": {"name": role["role"]}} for role in play.get("roles", [])]
     entries = [*play.get("pre_tasks", []), *roles, *play.get("tasks", []), *play.get("post_tasks", [])]
-    yield from _expand(entries, Task(playbook, {}, inherited))
+    yield from _expand(entries, Task(playbook, {}, inherited, play_tags=frozenset(play.get("tags", []))))
+
+
+def role_calls(playbook: Path) -> Iterator[tuple[Task, Path]]:
+    """The task files of roles that the plays call directly, each after the task that calls it."""
+    for task in tasks_of(playbook):
+        if task.file.parent == playbook.parent:
+            yield from ((task, file) for file in task.called if file.is_relative_to(ROOT / "roles"))
+
+
+def short_name(file: Path) -> str:
+    """``zookeeper/run`` for roles/zookeeper/tasks/run.yml."""
+    return f"{file.parents[1].name}/{file.stem}"

@@ -13,7 +13,7 @@ from tests.repository import PLAYBOOK_FILES, ROOT
 from tests.unit.static_hosts import play, write_inventory
 
 # They change nothing after a play on VMs, or protect each step with lambdafs.cluster.guard and tolerate lost hosts
-_TOLERANT = {"_scope", "_checks", "backup", "restore"}
+_TOLERANT = {"_scope", "_verify_tiers", "backup", "restore"}
 _EVERY_TASK = {"ANSIBLE_STDOUT_CALLBACK": "default"}
 _GROUPS = {"ndb_mgmd": ["manager"], "ndb_datanode": ["data0", "data1"], "driver_lambdafs": ["driver"]}
 

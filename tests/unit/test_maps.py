@@ -3,7 +3,7 @@
 import re
 
 from tests.repository import ROOT
-from tests.unit.playbook_tasks import ENTRY_POINTS
+from tests.unit.playbook_tasks import ENTRY_POINTS, role_calls, short_name
 
 PLAYBOOKS = (ROOT / "playbooks/README.md").read_text("utf-8")
 
@@ -14,7 +14,20 @@ def imports(name):
 
 
 def test_the_map_lists_the_stages_of_site_in_order():
-    assert re.findall(r"^(\w+)  ", PLAYBOOKS, re.MULTILINE) == imports("site")
+    tree = PLAYBOOKS.partition("```text")[2].partition("```")[0]
+    expected = []
+    for stage in imports("site"):
+        expected += [stage, *(f"  {part}" for part in imports(stage) if stage.startswith("_stage_"))]
+    assert re.findall(r"^ *\w+", tree, re.MULTILINE) == expected
+
+
+def test_the_map_lists_what_runs_for_the_tag_ndb():
+    rows = re.findall(r"^\| `(\w+)` \|.*\|(.*)\|", PLAYBOOKS, re.MULTILINE)
+    assert [(playbook, file) for playbook, files in rows for file in re.findall(r"\w+/\w+", files)] == [
+        (task.file.stem, short_name(file))
+        for task, file in role_calls(ROOT / "playbooks/site.yml")
+        if "ndb" in task.play_tags.union(task.content.get("tags", []))
+    ]
 
 
 def test_the_map_lists_the_imports_of_the_other_playbooks():

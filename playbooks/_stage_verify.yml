@@ -1,5 +1,4 @@
 ---
-# The end of site.yml, once every tier is set up
 - name: Record the number of NameNode deployments and replicas
   hosts: localhost
   connection: local
@@ -31,7 +30,7 @@
   ansible.builtin.import_playbook: share.yml
 
 - name: Verify the deployment
-  ansible.builtin.import_playbook: _checks.yml
+  ansible.builtin.import_playbook: _verify_tiers.yml
 
 - name: Update the tags, and report what is left to do or how to log in
   hosts: localhost
