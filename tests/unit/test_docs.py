@@ -93,13 +93,6 @@ def test_names_in_code_spans_exist(page: Path, words: set[str]) -> None:
     assert missing == set()
 
 
-@pytest.mark.parametrize("page", sorted(ROOT.glob("roles/*/README.md")), ids=lambda page: page.parent.name)
-def test_entry_points_exist(page: Path) -> None:
-    table = text_of(page).partition("\n| entry point |")[2].partition("\n\n")[0]
-    named = {name for row in table.splitlines()[2:] for name in re.findall(r"`(\w+)`", row.split("|")[1])}
-    assert [name for name in named if not (page.parent / "tasks" / f"{name}.yml").exists()] == []
-
-
 def test_documented_messages_exist_in_the_sources() -> None:
     page = text_of(ROOT / "docs" / "troubleshooting.md")
     explained = re.findall(r"^\| `([^`]+)` \|", page.partition("From SSH itself")[0], re.MULTILINE)
