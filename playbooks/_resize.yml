@@ -1,11 +1,12 @@
 ---
 - name: Select the VMs to resize
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: &on_control_node
+    hosts: localhost
+    connection: local
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
   tags: [provision, compute]
   tasks:
     - &on_aws
@@ -74,12 +75,7 @@
         _ndb_mgmd_vm: "{{ hostvars['localhost']._preflight_account.instance_types[lambdafs_ndb_datanode_instance_type] }}"
 
 - name: Record the instance types that have passed their checks
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   tags: [provision, compute]
   roles:
     - role: lambdafs.cluster.values
@@ -168,12 +164,7 @@
     - *resized
 
 - name: Check that every selected VM was resized
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   tags: [provision, compute]
   roles:
     - role: lambdafs.cluster.values

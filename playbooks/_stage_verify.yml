@@ -1,11 +1,12 @@
 ---
 - name: Record the number of NameNode deployments and replicas
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: &on_control_node
+    hosts: localhost
+    connection: local
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
   tags: [ndb, namenodes]
   tasks:
     - name: Record the sizing of the metadata
@@ -33,12 +34,7 @@
   ansible.builtin.import_playbook: _verify_tiers.yml
 
 - name: Update the tags, and report what is left to do or how to log in
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   tasks:
     # Last, because EKS and Kubernetes create resources until now
     - name: Update the tags of all resources

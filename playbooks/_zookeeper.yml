@@ -2,12 +2,13 @@
 - name: Configure the ZooKeeper ensemble
   hosts: zookeeper:!left_out
   tags: [configure, zookeeper]
-  become: true
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
-  any_errors_fatal: true
-  max_fail_percentage: 0
+  <<: &on_vms
+    become: true
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
+    any_errors_fatal: true
+    max_fail_percentage: 0
   roles:
     - role: lambdafs.cluster.members
   tasks:
@@ -25,12 +26,7 @@
 
 - name: Remove surplus servers from the ZooKeeper ensemble
   hosts: zookeeper
-  become: true
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
-  any_errors_fatal: true
-  max_fail_percentage: 0
+  <<: *on_vms
   tags: [configure, zookeeper]
   vars:
     zookeeper_hosts: "{{ groups['zookeeper'] }}" # including the surplus servers

@@ -12,12 +12,13 @@
       hosts: [localhost, zookeeper, ndb_mgmd, ndb_datanode, ndb_sql]
 
 - name: List or verify backups
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: &on_control_node
+    hosts: localhost
+    connection: local
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
   tags: [never, list, verify]
   tasks:
     - name: List or verify backups
@@ -60,12 +61,7 @@
       when: *backs_up
 
 - name: Back up NDB and ZooKeeper
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   tags: [backup]
   roles:
     - role: lambdafs.cluster.backup

@@ -12,12 +12,13 @@
   ansible.builtin.import_playbook: _cost_report.yml
 
 - name: Check the experiment's file
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: &on_control_node
+    hosts: localhost
+    connection: local
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
   tags: [benchmark]
   tasks:
     - name: Check that the file defines a valid experiment
@@ -61,12 +62,7 @@
         tasks_from: inspect.yml
 
 - name: Plan the experiment
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   tags: [benchmark]
   tasks:
     - name: Plan the remaining runs
@@ -109,12 +105,7 @@
     driver_vm_hopsfs_cache: true
 
 - name: Restore the deployment
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   tags: [benchmark]
   tasks:
     - name: Restore the Auto Scaling groups and OpenWhisk
@@ -130,12 +121,7 @@
       {{ hostvars['localhost'].__systems_to_run | length == 0 and not hostvars['localhost']._experiment_interrupted }}
 
 - name: Draw the figure
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   tags: [benchmark]
   tasks:
     - name: Draw the results and check that they are complete

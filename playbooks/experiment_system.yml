@@ -2,12 +2,13 @@
 # Not an entry point: the playbooks that the README lists import this file
 # The part of experiment.yml for one system, with vars _experiment_system
 - name: Scale the clients of the system
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: &on_control_node
+    hosts: localhost
+    connection: local
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
   tags: [benchmark]
   roles:
     - role: lambdafs.cluster.values
@@ -62,12 +63,7 @@
       delegate_facts: true
 
 - name: End an experiment that has lost a VM
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   tags: [benchmark]
   tasks:
     - name: Remove the added VMs and fail

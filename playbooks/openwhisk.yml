@@ -4,12 +4,13 @@
   ansible.builtin.import_playbook: vms.yml
 
 - name: Install OpenWhisk
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: &on_control_node
+    hosts: localhost
+    connection: local
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
   tags: [openwhisk]
   tasks:
     - name: Skip OpenWhisk if EKS is disabled
@@ -37,12 +38,7 @@
       when: lambdafs_eks | bool
 
 - name: Register the NameNode deployments
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   tags: [openwhisk]
   tasks:
     - name: Create or update the NameNode actions

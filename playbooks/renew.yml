@@ -25,12 +25,13 @@
 
 - name: Inspect the database account
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
-  become: true
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
-  any_errors_fatal: true
-  max_fail_percentage: 0
+  <<: &on_vms
+    become: true
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
+    any_errors_fatal: true
+    max_fail_percentage: 0
   roles:
     - role: lambdafs.cluster.members
   tasks:
@@ -40,12 +41,13 @@
         tasks_from: inspect_password.yml
 
 - name: Generate the certificates, keys and passwords that are due
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: &on_control_node
+    hosts: localhost
+    connection: local
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
   roles:
     - role: lambdafs.cluster.renew
 
@@ -69,12 +71,7 @@
 
 - name: Make the drivers use the old and the new SSH key
   hosts: driver_lambdafs:driver_hopsfs
-  become: true
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
-  any_errors_fatal: true
-  max_fail_percentage: 0
+  <<: *on_vms
   roles:
     - role: lambdafs.cluster.values
   tasks:
@@ -86,12 +83,7 @@
 
 - name: Make NDB accept the old and the new password
   hosts: ndb_mgmd:ndb_sql:!without_sql_node
-  become: true
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
-  any_errors_fatal: true
-  max_fail_percentage: 0
+  <<: *on_vms
   roles:
     - role: lambdafs.cluster.members
   tasks:
@@ -116,12 +108,7 @@
 
 - name: Revoke the old SSH key
   hosts: client_lambdafs:client_hopsfs:driver_lambdafs:driver_hopsfs
-  become: true
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
-  any_errors_fatal: true
-  max_fail_percentage: 0
+  <<: *on_vms
   roles:
     - role: lambdafs.cluster.values
   tasks:
@@ -132,12 +119,7 @@
       when: "'ssh_key' in hostvars['localhost'].renew_due"
 
 - name: Discard the old certificate and record the rotation
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   roles:
     - role: lambdafs.cluster.values
   tasks:

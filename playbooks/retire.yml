@@ -2,12 +2,13 @@
 # Not an entry point: the playbooks that the README lists import this file
 # A VM is terminated only after its tier has stopped using it, whichever tags the run has
 - name: Determine the members of each tier
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: &on_control_node
+    hosts: localhost
+    connection: local
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
   tags: [provision, compute]
   tasks:
     - &on_aws
@@ -61,12 +62,7 @@
         state: passed
 
 - name: Terminate surplus VMs, if any
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   tags: [provision, compute]
   vars:
     __retire_used: "{{ groups['all'] | map('extract', hostvars, '__retire_name') | select('defined') }}"

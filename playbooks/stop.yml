@@ -14,12 +14,13 @@
   ansible.builtin.import_playbook: state.yml
 
 - name: Find the data nodes that may have an instance store
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: &on_control_node
+    hosts: localhost
+    connection: local
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
   tags: [ndb]
   tasks:
     - name: Find the data nodes, and prepare SSH access to them
@@ -46,12 +47,7 @@
         tasks_from: check.yml
 
 - name: Stop the VMs and EKS nodes
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   tasks:
     - name: Stop the selected tiers, and check that none of their instances runs
       ansible.builtin.import_role:

@@ -13,12 +13,13 @@
     state_lock: false
 
 - name: Prepare the support bundle
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: &on_control_node
+    hosts: localhost
+    connection: local
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
   tasks:
     - name: Check the settings and prepare SSH access
       ansible.builtin.import_role:
@@ -42,11 +43,6 @@
         tasks_from: collect.yml
 
 - name: Write the support bundle
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   roles:
     - role: lambdafs.cluster.support_bundle

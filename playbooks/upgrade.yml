@@ -88,12 +88,13 @@
     - *checked
 
 - name: Check that OpenWhisk can be upgraded
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: &on_control_node
+    hosts: localhost
+    connection: local
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
   tags: [openwhisk]
   roles:
     - role: lambdafs.cluster.values
@@ -107,12 +108,7 @@
         tasks_from: plan.yml
 
 - name: Report the planned upgrades
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   tags: [zookeeper, ndb, openwhisk]
   roles:
     - role: lambdafs.cluster.upgrade
@@ -161,12 +157,7 @@
       tags: [ndb]
 
 - name: Record that the upgrade has started
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   tags: [zookeeper, ndb]
   tasks:
     - name: Record the tiers and their archives
@@ -182,12 +173,7 @@
     __upgraded_groups: [zookeeper, ndb_mgmd, ndb_datanode, ndb_sql]
 
 - name: Record that ZooKeeper and NDB are upgraded
-  hosts: localhost
-  connection: local
-  become: false
-  become_user: root
-  strategy: ansible.builtin.linear
-  gather_facts: false
+  <<: *on_control_node
   tags: [zookeeper, ndb]
   tasks:
     - name: Record the upgraded tiers
