@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _awx_plan
-short_description: Plan the objects of a deployment in AWX (internal)
+short_description: Internal. Plan the objects of a deployment in AWX
 version_added: 0.6.0
 description:
   - This module is internal to the collection's roles and may change in any release.

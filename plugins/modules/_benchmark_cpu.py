@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _benchmark_cpu
-short_description: Sample the CPU use of a VM (internal)
+short_description: Internal. Sample the CPU use of a VM
 version_added: 0.6.0
 description:
   - This module is internal to the collection's roles and may change in any release.

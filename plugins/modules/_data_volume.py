@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _data_volume
 version_added: 0.6.0
-short_description: Prepare directories for their move to a VM's data volume (internal)
+short_description: Internal. Prepare directories for their move to a VM's data volume
 description:
   - This module is internal to the collection's roles and may change in any release.
   - Returns the disk of the volume and the bind mounts that are missing, and copies what those would hide to the volume,

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _deadline
-short_description: Plan, move, report or remove the deadline of a deployment (internal)
+short_description: Internal. Plan, move, report or remove the deadline of a deployment
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

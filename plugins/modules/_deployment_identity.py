@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _deployment_identity
-short_description: Check that a state directory belongs to a deployment (internal)
+short_description: Internal. Check that a state directory belongs to a deployment
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _deployment_operation
-short_description: Record in AWS that an operation has started or finished (internal)
+short_description: Internal. Record in AWS that an operation has started or finished
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

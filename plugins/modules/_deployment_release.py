@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _deployment_release
-short_description: Check and record the release that configures a deployment (internal)
+short_description: Internal. Check and record the release that configures a deployment
 version_added: 0.6.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _deployment_search
-short_description: Report a deployment that does not exist, with the others in its region (internal)
+short_description: Internal. Report a deployment that does not exist, with the others in its region
 version_added: 0.6.0
 description:
   - This module is internal to the collection's roles and may change in any release.

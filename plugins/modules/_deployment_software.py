@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _deployment_software
-short_description: Record the software of a deployment in AWS (internal)
+short_description: Internal. Record the software of a deployment in AWS
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _deployment_tags
-short_description: Update the tags of all resources of a deployment (internal)
+short_description: Internal. Update the tags of all resources of a deployment
 version_added: 0.6.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _directories_check
 version_added: 0.7.0
-short_description: Check the directories that the settings of a service name (internal)
+short_description: Internal. Check the directories that the settings of a service name
 description:
   - This module is internal to the collection's roles and may change in any release.
   - Fails if the service cannot reach a directory, or would take over one that others use. Changes nothing.

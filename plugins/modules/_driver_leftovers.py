@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _driver_leftovers
-short_description: Delete the files of a driver, client or NameNode outside the deployment's directories (internal)
+short_description: Internal. Delete the files of a driver, client or NameNode outside the deployment's directories
 version_added: 0.7.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _ec2_volumes
-short_description: Modify EBS volumes (internal)
+short_description: Internal. Modify EBS volumes
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

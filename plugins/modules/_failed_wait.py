@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _failed_wait
-short_description: Fail with the decisive lines of a service's log (internal)
+short_description: Internal. Fail with the decisive lines of a service's log
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

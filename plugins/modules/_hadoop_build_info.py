@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _hadoop_build_info
 version_added: 0.3.0
-short_description: Identify the build of Hadoop on a VM (internal)
+short_description: Internal. Identify the build of Hadoop on a VM
 description:
   - This module is internal to the collection's roles and may change in any release.
   - Returns the checksum of Hadoop's own jars, the jars that contain the client, and how the installation differs from

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _home_ssh
-short_description: Manage the deployment's entries in a user's SSH directory (internal)
+short_description: Internal. Manage the deployment's entries in a user's SSH directory
 version_added: 0.7.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _hopsfs_workspace
 version_added: 0.3.0
-short_description: Manage the directory in which an experiment works (internal)
+short_description: Internal. Manage the directory in which an experiment works
 description:
   - This module is internal to the collection's roles and may change in any release.
   - It runs on a driver, and fails without a change if the directory holds something that no experiment created.

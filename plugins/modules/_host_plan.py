@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _host_plan
-short_description: Plan the work of a role on one host (internal)
+short_description: Internal. Plan the work of a role on one host
 version_added: 0.7.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _isolated
-short_description: Run a module without the operator's Helm and Git variables (internal)
+short_description: Internal. Run a module without the operator's Helm and Git variables
 version_added: 0.2.0
 description:
   - Runs a module on the control node without variables such as E(HELM_DRIVER) and E(GIT_DIR), which the keyword

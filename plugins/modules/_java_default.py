@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _java_default
-short_description: Install packages and keep the host's default Java (internal)
+short_description: Internal. Install packages and keep the host's default Java
 version_added: 0.7.0
 description:
   - This module is internal to the collection's roles and may change in any release.

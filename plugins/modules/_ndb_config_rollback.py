@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _ndb_config_rollback
-short_description: Restore the previous parameters of NDB data nodes (internal)
+short_description: Internal. Restore the previous parameters of NDB data nodes
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

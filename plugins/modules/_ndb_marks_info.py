@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _ndb_marks_info
 version_added: 0.3.0
-short_description: Check an SQL node for an unfinished restore or password rotation (internal)
+short_description: Internal. Check an SQL node for an unfinished restore or password rotation
 description:
   - This module is internal to the collection's roles and may change in any release.
   - Works whether or not the SQL node is installed or running. An unreachable host is a result, not a failure.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _openwhisk_admission_info
-short_description: Find what a Kubernetes cluster would refuse during the installation of OpenWhisk (internal)
+short_description: Internal. Find what a Kubernetes cluster would refuse during the installation of OpenWhisk
 version_added: 0.7.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _openwhisk_cluster_info
-short_description: Check that a kubeconfig selects the cluster of a deployment (internal)
+short_description: Internal. Check that a kubeconfig selects the cluster of a deployment
 version_added: 0.7.0
 description:
   - This module is internal to the collection's roles and may change in any release.

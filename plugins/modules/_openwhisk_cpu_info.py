@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _openwhisk_cpu_info
-short_description: Read the CPU time of the NameNodes' pods (internal)
+short_description: Internal. Read the CPU time of the NameNodes' pods
 version_added: 0.6.0
 description:
   - This module is internal to the collection's roles and may change in any release.

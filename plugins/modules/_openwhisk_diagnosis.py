@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _openwhisk_diagnosis
-short_description: Fail with the state and logs of OpenWhisk's unhealthy pods (internal)
+short_description: Internal. Fail with the state and logs of OpenWhisk's unhealthy pods
 version_added: 0.5.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _openwhisk_diagnostics_info
-short_description: Collect the objects, events and logs of OpenWhisk's cluster (internal)
+short_description: Internal. Collect the objects, events and logs of OpenWhisk's cluster
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _openwhisk_info
-short_description: Inspect the Kubernetes objects and the database of an OpenWhisk release (internal)
+short_description: Internal. Inspect the Kubernetes objects and the database of an OpenWhisk release
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

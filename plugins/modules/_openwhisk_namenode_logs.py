@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _openwhisk_namenode_logs
-short_description: Save the NameNodes' logs (internal)
+short_description: Internal. Save the NameNodes' logs
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _openwhisk_recover
-short_description: Restart the OpenWhisk pods that do not recover by themselves (internal)
+short_description: Internal. Restart the OpenWhisk pods that do not recover by themselves
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _openwhisk_stop_namenodes
-short_description: Delete the pods of outdated NameNodes (internal)
+short_description: Internal. Delete the pods of outdated NameNodes
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

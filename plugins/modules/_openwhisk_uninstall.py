@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _openwhisk_uninstall
-short_description: Remove a deployment from a Kubernetes cluster that the user runs (internal)
+short_description: Internal. Remove a deployment from a Kubernetes cluster that the user runs
 version_added: 0.7.0
 description:
   - This module is internal to the collection's roles and may change in any release.

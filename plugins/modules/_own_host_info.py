@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _own_host_info
-short_description: Inspect one of the user's own machines (internal)
+short_description: Internal. Inspect one of the user's own machines
 version_added: 0.6.0
 description:
   - This module is internal to the collection's roles and may change in any release.

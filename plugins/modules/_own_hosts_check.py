@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _own_hosts_check
-short_description: Check the playbook, inventory and settings for the user's own machines (internal)
+short_description: Internal. Check the playbook, inventory and settings for the user's own machines
 version_added: 0.6.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _own_teardown
-short_description: Remove a deployment from one of the user's own machines (internal)
+short_description: Internal. Remove a deployment from one of the user's own machines
 version_added: 0.7.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _ssh_config
-short_description: Write the SSH configuration for the VMs (internal)
+short_description: Internal. Write the SSH configuration for the VMs
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _support_bundle
-short_description: Write the support bundle (internal)
+short_description: Internal. Write the support bundle
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

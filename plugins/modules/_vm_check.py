@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _vm_check
-short_description: Check a VM for full file systems and a shell that prints at login (internal)
+short_description: Internal. Check a VM for full file systems and a shell that prints at login
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

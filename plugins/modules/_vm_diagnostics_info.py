@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _vm_diagnostics_info
-short_description: Collect a VM's state, configuration and logs (internal)
+short_description: Internal. Collect a VM's state, configuration and logs
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _zookeeper_namenodes_wait
-short_description: Wait until ZooKeeper has dropped stopped NameNodes (internal)
+short_description: Internal. Wait until ZooKeeper has dropped stopped NameNodes
 version_added: 0.3.0
 description:
   - This module is internal to the collection's roles and may change in any release.

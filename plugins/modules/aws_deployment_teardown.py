@@ -6,7 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: aws_deployment_teardown
 version_added: 0.1.0
-short_description: Delete the AWS resources of a cluster
+short_description: Internal. Delete the AWS resources of a cluster
 description:
   - Deletes every AWS resource that has the C(Cluster) and C(Project) tags of a cluster, and what Kubernetes and
     GuardDuty created for it. The stages run in order, and independent resources are deleted in parallel.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aws_preflight_info
-short_description: Check that an AWS account is ready for a deployment
+short_description: Internal. Check that an AWS account is ready for a deployment
 version_added: 0.1.0
 description:
   - Inspects the account and reports, one per line, every reason why the requested instances could not be created.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: aws_prices_info
 version_added: 0.2.0
-short_description: Get the AWS prices of a deployment's resources
+short_description: Internal. Get the AWS prices of a deployment's resources
 description:
   - Queries the AWS Price List API for on-demand prices in one region. Requires the C(pricing:GetProducts) permission.
   - If the API cannot be queried, the module succeeds and returns the reason in RV(problem).

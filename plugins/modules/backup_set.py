@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: backup_set
 version_added: 0.2.0
-short_description: Start, seal and prune the backups of a deployment
+short_description: Internal. Start, seal and prune the backups of a deployment
 description:
   - A backup is listed only when it is complete, and older backups are removed only after that.
   - A backup that was damaged later, or cannot be read, is never removed. O(state=started) warns about it.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: backup_transfer
 version_added: 0.2.0
-short_description: Transfer parts of a backup between a data node and its store
+short_description: Internal. Transfer parts of a backup between a data node and its store
 description:
   - If the store is a directory, the files are transferred in pieces over the task's connection.
   - If the store is S3, the data node transfers the files directly through presigned URLs, and needs no credentials.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: benchmark_log_info
 version_added: 0.2.0
-short_description: Count the failed operations of a benchmark run
+short_description: Internal. Count the failed operations of a benchmark run
 description:
   - Reads the fetched logs of the leader and the followers on the control node, and reports whether the run is valid.
 author:

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: deployment_sizing
-short_description: Record the sizing of a deployment in AWS
+short_description: Internal. Record the sizing of a deployment in AWS
 version_added: 0.2.0
 description:
   - Writes counts, instance types and volume sizes to the tags C(Sizing:PART) of the deployment's security group.

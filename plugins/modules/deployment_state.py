@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: deployment_state
-short_description: Share a deployment's state between control nodes
+short_description: Internal. Share a deployment's state between control nodes
 version_added: 0.2.0
 description:
   - A deployment's passwords, keys, certificates and saved configurations are stored in a directory on the control node.

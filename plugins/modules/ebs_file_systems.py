@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ebs_file_systems
-short_description: Grow the file systems on EBS volumes that were enlarged
+short_description: Internal. Grow the file systems on EBS volumes that were enlarged
 version_added: 0.2.0
 description:
   - Finds the disk of each volume, waits until it has its new size, and grows its partition and its mounted XFS or ext4

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: ec2_address_reservations
 version_added: 0.1.0
-short_description: Reserve private IP addresses for specific EC2 instances
+short_description: Internal. Reserve private IP addresses for specific EC2 instances
 description:
   - Creates an explicit subnet CIDR reservation for each address, so that AWS assigns it only to an instance that
     requests it.

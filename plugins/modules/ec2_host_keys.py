@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ec2_host_keys
-short_description: Collect the SSH host keys of a deployment's instances without trusting the network
+short_description: Internal. Collect the SSH host keys of a deployment's instances without trusting the network
 version_added: 0.1.0
 author:
   - lambdafs.cluster developers (@lambdafs)

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ec2_ssh_access
-short_description: Allow SSH access to a deployment from the control node
+short_description: Internal. Allow SSH access to a deployment from the control node
 version_added: 0.2.0
 description:
   - Adds a rule for the current address of this machine to the deployment's security group, and removes such rules 30

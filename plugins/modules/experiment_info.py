@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: experiment_info
 version_added: 0.2.0
-short_description: List the runs of an experiment that have no result yet
+short_description: Internal. List the runs of an experiment that have no result yet
 description:
   - Reads and validates an experiment file. Each error names its key.
   - Compares its runs with the manifests in the experiment's directory. A run is done when it has a result, with the

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: guard
-short_description: Require proof that a check passed on every host before a destructive step
+short_description: Internal. Require proof that a check passed on every host before a destructive step
 version_added: 0.2.0
 description:
   - Ansible continues with the next play when a host is unreachable, even with C(any_errors_fatal), and C(--limit) or

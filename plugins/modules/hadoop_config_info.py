@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: hadoop_config_info
 version_added: 0.2.0
-short_description: List the files of a Hadoop client that differ from their desired state
+short_description: Internal. List the files of a Hadoop client that differ from their desired state
 description:
   - Checks in one call what M(lambdafs.cluster.hadoop_config), M(lambdafs.cluster.vm_files),
     M(ansible.builtin.lineinfile) and M(ansible.builtin.blockinfile) would write in separate tasks.

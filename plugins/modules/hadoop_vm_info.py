@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: hadoop_vm_info
 version_added: 0.1.0
-short_description: Gather information about the Hadoop installation on a VM
+short_description: Internal. Gather information about the Hadoop installation on a VM
 description:
   - Reports how and where Hadoop and Java are installed, which archives are not yet unpacked, which service synchronizes
     the clock, and whether the systemd units were started with the files that are currently on disk.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: hopsfs_basic_test
 version_added: 0.1.0
-short_description: Run the λFS basic test on a driver
+short_description: Internal. Run the λFS basic test on a driver
 description:
   - Runs the class C(com.gmail.benrcarver.distributed.BasicTest), which creates, lists and deletes files and a
     directory. The test requires an empty root directory, and leaves it empty on success.

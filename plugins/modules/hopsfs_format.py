@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: hopsfs_format
 version_added: 0.1.0
-short_description: Format the λFS or HopsFS namespace in NDB once
+short_description: Internal. Format the λFS or HopsFS namespace in NDB once
 description:
   - Runs C(hdfs namenode -format -nonInteractive) on a VM that has the software, unless the database named in its
     configuration files is already formatted. Formatting erases every inode.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: hopsfs_namespace_info
 version_added: 0.1.0
-short_description: Get the format state and inode count of a file system's database
+short_description: Internal. Get the format state and inode count of a file system's database
 description:
   - Reads the λFS or HopsFS namespace in NDB through an SQL node.
 author:

@@ -6,7 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: iam_roles_info
 version_added: 0.2.0
-short_description: Get information about several IAM roles at once
+short_description: Internal. Get information about several IAM roles at once
 description:
   - Returns the settings that show whether M(amazon.aws.iam_role) needs to run. It reads all roles in parallel, with two
     requests per role.

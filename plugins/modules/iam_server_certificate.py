@@ -6,7 +6,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: iam_server_certificate
 version_added: 0.1.0
-short_description: Upload an IAM server certificate under a name derived from its content
+short_description: Internal. Upload an IAM server certificate under a name derived from its content
 description:
   - Uploads a certificate and its private key unless the certificate already exists. IAM server certificates are
     immutable, so new content gets a new name, and both certificates exist until the old one is no longer in use.

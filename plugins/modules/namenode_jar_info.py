@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: namenode_jar_info
 version_added: 0.2.0
-short_description: Find the jar of λFS's serverless NameNodes
+short_description: Internal. Find the jar of λFS's serverless NameNodes
 description:
   - Returns the path and checksum of the jar that is registered with OpenWhisk.
   - Without O(path), the module searches C(share/hadoop/hdfs) in a Hadoop distribution. If the distribution is inside

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: ndb_backup_part
 version_added: 0.2.0
-short_description: Manage a data node's part of a backup
+short_description: Internal. Manage a data node's part of a backup
 description:
   - Runs on the VM of a data node, before and after M(lambdafs.cluster.ndb_backup).
 author:

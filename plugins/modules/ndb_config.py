@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: ndb_config
 version_added: 0.1.0
-short_description: Write the configuration of an NDB cluster on a management server
+short_description: Internal. Write the configuration of an NDB cluster on a management server
 description:
   - Generates C(config.ini) from nodes and parameters, compares it with the management server's running configuration,
     and reports which type of restart each change needs.

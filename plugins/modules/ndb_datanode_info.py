@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: ndb_datanode_info
 version_added: 0.1.0
-short_description: Gather information about the disk of an NDB data node
+short_description: Internal. Gather information about the disk of an NDB data node
 description:
   - Reports whether the VM has data of the data node, which data nodes of the cluster have been started before, and
     which disk is the data volume.

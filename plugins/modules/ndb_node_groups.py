@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: ndb_node_groups
 version_added: 0.1.0
-short_description: Create node groups and redistribute data after adding NDB data nodes
+short_description: Internal. Create node groups and redistribute data after adding NDB data nodes
 description:
   - Creates node groups from started data nodes that have none, and then redistributes the rows of every table across
     all node groups online with C(ALTER TABLE … REORGANIZE PARTITION).

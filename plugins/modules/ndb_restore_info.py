@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: ndb_restore_info
 version_added: 0.2.0
-short_description: Check that a backup can be restored into an NDB cluster
+short_description: Internal. Check that a backup can be restored into an NDB cluster
 description:
   - Fails with every reason why the restore would not succeed, or would drop something that no backup contains.
   - Checks the data nodes, the NDB version, data memory per node, tablespaces, schema limits, database names, the number

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: ndb_restore_part
 version_added: 0.2.0
-short_description: Stage and load a data node's share of a backup
+short_description: Internal. Stage and load a data node's share of a backup
 description:
   - Runs on the VM of a data node. A share can contain any number of the backup's parts, so the target cluster may have
     a different number of data nodes than the source cluster.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: ndb_server_info
 version_added: 0.1.0
-short_description: Gather information about the NDB installation on a VM
+short_description: Internal. Gather information about the NDB installation on a VM
 description:
   - Reports how and where the NDB binaries are installed, which are missing, and whether their systemd units were
     started with the files that are currently on disk.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: ndb_sql_password
 version_added: 0.2.0
-short_description: Rotate the password of a MySQL account without downtime
+short_description: Internal. Rotate the password of a MySQL account without downtime
 description:
   - Sets a new password for an account on an SQL node. The old password remains valid until a run with O(discard_old).
   - Does nothing if the account does not exist.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: ndb_sql_probe
 version_added: 0.1.0
-short_description: Write, read and delete a test row through an SQL node
+short_description: Internal. Write, read and delete a test row through an SQL node
 description:
   - Verifies that an account can use the database through an SQL node in the same way as a file system does.
   - The row is written to C(hdfs_path_memcached), which the file systems do not read, and is then deleted.

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ndb_start_wait
-short_description: Wait for NDB data nodes to start as long as they make progress
+short_description: Internal. Wait for NDB data nodes to start as long as they make progress
 version_added: 0.2.0
 description:
   - Prints each start phase that a node reaches, and fails when none has advanced for O(timeout) seconds.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: ndb_tables
 version_added: 0.2.0
-short_description: Create the tables that a backup is restored into
+short_description: Internal. Create the tables that a backup is restored into
 description:
   - Creates the databases and tables of a backup with SQL, so that the target cluster may have a different number of
     data nodes or threads than the source cluster.

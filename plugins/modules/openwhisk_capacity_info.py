@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: openwhisk_capacity_info
 version_added: 0.1.0
-short_description: Check that the NameNode deployments fit on the invoker nodes
+short_description: Internal. Check that the NameNode deployments fit on the invoker nodes
 description:
   - Gets the CPU and memory of an instance type from EC2 and subtracts what the EKS node, its add-ons and an invoker
     need. Fails unless one NameNode of every deployment can run at the same time.

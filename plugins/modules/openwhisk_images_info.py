@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: openwhisk_images_info
 version_added: 0.1.0
-short_description: Check that the images of the OpenWhisk chart can be pulled
+short_description: Internal. Check that the images of the OpenWhisk chart can be pulled
 description:
   - Renders the chart as M(lambdafs.cluster.helm_release) would install it, and checks that each image exists in its
     registry in a format that current nodes can pull. No cluster is needed, and only the chart is downloaded.

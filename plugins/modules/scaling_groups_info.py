@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: scaling_groups_info
 version_added: 0.1.0
-short_description: List a cluster's launch templates, Auto Scaling groups, subnets and security groups
+short_description: Internal. List a cluster's launch templates, Auto Scaling groups, subnets and security groups
 description:
   - Lists launch templates and Auto Scaling groups by name, and the cluster's subnets and security groups.
   - M(amazon.aws.autoscaling_group_info) and M(amazon.aws.ec2_launch_template_info) list one resource type per task, and

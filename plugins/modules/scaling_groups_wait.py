@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: scaling_groups_wait
 version_added: 0.1.0
-short_description: Wait until Auto Scaling groups reach their desired capacity
+short_description: Internal. Wait until Auto Scaling groups reach their desired capacity
 description:
   - Waits until each group has exactly its desired number of healthy instances in service, no instance is launching or
     terminating, and no instance refresh is in progress.

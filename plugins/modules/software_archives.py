@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: software_archives
 version_added: 0.2.0
-short_description: Pack the software of a driver into the archives of a software bundle
+short_description: Internal. Pack the software of a driver into the archives of a software bundle
 description:
   - Packs Hadoop, Java, the NDB client library, the benchmark utility and the basic test into a new temporary directory,
     which the caller must remove. The module copies files and builds nothing.

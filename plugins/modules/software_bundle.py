@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: software_bundle
 version_added: 0.2.0
-short_description: Add downloaded archives to a software bundle
+short_description: Internal. Add downloaded archives to a software bundle
 description:
   - Verifies the archives that are missing or outdated in a bundle, moves them into it, and updates its C(SHA256SUMS).
     If any archive is incomplete, the bundle is not changed.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: software_preflight_info
 version_added: 0.2.0
-short_description: Check that new drivers, clients and HopsFS NameNodes will have their software
+short_description: Internal. Check that new drivers, clients and HopsFS NameNodes will have their software
 description:
   - Fails with one message that lists every missing or unusable archive and the possible fixes.
   - Official Ubuntu and Debian images need archives. Any other image may include the software, which is checked later on

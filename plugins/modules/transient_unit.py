@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: transient_unit
 version_added: 0.1.0
-short_description: Run a program once in a transient systemd unit
+short_description: Internal. Run a program once in a transient systemd unit
 description:
   - Starts a program that outlives the connection, waits for it to exit, or stops it together with its child processes.
   - The unit is created with C(systemd-run). It remains after the program exits, until O(state=stopped), so that the

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: transient_unit_info
 version_added: 0.1.0
-short_description: Get the state of transient systemd units
+short_description: Internal. Get the state of transient systemd units
 description:
   - Queries systemd for units started by M(lambdafs.cluster.transient_unit).
 author:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: validate_scope
-short_description: Reject tags and limits that would leave the job of a playbook incomplete
+short_description: Internal. Reject tags and limits that would leave the job of a playbook incomplete
 version_added: 0.2.0
 description:
   - Compares C(--tags), C(--skip-tags) and C(--limit) with what a playbook of this collection declares.

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: validate_settings
-short_description: Validate the settings of a deployment before any change
+short_description: Internal. Validate the settings of a deployment before any change
 version_added: 0.1.0
 description:
   - Checks the variable names of all hosts and the values of the settings in the role C(lambdafs.cluster.settings), and

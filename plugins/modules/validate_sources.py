@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: validate_sources
-short_description: Check that no setting is defined where it would be ignored
+short_description: Internal. Check that no setting is defined where it would be ignored
 version_added: 0.2.0
 description:
   - Fails if a C(group_vars) or C(host_vars) file has settings of this collection and is in a directory where Ansible

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: vm_files
 version_added: 0.2.0
-short_description: Write all files of a service in one call
+short_description: Internal. Write all files of a service in one call
 description:
   - Creates directories and writes small files in the given order.
   - M(ansible.builtin.file) and M(ansible.builtin.copy) do the same, but need a round trip and a Python start for each

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: zookeeper_config
 version_added: 0.1.0
-short_description: Write the configuration of a ZooKeeper server
+short_description: Internal. Write the configuration of a ZooKeeper server
 description:
   - Creates the server's directories, and writes C(zoo.cfg), C(myid) and, before the first start, the member list.
   - Changes the owner of existing data to the server's user, for example after root has started a server.

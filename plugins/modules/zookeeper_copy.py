@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: zookeeper_copy
 version_added: 0.2.0
-short_description: Save all znodes to a file, or restore them
+short_description: Internal. Save all znodes to a file, or restore them
 description:
   - Saves and restores the data and ACLs of every znode, regardless of its read permissions.
   - Ephemeral znodes, TTL znodes and C(/zookeeper) are not saved.

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: zookeeper_server_info
 version_added: 0.1.0
-short_description: Gather information about the ZooKeeper server on a VM
+short_description: Internal. Gather information about the ZooKeeper server on a VM
 description:
   - Reports how ZooKeeper is installed, the state of its configuration and data, and whether the running server was
     started with the files that are currently on disk.

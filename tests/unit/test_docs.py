@@ -110,3 +110,10 @@ def test_the_settings_reference_is_current():
 def test_the_index_links_to_every_page():
     linked = {target for target, _anchor in LINK.findall(text_of(ROOT / "docs/README.md"))}
     assert {page.name for page in ROOT.glob("docs/*.md")} - linked == {"README.md"}
+
+
+def test_a_module_is_offered_or_described_as_internal():
+    offered = set(re.findall(r"`(\w+)`", text_of(ROOT / "docs/installation.md").partition("| subject | modules |")[2]))
+    offered |= {f"{name}_info" for name in offered if name.startswith(("eks_", "iam_"))}
+    modules = ROOT.glob("plugins/modules/*.py")
+    assert {path.stem for path in modules if "\nshort_description: Internal. " not in text_of(path)} == offered
