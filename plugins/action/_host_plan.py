@@ -51,7 +51,6 @@ _SPEC = {
     "reuse": {"type": "bool", "default": False},
     "render": {"type": "bool", "default": True},
 }
-_VERBOSITY_OF_CONNECTIONS = 3
 # These keys of a module's result repeat its options and its message
 _REPEATED = ("invocation", "exception")
 
@@ -69,7 +68,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         """The plan, with the warnings of the inspection. Ansible registers it, but does not display it."""
         result: dict[str, Any] = super().run(tmp, task_vars) | {"changed": False, "warnings": []}
         given = self.validate_argument_spec(_SPEC)[1]
-        name, verbosity = given["name"], Display().verbosity
+        name = given["name"]
 
         def secrets(plan: Mapping[str, Any]) -> Secrets:
             # No plan reads a password, and its default may generate it
@@ -77,9 +76,6 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             return Secrets.of(settings, _knowing(self._templar, name, plan), self._loader)
 
         def inspect(module: str, /, **options: Any) -> dict[str, Any]:
-            # The connection prints the module's output. Not always, since no_log also hides why a host is unreachable
-            if verbosity >= _VERBOSITY_OF_CONNECTIONS and secrets({}):
-                self._connection._play_context.no_log = True
             found = dict(self._execute_module(f"lambdafs.cluster.{module}", options, task_vars=task_vars))
             result["warnings"] += found.pop("warnings", [])
             result.update({key: found.pop(key) for key in ("ansible_facts", "deprecations") if key in found})
@@ -95,7 +91,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         except _ModuleFailed as failed:
             return result | dict(secrets({}).masked(failed.args[0]))
         # Only such a run displays what later tasks do with the plan
-        shown = secrets(plan) if verbosity or self._task.diff else Secrets()
+        shown = secrets(plan) if Display().verbosity or self._task.diff else Secrets()
         return result | dict(shown.marked(plan)) | {"no_log": shown.are_in(plan), "_ansible_no_log": True}
 
 

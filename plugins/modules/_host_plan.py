@@ -15,6 +15,7 @@ description:
   - Ansible does not display the plan, and an error shows no value from Ansible Vault and no secret part of a setting.
   - In a run with C(-v) or C(--diff), the plan's C(no_log) is true if it holds such a value, and so is C(secret) of each
     file that does. A task that passes on other parts of the plan sets its own C(no_log) from it.
+  - From C(-vvv) on, the connection prints what the inspection finds. So the task sets C(no_log) as in the example.
 options:
   name:
     description: The plan. Register the result as C(_NAME_plan), where later plans find it.
@@ -43,6 +44,7 @@ EXAMPLES = r"""
   lambdafs.cluster._host_plan:
     name: zookeeper
     check: true
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: _zookeeper_plan
 """
 

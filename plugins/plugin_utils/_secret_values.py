@@ -21,7 +21,7 @@ _MASK = "********"
 
 
 class Secrets:
-    """Secret texts. It is true if there are any."""
+    """Secret texts."""
 
     def __init__(self, values: Iterable[object] = ()) -> None:
         texts = {str(value).strip() for value in values if not isinstance(value, bool | None)}
@@ -39,9 +39,6 @@ class Secrets:
             with suppress(AnsibleError):
                 found += [leaf.value for leaf in leaves(marked(settings.portable(name))) if isinstance(leaf, Secret)]
         return cls(leaves(found))
-
-    def __bool__(self) -> bool:
-        return bool(self._texts)
 
     def are_in(self, value: Any) -> bool:
         """Whether a part of the value contains one."""

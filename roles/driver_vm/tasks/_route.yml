@@ -18,6 +18,7 @@
 - name: Read the address that λFS's client announces
   lambdafs.cluster._host_plan:
     name: driver_vm
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: _driver_vm_plan
 
 - name: Check that λFS's client announces the private IP address

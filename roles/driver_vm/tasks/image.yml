@@ -4,6 +4,7 @@
 - name: Select the software archives for each file system
   lambdafs.cluster._host_plan:
     name: driver_vm_sources
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: __driver_vm_planned
   loop: [lambdafs, hopsfs]
   loop_control:

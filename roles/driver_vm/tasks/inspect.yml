@@ -4,4 +4,5 @@
   lambdafs.cluster._host_plan:
     name: driver_vm
     reuse: true
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: _driver_vm_plan

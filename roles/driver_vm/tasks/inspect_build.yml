@@ -2,6 +2,7 @@
 - name: Select the software
   lambdafs.cluster._host_plan:
     name: driver_vm_software
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: _driver_vm_software_plan
 
 - name: Identify the build of Hadoop

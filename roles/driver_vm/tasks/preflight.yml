@@ -4,6 +4,7 @@
     name: driver_vm
     check: true
     reuse: true
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: _driver_vm_plan
 
 - name: Check that the missing software can be installed

@@ -3,6 +3,7 @@
 - name: Select the software to record
   lambdafs.cluster._host_plan:
     name: driver_vm_record
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: __driver_vm_record
 
 - name: Record the deployment's software

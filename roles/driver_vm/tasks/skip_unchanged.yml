@@ -11,6 +11,7 @@
   lambdafs.cluster._host_plan:
     name: driver_vm
     check: true
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: _driver_vm_plan
 
 - name: Check the client's configuration for drift

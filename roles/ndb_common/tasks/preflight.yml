@@ -3,6 +3,7 @@
   lambdafs.cluster._host_plan:
     name: ndb_common
     check: true
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_common_plan
 
 - name: Check the MySQL APT repository

@@ -4,6 +4,7 @@
   lambdafs.cluster._host_plan:
     name: ndb_datanode
     render: false
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_datanode_plan
 
 - name: Check that the data is not on an instance store

@@ -3,6 +3,7 @@
   lambdafs.cluster._host_plan:
     name: ndb_mgmd
     check: true
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_mgmd_plan
 
 - name: Check that MySQL's repository has the missing packages

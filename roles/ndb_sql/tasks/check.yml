@@ -4,6 +4,7 @@
   lambdafs.cluster._host_plan:
     name: ndb_sql
     check: true
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_sql_plan
 
 - name: Check that MySQL's repository has the missing packages

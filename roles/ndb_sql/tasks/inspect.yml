@@ -4,4 +4,5 @@
   lambdafs.cluster._host_plan:
     name: ndb_sql
     render: false
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_sql_plan

@@ -4,4 +4,5 @@
   lambdafs.cluster._host_plan:
     name: zookeeper
     render: false
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: _zookeeper_plan

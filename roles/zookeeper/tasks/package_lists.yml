@@ -13,4 +13,5 @@
   lambdafs.cluster._host_plan:
     name: zookeeper
     check: true
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: _zookeeper_plan

@@ -3,6 +3,7 @@
   lambdafs.cluster._host_plan:
     name: zookeeper
     check: true
+  no_log: "{{ ansible_verbosity > 2 }}"
   register: _zookeeper_plan
 
 - name: Check the version of the distribution's ZooKeeper package

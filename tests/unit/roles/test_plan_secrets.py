@@ -15,6 +15,7 @@ from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible_collections.lambdafs.cluster.plugins.action._host_plan import PLANS
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, options_of
 
+from tests.unit.playbook_tasks import static_tasks
 from tests.unit.static_hosts import play
 from tests.unit.test_guards import no_units
 
@@ -30,6 +31,8 @@ TEXTS = {
 NAMING = re.compile("_(hosts|drivers|clients|programs|device)$")
 STRICT = [name for name, spec in TEXTS.items() if "choices" in spec or NAMING.search(name)]
 VAULT = VaultLib([("default", VaultSecret(b"password"))])
+# From -vvv on, the connection prints the output of the modules that a plan runs
+NO_LOG = "{{ ansible_verbosity > 2 }}"
 NO_NETWORK = """
 import socket
 socket.socket.connect_ex = lambda self, address: 101  # the lookup of the default route finds none
@@ -57,7 +60,11 @@ def write_vault(directory: Path, values: dict[str, str]) -> None:
 
 def plan_task(name: str, check: bool = False, **keywords: Any) -> dict[str, Any]:
     variables = {"role_path": str(ROLES / PLANS[name][1][-1])} | keywords.pop("vars", {})
-    return {"lambdafs.cluster._host_plan": {"name": name, "check": check}, "vars": variables, **keywords}
+    return {
+        "lambdafs.cluster._host_plan": {"name": name, "check": check},
+        "no_log": NO_LOG,
+        "vars": variables,
+    } | keywords
 
 
 def run(directory: Path, tasks: list[dict[str, Any]], **variables: Any) -> str:
@@ -91,6 +98,13 @@ def run(directory: Path, tasks: list[dict[str, Any]], **variables: Any) -> str:
 
 def leaks(output: str) -> set[str]:
     return set(re.findall(rf".{{0,40}}{MARK}[\w-]*", output))
+
+
+def test_every_plan_hides_the_output_of_its_connection():
+    tasks = (task for file in ROLES.glob("*/tasks/*.yml") for task in static_tasks(file))
+    plans = [task for task in tasks if "lambdafs.cluster._host_plan" in task.content]
+    assert plans
+    assert {task.file for task in plans if task.content.get("no_log") != NO_LOG} == set()
 
 
 @pytest.mark.slow
