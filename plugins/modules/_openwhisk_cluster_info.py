@@ -56,7 +56,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._cluste
     dns_service,
     installed_pool_mb,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import RECORD, Deployment, identify
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import (
+    RECORD,
+    Deployment,
+    identify,
+    require_free_secrets,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
     DEPLOYMENT_OPTIONS,
     RELEASE_OPTIONS,
@@ -73,6 +78,7 @@ def main() -> None:
     def work(release: Release) -> dict[str, Any]:
         deployment = Deployment.load(directory, Path(module.params["certificate"]))
         record = identify(release, deployment, module.params["confirmed"])
+        require_free_secrets(release, deployment, record)
         return {
             "record": {"path": str(directory / RECORD), "content": record},
             "dns": dns_service(release),

@@ -15,6 +15,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import kubectl
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import KubernetesError, Release
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._objects import prepared_secrets
 
 RECORD = "cluster.json"
 _KEYS = "keys.json"
@@ -88,6 +89,23 @@ def identify(release: Release, deployment: Deployment, confirmed: str) -> str:
         )
     record = {"uid": uid, "server": release.server, "namespace": release.namespace, "release": release.name}
     return json.dumps(record, sort_keys=True) + "\n"
+
+
+def require_free_secrets(release: Release, deployment: Deployment, record: str) -> None:
+    """Check that a first installation in the place that `record` names replaces no Secret.
+
+    Raises:
+        KubernetesError: it would, or a request failed.
+    """
+    if deployment.record == json.loads(record):
+        return
+    taken = [name for name in prepared_secrets(release) if release.get(f"secrets/{name}")]
+    if taken and _installed_key(release) is None and not deployment.owns(release):
+        raise KubernetesError(
+            f"The namespace {release.namespace} has Secrets that this deployment did not create ({', '.join(taken)}), "
+            "expected their names to be free for OpenWhisk: set lambdafs_openwhisk_namespace or "
+            "lambdafs_openwhisk_release to an unused name"
+        )
 
 
 def _mismatch(release: Release, deployment: Deployment, uid: str) -> str:

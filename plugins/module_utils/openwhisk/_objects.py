@@ -60,8 +60,12 @@ class Found:
             owners = (f"{release.name}-kafka", f"{release.name}-zookeeper")
             return labels.get("name") in owners and bool(re.search(rf"-{re.escape(labels['name'])}-\d+$", name))
         is_revision = (labels.get("owner"), labels.get("name")) == ("helm", release.name)
-        is_prepared = name in (f"{release.name}-nginx", f"{release.name}-{CONFIGURATION}")
-        return self.kind == "Secret" and (is_revision or is_prepared)
+        return self.kind == "Secret" and (is_revision or name in prepared_secrets(release))
+
+
+def prepared_secrets(release: Release) -> tuple[str, ...]:
+    """The names of the Secrets that the role writes before Helm runs. A first run requires them to be free."""
+    return f"{release.name}-nginx", f"{release.name}-{CONFIGURATION}"
 
 
 def list_objects(release: Release) -> tuple[list[Found], list[str]]:
