@@ -78,6 +78,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import _usage as usage
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._drill_marks import name_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._restore_checks import (
     Target,
     capacity_problems,
@@ -94,9 +95,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connectio
     sql_module,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import (
+    DRILL_PREFIX,
     is_being_restored,
     is_own,
     read_content,
+    read_names,
     read_note,
     read_tables,
 )
@@ -123,7 +126,9 @@ def _inspect(values: Mapping[str, Any]) -> tuple[list[str], dict[str, Any]]:
         usage.read_local_objects(server, backup["databases"]),
     )
     problems = capacity_problems(backup, target, values["drill"])
-    if not values["drill"]:
+    if values["drill"]:
+        problems += name_problems((DRILL_PREFIX + name for name in backup["databases"]), read_names(server))
+    else:
         problems += replacement_problems(backup, target, values["databases"], values["deployments"])
     replaced = [table for table in target.tables if table.database in backup["databases"] and not is_own(table)]
     restoring = is_being_restored(server)

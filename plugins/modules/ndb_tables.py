@@ -42,6 +42,7 @@ options:
     description:
       - Prefix for the database names, to create a copy alongside the live databases.
       - With a prefix, no marker is set and no keys are added.
+      - With V(drill_), the module records the databases that it creates, and drops or replaces no others.
     type: str
     default: ""
   note:
@@ -91,6 +92,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import JOB_SPEC, run_job
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._drill_marks import NameTaken
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._row_bounds import checksum_version, compare
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     SqlError,
@@ -160,7 +162,7 @@ def main() -> None:
         }
     )
     require_pymysql(module)
-    run_job(module, partial(_work, module), (SqlError,))
+    run_job(module, partial(_work, module), (NameTaken, SqlError))
 
 
 if __name__ == "__main__":

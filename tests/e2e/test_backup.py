@@ -13,6 +13,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._drill_marks import mark_of
 
 from tests.e2e import releases
 from tests.e2e.backups import BACKUP, CONFIRMED, DATA_NODES, RESTORE, SMALL, TABLE, insert, rows, stored
@@ -55,14 +56,15 @@ def leftovers(site: Site) -> str:
 def test_the_next_backup_cleans_up_after_a_killed_run_and_a_drill(site: Site) -> None:
     play_with_fault(site, STORING, killed, BACKUP)
     assert (stored(site), "ndb-backup-" in leftovers(site)) == ([], True)
-    sql(site, f"CREATE DATABASE drill_{DATABASE}")
+    for name in (mark_of(f"drill_{DATABASE}"), f"drill_{DATABASE}"):
+        sql(site, f"CREATE DATABASE {name}")
     sql(site, f"CREATE TABLE drill_{DATABASE}.t (id INT PRIMARY KEY) ENGINE=NDB")
     site.ssh(site.instance(DATA_NODES[1]), "sudo mkdir -p /data/ndb/BACKUP/restore/BACKUP-1")
     output = site.play(BACKUP, "-vvv").succeeded().output
     transfers = [line for line in output.splitlines() if "SSH: EXEC sftp" in line]
     assert len(transfers) >= len(DATA_NODES)
     assert all("StrictHostKeyChecking=yes" in line and "HostKeyAlias=i-" in line for line in transfers)
-    assert (leftovers(site), sql(site, "SHOW DATABASES LIKE 'drill%'")) == ("", [])
+    assert (leftovers(site), sql(site, "SHOW DATABASES LIKE '%drill%'")) == ("", [])
     assert "drill_" not in (stored(site)[0] / "manifest.json").read_text(encoding="ascii")
     subprocess.run(["sha256sum", "--check", "--quiet", "SHA256SUMS"], cwd=stored(site)[0], check=True)
 

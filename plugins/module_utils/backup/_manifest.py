@@ -144,7 +144,7 @@ def parse(name: str, sums_file: bytes, manifest_file: bytes, sizes: Mapping[str,
             sequence=int(manifest.get("sequence", 0)),
             accepts_collapse=bool(manifest.get("accepts_collapse")),
             znodes=int(manifest["znodes"]),
-            ndb=_without_drills(manifest["ndb" if manifest["format"] == 1 else "ndb_cluster"]),
+            ndb=_ndb_of(manifest),
             files={path: {"size": sizes.get(path, 0), "sha256": checksum} for path, checksum in sums.items()},
             # In S3, a key that ends with a slash is a directory
             added=tuple(sorted(path for path in sizes.keys() - {*sums, SUMS, UNFINISHED} if not path.endswith("/"))),
@@ -177,11 +177,13 @@ def shorten(lines: list[str]) -> str:
     return abridged(lines, _MAX_LISTED)
 
 
-def _without_drills(ndb: Mapping[str, Any]) -> dict[str, Any]:
+def _ndb_of(manifest: Mapping[str, Any]) -> dict[str, Any]:
     """Format 1 can contain databases that an interrupted drill left behind."""
+    is_first = manifest["format"] == 1
+    ndb = manifest["ndb" if is_first else "ndb_cluster"]
     if not ndb:
         return {}
-    drills = drill_databases(ndb["databases"])
+    drills = drill_databases(ndb["databases"]) if is_first else []
     return {
         **ndb,
         "databases": {name: create for name, create in ndb["databases"].items() if name not in drills},

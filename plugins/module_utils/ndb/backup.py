@@ -30,10 +30,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management im
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import LOCK_TABLE, text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer, quoted
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import (
+    DRILL_PREFIX,
     Content,
     Table,
     TableCreator,
-    drill_databases,
     is_being_restored,
     read_content,
     read_databases,
@@ -173,7 +173,7 @@ def take(
     """
     cluster = look()
     require_whole(cluster)
-    TableCreator(server, "", _BUSY_SECONDS, dry=False, progress=progress).remove(drill_databases(read_names(server)))
+    TableCreator(server, DRILL_PREFIX, _BUSY_SECONDS, dry=False, progress=progress).remove(read_names(server))
     tables = read_tables(server)
     require_stable_schema(server, tables)
     if not tables:

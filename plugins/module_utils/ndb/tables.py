@@ -14,6 +14,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import no_progress
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._drill_marks import NameTaken, mark_of, name_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._table_checksums import VERSION, read_checksum
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import OWN_TABLES, text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
@@ -154,7 +155,7 @@ def read_note(server: SqlServer) -> str:
 
 
 def drill_databases(names: Iterable[str]) -> list[str]:
-    """The databases that are a drill's copy of another database in the list."""
+    """The databases that are named like a drill's copy of another database in the list."""
     present = set(names)
     return sorted(present & {DRILL_PREFIX + name for name in present})
 
@@ -195,14 +196,26 @@ class TableCreator:
             retry(send, self._timeout)
 
     def remove(self, databases: Iterable[str]) -> None:
-        """Drop databases with all their data."""
+        """Drop databases with all their data. With a drill's prefix, only those that a drill has created."""
         present = read_names(self._server)
         for name in databases:
-            if self._prefix + name in present:
-                self._do(f"DROP DATABASE IF EXISTS {quoted(self._prefix + name)}")
+            marks = self._marks(name)
+            if present.issuperset(marks):
+                for one in filter(present.__contains__, (self._prefix + name, *marks)):
+                    self._do(f"DROP DATABASE IF EXISTS {quoted(one)}")
+
+    def _marks(self, database: str) -> list[str]:
+        return [mark_of(self._prefix + database)] if self._prefix == DRILL_PREFIX else []
 
     def create_without_keys(self, databases: Mapping[str, str], tables: Sequence[Table], note: str = "") -> None:
-        """Create databases and tables without the keys that a partial load could violate, and store the note."""
+        """Create databases and tables without the keys that a partial load could violate, and store the note.
+
+        Raises:
+            NameTaken: a drill would replace someone else's database.
+        """
+        copies = [self._prefix + name for name in databases if self._marks(name)]
+        if problems := name_problems(copies, read_names(self._server)):
+            raise NameTaken("; ".join(problems))
         if not self._prefix:
             self._do(f"CREATE DATABASE IF NOT EXISTS {quoted(MARK)}")
             if note:
@@ -210,6 +223,8 @@ class TableCreator:
                 self._do(f"REPLACE INTO {_NOTE} VALUES (1, %s)", values=[note])  # noqa: S608
         self.remove(databases)
         for name, create in databases.items():
+            for mark in self._marks(name):
+                self._do(f"CREATE DATABASE IF NOT EXISTS {quoted(mark)}")
             # A statement whose response was lost is sent again
             definition = f"DATABASE IF NOT EXISTS {quoted(self._prefix + name)}"
             self._do(create.replace(f"DATABASE {quoted(name)}", definition, 1))

@@ -283,6 +283,15 @@ def test_every_format_up_to_the_current_one_opens(number, problem):
     assert backup.problem.removesuffix(" of the collection") == problem
 
 
+def test_a_later_format_restores_a_database_that_is_named_like_that_of_a_drill():
+    described = ndb() | {"id": 1, "databases": {"db": "", "drill_db": ""}}
+    content = {"format": 2, "cluster": "own", "time": "2026-12-20T03:00:00Z", "znodes": 0, "ndb_cluster": described}
+    manifest = json.dumps(content).encode()
+    files = {path: file["sha256"] for path, file in format_1().files.items()} | {"manifest.json": sha256(manifest)}
+    backup = parse("b", format_sums(files).encode(), manifest, dict.fromkeys(files, 1))
+    assert list(backup.ndb["databases"]) == ["db", "drill_db"]
+
+
 def test_drill_tables_in_format_1_are_not_restored():
     names = ("db", "drill_db", "drill_drill_db", "drill_press")
     tables = [{"database": name, "name": "t", "rows": 1} for name in names]

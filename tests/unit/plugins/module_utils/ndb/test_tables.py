@@ -1,7 +1,17 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
 from __future__ import annotations
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import Table, missing_keys, split_create
+from contextlib import suppress
+
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._drill_marks import NameTaken
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import (
+    DRILL_PREFIX,
+    Table,
+    TableCreator,
+    missing_keys,
+    split_create,
+)
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
@@ -57,3 +67,39 @@ def test_no_definition_is_lost_for_any_names(parts: list[tuple[str, str]]) -> No
     assert foreign == [line(*part) for part in parts if part[0] == "FOREIGN KEY"]
     kept = [one for one in lines if one not in unique + foreign]
     assert bare == "CREATE TABLE `t` (\n  " + ",\n  ".join(kept) + "\n) ENGINE=ndbcluster"
+
+
+class Databases:
+    """An SQL node without tables. Its client is interrupted after a number of statements."""
+
+    def __init__(self, *present: str, statements: int = -1) -> None:
+        self.present, self.statements = set(present), statements
+
+    def query(self, _statement: str) -> list[tuple[str]]:
+        return [(name,) for name in self.present]
+
+    def execute(self, statement: str, _values: None) -> None:
+        (self.present.add if statement.startswith("CREATE") else self.present.remove)(statement.split("`")[1])
+        self.statements -= 1
+        if not self.statements:
+            raise KeyboardInterrupt
+
+
+def test_a_drill_neither_drops_nor_replaces_a_database_of_the_user():
+    server = Databases("db", "drill_db")
+    drill = TableCreator(server, DRILL_PREFIX, 0, dry=False)
+    drill.remove(["db"])
+    with pytest.raises(NameTaken, match="drill_db"):
+        drill.create_without_keys({"db": "CREATE DATABASE `db`"}, [])
+    assert (server.present, drill.changed) == ({"db", "drill_db"}, False)
+
+
+@pytest.mark.parametrize("statements", [1, 2, 3, 4])
+def test_what_an_interrupted_drill_has_created_is_dropped(statements):
+    server = Databases("db", "bits", "drill_bits", statements=statements)
+    drill = TableCreator(server, DRILL_PREFIX, 0, dry=False)
+    with suppress(KeyboardInterrupt):
+        drill.create_without_keys({"db": "CREATE DATABASE `db`"}, [])
+        drill.remove(["db"])
+    drill.remove(sorted(server.present))
+    assert server.present == {"db", "bits", "drill_bits"}
