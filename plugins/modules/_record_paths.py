@@ -19,7 +19,7 @@ options:
     elements: path
     default: []
   scratch:
-    description: Temporary directories, which are deleted with all that they hold.
+    description: Temporary directories.
     type: list
     elements: path
     default: []
@@ -48,7 +48,7 @@ def main() -> None:
     paths = {"type": "list", "elements": "path", "default": []}
     module = AnsibleModule(argument_spec={"paths": paths, "scratch": paths}, supports_check_mode=True)
     if not module.check_mode:
-        remember(map(Path, module.params["paths"]), map(Path, module.params["scratch"]))
+        remember(map(Path, module.params["paths"] + module.params["scratch"]))
     module.exit_json(changed=False)
 
 

@@ -86,7 +86,7 @@ def host_plan(host: Host) -> SqlNodePlan:
         "files": files,
         "apparmor_profile": profile,
         "apparmor_paths": sql_paths({"configuration": conf_dir, "data": parent, "socket": socket_dir}, tls, extra),
-        "staging": f"{parent}/.{name}",
+        "staging": f"{parent}/.lambdafs-{name}.new",  # not a name that the host's owner would choose
         "is_configured": service["running"] and not files and not profile,
     }
 

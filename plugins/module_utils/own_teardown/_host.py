@@ -41,8 +41,3 @@ def entries(directory: Path) -> list[Path]:
 def text_of(path: Path) -> str:
     """Empty for anything but a file. Writing it back with the same error handler preserves every byte."""
     return path.read_bytes().decode(errors="surrogateescape") if path.is_file() else ""
-
-
-def is_directory(path: Path) -> bool:
-    """False for a link to one."""
-    return path.is_dir() and not path.is_symlink()

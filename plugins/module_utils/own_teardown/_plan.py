@@ -62,7 +62,7 @@ def teardown_plan(
         to_delete.append("Kubernetes: OpenWhisk, and the NameNodes' logs on the nodes")
     if hadoop_hosts:
         home = ", and the deployment's entries in the home" if is_current else ""
-        to_delete.append(f"{', '.join(hadoop_hosts)}: the shell profile, /var/tmp/lambdafs-benchmark{home}")
+        to_delete.append(f"{', '.join(hadoop_hosts)}: the shell profile{home}")
     if deletes_state := is_recorded and is_current and not unfinished:
         to_delete.append(f"{directory}: the deployment's records and secrets")
     staying = [

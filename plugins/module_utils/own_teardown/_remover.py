@@ -5,18 +5,13 @@
 from __future__ import annotations
 
 import re
-import shutil
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import (
-    Host,
-    entries,
-    is_directory,
-    is_there,
-)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host, entries, is_there
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._servers import Content
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import is_directory
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import real_path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._replacement import replace_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import parse_properties
@@ -73,13 +68,6 @@ class Remover:
         """Delete each, after those below it."""
         for path in sorted(paths, reverse=True):
             self.delete(path)
-
-    def delete_scratch(self, path: Path) -> None:
-        """Delete a temporary directory with all that it holds, unless something is mounted there."""
-        if is_directory(path) and real_path(path) == path and not any(path in (m, *m.parents) for m in self._mounts):
-            if not self._check_mode:
-                shutil.rmtree(path)
-            self._gone.add(path)
 
     def clear(self, content: Content) -> None:
         """Delete the paths below a directory that have its program's names. The directory may be a link."""

@@ -14,6 +14,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
 from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import mount_rows
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._run_directory import RUN_DIR, run_paths
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import configured_home
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import UNIT_DIR
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown import _names, _unrecorded
@@ -82,8 +83,7 @@ def tear_down(host: Host, options: Mapping[str, Any], check_mode: bool) -> dict[
         ]
         for content in (*servers.data, *written):
             remover.clear(content)
-        for path in installed.scratch:
-            remover.delete_scratch(path)
+        remover.delete_all(run_paths(real_path(host.path(RUN_DIR))))
         remover.delete_all(servers.sql_directories)
         for content in servers.data:
             remover.open_if_empty(content.directory)

@@ -9,6 +9,7 @@ import stat
 from collections.abc import Iterator
 from pathlib import Path
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import is_directory
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import remember, stamp_of
 
 _TRAVERSABLE = 0o055
@@ -19,9 +20,9 @@ def install_tree(source: Path, destination: Path, root: Path = Path("/")) -> boo
     moves = list(_moves(source, destination))
     members = [(one, target / one.relative_to(top)) for top, target in moves for one in _tree(top)]
     for member, _target in members:
-        if _is_directory(member):  # tar applies the umask to directories that the archive does not list
+        if is_directory(member):  # tar applies the umask to directories that the archive does not list
             member.chmod(stat.S_IMODE(member.stat().st_mode) | _TRAVERSABLE)
-    stamps = {target: stamp_of(member) for member, target in members if not _is_directory(member)}
+    stamps = {target: stamp_of(member) for member, target in members if not is_directory(member)}
     remember((target for _member, target in members), root=root, stamps=stamps)
     for top, target in moves:
         top.rename(target)
@@ -31,17 +32,13 @@ def install_tree(source: Path, destination: Path, root: Path = Path("/")) -> boo
 def _moves(source: Path, destination: Path) -> Iterator[tuple[Path, Path]]:
     if not os.path.lexists(destination):
         yield source, destination
-    elif _is_directory(source) and _is_directory(destination):
+    elif is_directory(source) and is_directory(destination):
         for entry in sorted(source.iterdir()):
             yield from _moves(entry, destination / entry.name)
 
 
 def _tree(path: Path) -> Iterator[Path]:
     yield path
-    if _is_directory(path):
+    if is_directory(path):
         for entry in path.iterdir():
             yield from _tree(entry)
-
-
-def _is_directory(path: Path) -> bool:
-    return path.is_dir() and not path.is_symlink()

@@ -26,6 +26,11 @@ class Edit(NamedTuple):
     content: bytes | None = None
 
 
+def is_directory(path: Path) -> bool:
+    """False for a link to one."""
+    return path.is_dir() and not path.is_symlink()
+
+
 def content_of(path: Path) -> bytes:
     """The bytes of a file; empty if it does not exist."""
     try:
@@ -46,7 +51,7 @@ def apply(edit: Edit) -> None:
     path = edit.path
     if edit.content is None:
         with suppress(FileNotFoundError):
-            (path.rmdir if path.is_dir() and not path.is_symlink() else path.unlink)()
+            (path.rmdir if is_directory(path) else path.unlink)()
         return
     create_private_directory(path.parent)
     replace_file(path, edit.content)

@@ -2,9 +2,8 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The record of the paths that a deployment has created on one of the user's own machines, for its teardown.
 
-A path is recorded before it is created. Each line is a JSON value: a path, `{"scratch": PATH}` for a temporary
-directory, or `{"file": PATH, "stamp": STAMP}` for a file or link of an archive. The first is `HEADER`, unless release
-0.7.0 or older has set the host up.
+A path is recorded before it is created. Each line is a JSON value: a path, or `{"file": PATH, "stamp": STAMP}` for a
+file or link of an archive. The first is `HEADER`, unless release 0.7.0 or older has set the host up.
 """
 
 from __future__ import annotations
@@ -28,7 +27,6 @@ class Installed:
 
     is_complete: bool
     paths: set[Path] = field(default_factory=set)
-    scratch: set[Path] = field(default_factory=set)
     stamps: dict[Path, str] = field(default_factory=dict)
 
 
@@ -43,27 +41,21 @@ def stamp_of(path: Path) -> str:
     return f"{found.st_size} {int(found.st_mtime)}"
 
 
-def remember(
-    paths: Iterable[Path],
-    scratch: Iterable[Path] = (),
-    root: Path = Path("/"),
-    stamps: Mapping[Path, str] | None = None,
-) -> None:
+def remember(paths: Iterable[Path], root: Path = Path("/"), stamps: Mapping[Path, str] | None = None) -> None:
     """Record those of the paths, and of their parents, that do not exist yet. A host without a mark has no record."""
     if not (root / OWNER_FILE[1:]).exists():
         return
-    trees = [real_path(path) for path in scratch]
-    wanted = {one for path in (*map(real_path, paths), *trees) for one in (path, *path.parents)}
+    wanted = {one for path in map(real_path, paths) for one in (path, *path.parents)}
     stamped = {real_path(path): stamp for path, stamp in (stamps or {}).items()}
     new = [
         {"file": str(path), "stamp": stamped[path]} if path in stamped else str(path)
         for path in sorted(wanted)
         if not os.path.lexists(path)
     ]
-    if entries := [*new, *({"scratch": str(path)} for path in trees)]:
+    if new:
         with (root / RECORD_FILE[1:]).open("a", encoding="ascii") as stream:
             # A run that was killed may have left half a line
-            stream.write("".join(f"\n{json.dumps(entry)}" for entry in entries))
+            stream.write("".join(f"\n{json.dumps(entry)}" for entry in new))
             stream.flush()
             os.fsync(stream.fileno())
 
@@ -77,9 +69,8 @@ def read_installed(root: Path = Path("/")) -> Installed:
         with suppress(ValueError, KeyError, TypeError):
             entry = json.loads(line)
             entry = {"file": entry} if isinstance(entry, str) else entry
-            kind, known = ("file", found.paths) if "file" in entry else ("scratch", found.scratch)
-            if (path := Path(entry[kind])).is_absolute():
-                known.add(path)
+            if (path := Path(entry["file"])).is_absolute():
+                found.paths.add(path)
                 found.stamps.pop(path, None)
                 if "stamp" in entry:
                     found.stamps[path] = entry["stamp"]

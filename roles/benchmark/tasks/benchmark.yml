@@ -3,6 +3,17 @@
   ansible.builtin.set_fact:
     __benchmark_begin: "{{ now(utc=true, fmt='%Y-%m-%dT%H%M%SZ') }}"
 
+# Outside the block, which would fetch the previous run's outcome after a failure
+- name: Remove the previous run directory
+  lambdafs.cluster._benchmark_cleanup:
+    path: "{{ __benchmark_run_dir }}"
+    strict: true # the leader imports from it, and anyone can write to its parent
+  vars:
+    ansible_ssh_retries: "{{ __lambdafs_ssh_retries }}"
+  loop: "{{ __benchmark_hosts }}"
+  delegate_to: "{{ item }}"
+  become: true
+
 - name: Run the benchmark and always fetch its output
   vars:
     ansible_ssh_retries: "{{ __lambdafs_ssh_retries }}"

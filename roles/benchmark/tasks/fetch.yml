@@ -120,9 +120,8 @@
   ansible.builtin.import_tasks: namenode_logs.yml
 
 - name: Remove the run directory
-  ansible.builtin.file:
+  lambdafs.cluster._benchmark_cleanup:
     path: "{{ __benchmark_run_dir }}"
-    state: absent
   loop: "{{ __benchmark_hosts | difference(__benchmark_lost) }}"
   delegate_to: "{{ item }}"
   become: true

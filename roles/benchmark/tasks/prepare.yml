@@ -1,12 +1,4 @@
 ---
-- name: Remove the previous run directory
-  ansible.builtin.file:
-    path: "{{ __benchmark_run_dir }}"
-    state: absent
-  loop: "{{ __benchmark_hosts }}"
-  delegate_to: "{{ item }}"
-  become: true
-
 - name: Create the run directory
   ansible.builtin.file:
     path: "{{ __benchmark_run_dir }}"

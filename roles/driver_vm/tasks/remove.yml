@@ -47,8 +47,3 @@
           {{ file_system_basic_test_config
              | default('/home/ubuntu/repos/LambdaFS/hadoop-dist/target/hadoop-3.2.0.3-SNAPSHOT/etc/hadoop/hdfs-site.xml')
              | lambdafs.cluster._or_empty }}
-
-    - name: Delete the run directory of an interrupted benchmark
-      ansible.builtin.file:
-        path: /var/tmp/lambdafs-benchmark
-        state: absent

@@ -18,8 +18,7 @@
 
     - name: Record the data directory for the teardown
       lambdafs.cluster._record_paths:
-        paths: ["{{ ndb_sql_data_dir }}"]
-        scratch: ["{{ _ndb_sql_plan.staging }}"]
+        paths: ["{{ ndb_sql_data_dir }}", "{{ _ndb_sql_plan.staging }}"]
 
     # The AppArmor profile of MySQL's packages does not let mysqld change the owner of a directory
     - name: Create the staging directory

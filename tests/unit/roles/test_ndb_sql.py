@@ -48,7 +48,7 @@ def test_a_path_is_not_a_pattern() -> None:
 def test_no_directory_that_may_be_the_owners_gets_an_owner_or_a_mode() -> None:
     plan = on_server("ndb_sql", ndb_sql_data_dir="/scratch/x/", ndb_sql_conf_dir="/etc").plan("ndb_sql")
     assert [file["path"] for file in plan["files"] if file["path"].count("/") < 2] == []
-    assert plan["staging"] == "/scratch/.x"
+    assert plan["staging"] == "/scratch/.lambdafs-x.new"
 
 
 def test_a_host_whose_sql_node_is_to_be_stopped_is_only_inspected() -> None:

@@ -224,8 +224,6 @@ def test_a_run_finishes_one_that_was_interrupted_after_any_deletion(machine, mon
 def test_a_half_installed_host_is_cleaned(machine):
     before = machine.paths()
     machine.mark()
-    remember([], [machine.root / "opt/.lambdafs-x.new"], machine.root)
-    machine.create("opt/.lambdafs-x.new/bin/x")
     machine.install("opt/.lambdafs-x.tar", "data/ndb/")
     machine.configure_zookeeper()
     machine.tear_down()
@@ -518,3 +516,18 @@ def test_every_unit_of_a_role_is_known():
     """driver_vm removes its own."""
     templates = (path for path in ROOT.glob("roles/*/templates/*.service.j2") if "driver_vm" not in path.parts)
     assert {path.stem for path in templates} == _servers.SIGNATURES.keys()
+
+
+def test_the_staging_directory_of_an_interrupted_installation_is_named_unless_it_is_empty(machine):
+    machine.mark()
+    machine.install("opt/.lambdafs-a.new/", "opt/.lambdafs-b.new/")
+    machine.create("opt/.lambdafs-a.new/notes.txt")
+    assert stays(machine.tear_down(), ".lambdafs-a.new/notes.txt")
+    assert [path.name for path in machine.root.glob("opt/.*")] == [".lambdafs-a.new"]
+
+
+def test_a_file_beside_those_of_an_interrupted_benchmark_stays(machine):
+    machine.mark()
+    machine.create("var/tmp/lambdafs-benchmark/leader.log", "var/tmp/lambdafs-benchmark/leader.log.1")
+    assert stays(machine.tear_down(), "leader.log.1")
+    assert [path.name for path in machine.root.glob("var/tmp/*/*")] == ["leader.log.1"]

@@ -5,12 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Record
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._plan import teardown_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import own_state_files
 
-from tests.repository import ROOT
 from tests.unit.plugins.module_utils.own_hosts.own_plans import GROUPS, MARK, inspected, plan_of, recorded_by
 from tests.unit.plugins.module_utils.own_hosts.test_own_hosts_edits import OTHERS
 
@@ -50,11 +48,6 @@ def plan(tmp_path):
 def test_the_deployments_own_inventory_deletes_everything(plan, deployed):
     found = plan(deployed)
     assert (found["deleted"], found["hadoop_hosts"], found["unfinished"]) == (EVERYTHING, ["b", "d"], [])
-
-
-def test_the_plan_names_the_directory_that_goes_with_all_it_holds(plan, deployed):
-    (*_others, task) = yaml.safe_load((ROOT / "roles/driver_vm/tasks/remove.yml").read_bytes())[-1]["block"]
-    assert task["ansible.builtin.file"]["path"] in " ".join(plan(deployed)["to_delete"])
 
 
 def test_a_reinstalled_host_is_named_and_not_changed(plan, deployed):

@@ -1,0 +1,67 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _benchmark_cleanup
+short_description: Internal. Remove the run directory of a benchmark
+version_added: 0.8.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Deletes the files that a benchmark writes, and the directory if it is then empty.
+options:
+  path:
+    description: The run directory.
+    type: path
+    required: true
+  strict:
+    description: Whether other files are an error instead of a warning. Nothing is then deleted.
+    type: bool
+    default: false
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes
+"""
+
+EXAMPLES = r"""
+- name: Remove the run directory
+  lambdafs.cluster._benchmark_cleanup:
+    path: /var/tmp/lambdafs-benchmark
+"""
+
+RETURN = r"""
+paths:
+  description: The deleted files and directories.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from pathlib import Path
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._run_directory import plan_removal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import Edit, apply_and_exit
+
+
+@reports_errors
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(
+        argument_spec={"path": {"type": "path", "required": True}, "strict": {"type": "bool", "default": False}},
+        supports_check_mode=True,
+    )
+    paths, problem = plan_removal(Path(module.params["path"]))
+    if problem and module.params["strict"]:
+        module.fail_json(msg=problem)
+    if problem:
+        module.warn(problem)
+    apply_and_exit(module, map(Edit, paths))
+
+
+if __name__ == "__main__":
+    main()
