@@ -106,6 +106,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._certif
     address_in,
     alternative_names,
     certificate_is_current,
+    certificate_names,
     certified_addresses,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._client_files import client_files
@@ -113,8 +114,20 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._foreig
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import creator
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._image_digests import image_digests, is_pinned
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import invoker_nodes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._keys import installed_keys, select_keys
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_keeper import log_keeper
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._namenode_pods import action_pod_selector
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import action_concurrency
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_values import (
+    first_values,
+    plain_values,
+    secret_values,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._restarts import (
+    has_replacement,
+    outdated_pods,
+    restart_cutoff,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_checks import (
     health_problems,
     jar_problems,
@@ -180,6 +193,7 @@ class FilterModule:
             "_build_report": build_report,
             "_can_replace_home": can_replace_home,
             "_certificate_is_current": certificate_is_current,
+            "_certificate_names": certificate_names,
             "_certified_addresses": certified_addresses,
             "_client_problems": client_problems,
             "_components": components,
@@ -245,12 +259,21 @@ class FilterModule:
             "_openwhisk_api_host": api_host,
             "_openwhisk_client_files": client_files,
             "_openwhisk_cluster_problems": cluster_problems,
+            "_openwhisk_concurrency": action_concurrency,
             "_openwhisk_creator": creator,
+            "_openwhisk_first_values": first_values,
+            "_openwhisk_has_replacement": has_replacement,
             "_openwhisk_health_problems": health_problems,
             "_openwhisk_image_digests": image_digests,
+            "_openwhisk_installed_keys": installed_keys,
             "_openwhisk_is_pinned": is_pinned,
             "_openwhisk_jar_problems": jar_problems,
             "_openwhisk_log_keeper": log_keeper,
+            "_openwhisk_outdated_pods": outdated_pods,
+            "_openwhisk_plain_values": plain_values,
+            "_openwhisk_restart_cutoff": restart_cutoff,
+            "_openwhisk_secret_values": secret_values,
+            "_openwhisk_select_keys": select_keys,
             "_openwhisk_settings_problems": openwhisk_settings_problems,
             "_operator_key_changes": key_changes,
             "_operator_keys": operator_keys,

@@ -21,6 +21,13 @@ def certificate_is_current(certificate: Mapping[str, Any], key: Mapping[str, Any
     )
 
 
+def certificate_names(own: list[str], service: str, namespace: str, region: str, addresses: Sequence[str]) -> list[str]:
+    """Return the names of AWS's load balancers and of the Service, the user's own, and the API's IP addresses."""
+    balancers = [f"*.{region}.elb.amazonaws.com"] if region else []
+    internal = [f"{service}.{namespace}.svc.cluster.local", service]
+    return balancers + internal + own + [address for address in addresses if address not in own]
+
+
 def alternative_names(names: Sequence[str]) -> list[str]:
     """Return DNS names and IP addresses as a certificate lists them."""
     return [f"{'IP' if _is_address(name) else 'DNS'}:{name}" for name in names]

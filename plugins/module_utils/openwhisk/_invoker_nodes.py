@@ -23,7 +23,7 @@ def invoker_nodes(nodes: Sequence[Mapping[str, Any]], label: str, node_group: st
     return names
 
 
-def is_ready(node: Mapping[str, Any]) -> bool:
-    """Return whether a node's kubelet reports that it is ready."""
-    conditions = node.get("status", {}).get("conditions", ())
+def is_ready(item: Mapping[str, Any]) -> bool:
+    """Return whether the kubelet reports that a node or pod is ready."""
+    conditions = item.get("status", {}).get("conditions", ())
     return any(condition["type"] == "Ready" and condition["status"] == "True" for condition in conditions)

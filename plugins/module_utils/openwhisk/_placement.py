@@ -5,9 +5,9 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import Final
+from typing import Any, Final
 
 UPSTREAM_CONCURRENCY = 4
 MAX_CONCURRENCY: Final = 50
@@ -17,6 +17,11 @@ Its runtime has 25 threads and a queue of 30, and further requests hang. The mar
 response, so that OpenWhisk sends the next request, but are not yet free.
 """
 _NAMESPACE = "whisk.system"
+
+
+def action_concurrency(queue: Mapping[str, Any], configured: int, maximum: int) -> int:
+    """The queue's concurrency. Without a queue, only the highest one keeps NameNodes from evicting each other."""
+    return int(queue.get("concurrency", configured or min(MAX_CONCURRENCY, maximum)))
 
 
 def home_invoker(action: str, invokers: int) -> int:

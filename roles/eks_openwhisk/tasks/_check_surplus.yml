@@ -6,3 +6,5 @@
       {{ __eks_openwhisk_surplus | join(', ') }} registered, expected {{ eks_openwhisk_namenodes }} deployments;
       nothing was changed: to remove them, add -e lambdafs_namenode_prune=true
     quiet: true
+  vars:
+    __eks_openwhisk_surplus: "{{ __eks_openwhisk_present | reject('in', __eks_openwhisk_wanted) }}"

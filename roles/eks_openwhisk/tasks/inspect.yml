@@ -21,28 +21,22 @@
 
 - name: Reuse or generate the OpenWhisk credentials
   ansible.builtin.set_fact:
-    __eks_openwhisk_keys:
-      system: >-
-        {{ eks_openwhisk_auth_system or __eks_openwhisk_live.system | default('') | b64decode
-           or __eks_openwhisk_saved_keys.system | default(__eks_openwhisk_new_key, true) }}
-      guest: >-
-        {{ eks_openwhisk_auth_guest or __eks_openwhisk_live.guest | default('') | b64decode
-           or __eks_openwhisk_saved_keys.guest | default(__eks_openwhisk_new_key, true) }}
-      database: >-
-        {{ eks_openwhisk_database_password or __eks_openwhisk_live.db_password | default('') | b64decode
-           or __eks_openwhisk_saved_keys.database | default(__eks_openwhisk_random, true) }}
+    __eks_openwhisk_keys: "{{ __eks_openwhisk_key_sources | lambdafs.cluster._openwhisk_select_keys }}"
+  vars:
+    __eks_openwhisk_key_sources:
+      - system: "{{ eks_openwhisk_auth_system | lambdafs.cluster._or_empty }}"
+        guest: "{{ eks_openwhisk_auth_guest | lambdafs.cluster._or_empty }}"
+        database: "{{ eks_openwhisk_database_password | lambdafs.cluster._or_empty }}"
+      - "{{ __eks_openwhisk_live }}"
+      - "{{ __eks_openwhisk_saved_keys }}"
   no_log: true
 
 - name: Check that the credentials match the installed release
   ansible.builtin.assert:
-    that: >-
-      item not in __eks_openwhisk_live
-      or __eks_openwhisk_live[item] | b64decode == __eks_openwhisk_keys[__eks_openwhisk_key_name]
+    that: item not in __eks_openwhisk_live or __eks_openwhisk_live[item] == __eks_openwhisk_keys[item]
     fail_msg: >-
-      The configured {{ __eks_openwhisk_key_name }} key differs from the one in the release
+      The configured {{ item }} key differs from the one in the release
       {{ lambdafs_openwhisk_release }}, expected the same, because OpenWhisk's database was initialized with it;
       leave the setting empty to use the one in the release
     quiet: true
-  vars:
-    __eks_openwhisk_key_name: "{{ 'database' if item == 'db_password' else item }}"
-  loop: [system, guest, db_password]
+  loop: [system, guest, database]

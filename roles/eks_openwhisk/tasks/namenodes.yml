@@ -50,7 +50,7 @@
         api_host: "{{ lambdafs_openwhisk_api_host }}"
         auth: "{{ __eks_openwhisk_keys.system }}"
         ca_file: "{{ __eks_openwhisk_ca }}"
-        namespace: "{{ __eks_openwhisk_namespace }}"
+        namespace: whisk.system
         count: "{{ eks_openwhisk_namenodes }}"
         prefix: "{{ eks_openwhisk_namenode_prefix }}"
         prune: "{{ eks_openwhisk_namenode_prune }}"

@@ -32,6 +32,12 @@
   kubernetes.core.k8s_info:
     kubeconfig: "{{ __lambdafs_kubeconfig }}"
     kind: PersistentVolume
+  vars:
+    __eks_openwhisk_remaining_volumes: >-
+      {{ __eks_openwhisk_volumes.resources | default([])
+         | selectattr('spec.claimRef.namespace', 'defined')
+         | selectattr('spec.claimRef.namespace', 'eq', lambdafs_openwhisk_namespace)
+         | selectattr('spec.persistentVolumeReclaimPolicy', 'eq', 'Delete') | map(attribute='metadata.name') }}
   register: __eks_openwhisk_volumes
   retries: "{{ (eks_openwhisk_timeout | int / 5) | round(0, 'ceil') | int }}"
   delay: 5

@@ -11,6 +11,8 @@
 
 - name: Restart outdated OpenWhisk pods one at a time
   ansible.builtin.include_tasks: restart_pod.yml
-  loop: "{{ __eks_openwhisk_old_pods }}"
+  loop: >-
+    {{ __eks_openwhisk_pods.resources | default([])
+       | lambdafs.cluster._openwhisk_outdated_pods(__eks_openwhisk_oldest, __eks_openwhisk_invoker) }}
   loop_control:
     loop_var: __eks_openwhisk_old_pod

@@ -19,7 +19,9 @@
       register: __eks_openwhisk_successor
       retries: "{{ (eks_openwhisk_timeout | int / 5) | round(0, 'ceil') | int }}"
       delay: 5
-      until: __eks_openwhisk_succeeded
+      until: >-
+        __eks_openwhisk_successor.resources | default([])
+        | lambdafs.cluster._openwhisk_has_replacement(__eks_openwhisk_pods.resources)
       when: not ansible_check_mode
   rescue:
     - name: Diagnose the failure

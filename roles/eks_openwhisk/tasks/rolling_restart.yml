@@ -35,8 +35,8 @@
   ansible.builtin.import_tasks: renew.yml
   vars:
     __eks_openwhisk_restarting:
-      - "{{ __eks_openwhisk_controller }}"
-      - "{{ __eks_openwhisk_scheduler }}"
+      - "{{ lambdafs_openwhisk_release }}-controller"
+      - "{{ lambdafs_openwhisk_release }}-scheduler"
       - "{{ __eks_openwhisk_invoker }}"
 
 - name: Require that the restart has repaired OpenWhisk

@@ -19,6 +19,8 @@
       {{ __eks_openwhisk_zookeeper.private_ip_address }}:{{ __eks_openwhisk_zookeeper.zookeeper_client_port | default(2181) }}
     prefix: "{{ __eks_openwhisk_zookeeper.zookeeper_tree_prefix | default('namenode') }}"
     cutoffs: "{{ __eks_openwhisk_stopped.cutoffs }}"
+  vars:
+    __eks_openwhisk_zookeeper: "{{ hostvars[__lambdafs_zookeeper_staying | first] }}"
   connection: ssh
   delegate_to: "{{ __lambdafs_zookeeper_staying | first | default('localhost') }}"
   become: true

@@ -12,7 +12,6 @@ __eks_openwhisk_dir: "{{ __lambdafs_state_dir }}/openwhisk"
 __eks_openwhisk_log_dir: "{{ __lambdafs_state_dir }}/support"
 __eks_openwhisk_keys_file: "{{ __eks_openwhisk_dir }}/keys.json"
 __eks_openwhisk_checkout: "{{ __eks_openwhisk_dir }}/chart"
-__eks_openwhisk_namespace: "whisk.system"
 # A delegated task inherits the `connection: local` of its play unless it names another one or the inventory does
 __eks_openwhisk_client_connection: "{{ 'local' if eks_openwhisk_client == 'localhost' else 'ssh' }}"
 
@@ -20,6 +19,9 @@ __eks_openwhisk_client_connection: "{{ 'local' if eks_openwhisk_client == 'local
 _eks_openwhisk_own_certificate: "{{ __eks_openwhisk_tls_certificate_file | length > 0 }}"
 __eks_openwhisk_key_path: "{{ __eks_openwhisk_tls_key_file or __eks_openwhisk_dir ~ '/tls.key' }}"
 __eks_openwhisk_certificate_path: "{{ __eks_openwhisk_tls_certificate_file or __eks_openwhisk_dir ~ '/tls.crt' }}"
+__eks_openwhisk_chain: >-
+  {{ lookup('ansible.builtin.file', __eks_openwhisk_certificate_path, rstrip=false)
+     ~ (lookup('ansible.builtin.file', __eks_openwhisk_tls_chain_file, rstrip=false) if __eks_openwhisk_tls_chain_file else '') }}
 __eks_openwhisk_new_tls_key: false
 # Whether the self-signed certificate exists and is current, so that the tasks that generate it can be skipped
 __eks_openwhisk_certificate_is_current: >-
@@ -37,7 +39,7 @@ _eks_openwhisk_renewing: >-
   {{ not _eks_openwhisk_own_certificate and __eks_openwhisk_previous is match('-----BEGIN')
      and __eks_openwhisk_previous != __eks_openwhisk_chain }}
 # Whether this run found IAM certificates that the current one replaces
-__eks_openwhisk_has_old_certificates: "{{ (__eks_openwhisk_iam | default({})).certificate.others | default([]) | length > 0 }}"
+__eks_openwhisk_has_old_certificates: "{{ __eks_openwhisk_iam.certificate.others | default([]) | length > 0 }}"
 __eks_openwhisk_vm_ca: /etc/lambdafs/openwhisk.crt
 __eks_openwhisk_ca: >-
   {{ __eks_openwhisk_certificate_path if eks_openwhisk_client == 'localhost' else __eks_openwhisk_vm_ca }}
@@ -56,15 +58,13 @@ __eks_openwhisk_facts: "{{ hostvars['localhost'] }}"
 __eks_openwhisk_configuration: "{{ lambdafs_openwhisk_release }}-namenode-config"
 # The role file_system registers the version when it writes the configuration
 __eks_openwhisk_configuration_version: >-
-  {{ (_file_system_kept | default({})).result.metadata.resourceVersion
-     | default((__eks_openwhisk_configured.resources | default([]) | first | default({})).metadata.resourceVersion)
-     | default('') }}
+  {{ _file_system_kept.result.metadata.resourceVersion
+     | default(__eks_openwhisk_configured.resources[0].metadata.resourceVersion) | default('') }}
 __eks_openwhisk_service: "{{ lambdafs_openwhisk_release }}-nginx"
 __eks_openwhisk_names: >-
-  {{ (['*.' ~ lambdafs_region ~ '.elb.amazonaws.com'] if lambdafs_region else [])
-     + [__eks_openwhisk_service ~ '.' ~ lambdafs_openwhisk_namespace ~ '.svc.cluster.local', __eks_openwhisk_service]
-     + eks_openwhisk_tls_names
-     + (__eks_openwhisk_api_address or __eks_openwhisk_certified) | reject('in', eks_openwhisk_tls_names) }}
+  {{ eks_openwhisk_tls_names
+     | lambdafs.cluster._certificate_names(__eks_openwhisk_service, lambdafs_openwhisk_namespace, lambdafs_region,
+                                           __eks_openwhisk_api_address or __eks_openwhisk_certified) }}
 # The IP address that clients connect to, once this run knows it, and those that the certificate has
 __eks_openwhisk_api_address: "{{ lambdafs_openwhisk_api_host | default('') | lambdafs.cluster._address_in }}"
 __eks_openwhisk_certified: >-
@@ -130,17 +130,16 @@ __eks_openwhisk_registry_password: "{{ __eks_openwhisk_docker_registry.password 
 __eks_openwhisk_image_digests: >-
   {{ (eks_openwhisk_runtimes
       | lambdafs.cluster._openwhisk_image_digests(eks_openwhisk_image_registry | lambdafs.cluster._or_empty,
-                                                  (__eks_openwhisk_images | default({})).images | default([]),
-                                                  (__eks_openwhisk_cluster | default({})).runtime_images | default([]),
+                                                  __eks_openwhisk_images.images | default([]),
+                                                  __eks_openwhisk_cluster.runtime_images | default([]),
                                                   __eks_openwhisk_docker_registry)
       if eks_openwhisk_image_check | bool else {})
      | combine(eks_openwhisk_image_digests) }}
 __eks_openwhisk_values: >-
   {{ __eks_openwhisk_settings | lambdafs.cluster.openwhisk_values(eks_openwhisk_values)
-     | combine({'db': {'wipeAndInit': false}},
-               {'docker': {'registry': {'password': ''}}} if __eks_openwhisk_registry_password else {}, recursive=true) }}
+     | lambdafs.cluster._openwhisk_plain_values }}
 __eks_openwhisk_sources: >-
-  {{ (__eks_openwhisk_callers | default({})).resources | default({})
+  {{ __eks_openwhisk_callers.resources | default({})
      | lambdafs.cluster._source_ranges(eks_openwhisk_source_cidrs | lambdafs.cluster.as_list) }}
 __eks_openwhisk_puller: >-
   {{ eks_openwhisk_runtimes | lambdafs.cluster.openwhisk_image_puller(__eks_openwhisk_settings) }}
@@ -148,24 +147,6 @@ __eks_openwhisk_log_keeper: >-
   {{ __eks_openwhisk_settings
      | lambdafs.cluster._openwhisk_log_keeper(lookup('ansible.builtin.file', 'keep_logs.sh'), eks_openwhisk_kept_logs_mb | int,
                                               eks_openwhisk_values.busybox | default({})) }}
-__eks_openwhisk_secret_values: >-
-  {{ __eks_openwhisk_key_values
-     | combine({'docker': {'registry': {'password': __eks_openwhisk_registry_password}}}
-               if __eks_openwhisk_registry_password else {}) }}
-__eks_openwhisk_key_values:
-  whisk:
-    auth:
-      system: "{{ __eks_openwhisk_keys.system }}"
-      guest: "{{ __eks_openwhisk_keys.guest }}"
-  db:
-    auth:
-      password: "{{ __eks_openwhisk_keys.database }}"
-# The chart's Job that initializes the database also wipes it, so it runs only for a new or empty one. An external
-# database may hold data, and is initialized only on request
-__eks_openwhisk_first_values: >-
-  {{ {'db': {'wipeAndInit': true}}
-     if eks_openwhisk_values.db.wipeAndInit | default(false) or not __eks_openwhisk_values.db.external | default(false)
-     else {} }}
 __eks_openwhisk_json_files:
   - name: runtimes-lambdafs.json
     base: runtimes.json
@@ -178,11 +159,9 @@ __eks_openwhisk_chart_path: >-
 
 # The state of the cluster, as read by inspect.yml and inspect_cluster.yml
 __eks_openwhisk_has_cluster: "{{ __lambdafs_kubeconfig is file }}"
-__eks_openwhisk_live: >-
-  {{ __eks_openwhisk_secrets.resources | default([]) | selectattr('metadata.name', 'search', '-(whisk|db)[.]auth$')
-     | map(attribute='data', default={}) | combine }}
+__eks_openwhisk_live: "{{ __eks_openwhisk_secrets.resources | default([]) | lambdafs.cluster._openwhisk_installed_keys }}"
 __eks_openwhisk_database: "{{ __eks_openwhisk_cluster.database | default('unknown') }}"
-__eks_openwhisk_found_empty: "{{ (__eks_openwhisk_recovery | default({})).database | default('') == 'empty' }}"
+__eks_openwhisk_found_empty: "{{ __eks_openwhisk_recovery.database | default('') == 'empty' }}"
 __eks_openwhisk_was_initialized: false
 __eks_openwhisk_tls_data:
   tls.crt: "{{ __eks_openwhisk_chain | b64encode }}"
@@ -193,43 +172,21 @@ __eks_openwhisk_tls_differs: >-
 __eks_openwhisk_saved_keys: >-
   {{ lookup('ansible.builtin.file', __eks_openwhisk_keys_file) | from_json if __eks_openwhisk_keys_file is file else {} }}
 __eks_openwhisk_invoker: "{{ lambdafs_openwhisk_release }}-invoker"
-__eks_openwhisk_controller: "{{ lambdafs_openwhisk_release }}-controller"
-__eks_openwhisk_scheduler: "{{ lambdafs_openwhisk_release }}-scheduler"
 # StatefulSets whose pods are restarted when they are too old or predate a requested restart
 __eks_openwhisk_restarting: ["{{ __eks_openwhisk_invoker }}"]
 __eks_openwhisk_oldest: >-
-  {{ '%Y-%m-%dT%H:%M:%SZ' | strftime([now().timestamp() - eks_openwhisk_invoker_days | int * 86400,
-                                      eks_openwhisk_restart_asked | int] | max, utc=true) }}
+  {{ now().timestamp()
+     | lambdafs.cluster._openwhisk_restart_cutoff(eks_openwhisk_invoker_days | int, eks_openwhisk_restart_asked | int) }}
 __eks_openwhisk_has_old_invokers: >-
   {{ __eks_openwhisk_cluster.invokers_created | select('lt', __eks_openwhisk_oldest) | length > 0 }}
-__eks_openwhisk_old_names: >-
-  {{ __eks_openwhisk_pods.resources | default([])
-     | selectattr('metadata.creationTimestamp', 'lt', __eks_openwhisk_oldest) | map(attribute='metadata.name') | sort }}
-# The invokers come last, because they connect to the others
-__eks_openwhisk_old_pods: >-
-  {{ __eks_openwhisk_old_names | reject('match', __eks_openwhisk_invoker)
-     + __eks_openwhisk_old_names | select('match', __eks_openwhisk_invoker) }}
-# A replacement pod has the same name but a new UID
-__eks_openwhisk_succeeded: >-
-  {{ __eks_openwhisk_successor.resources | default([])
-     | rejectattr('metadata.uid', 'in', __eks_openwhisk_pods.resources | map(attribute='metadata.uid'))
-     | map(attribute='status.conditions', default=[]) | flatten
-     | selectattr('type', 'eq', 'Ready') | selectattr('status', 'eq', 'True') | length > 0 }}
 # Nodes that can run an invoker
 __eks_openwhisk_free_nodes: >-
   {{ __eks_openwhisk_nodes.resources
      | lambdafs.cluster._invoker_nodes(eks_openwhisk_invoker_label, __eks_openwhisk_invoker_group) }}
 # Whether the upgrade is only previewed
 __eks_openwhisk_preview: false
-__eks_openwhisk_random: "{{ lookup('ansible.builtin.password', '/dev/null', length=64, chars=['ascii_letters', 'digits']) }}"
-__eks_openwhisk_new_key: "{{ __eks_openwhisk_random | to_uuid }}:{{ __eks_openwhisk_random }}"
 # The API's Service, as last read
-__eks_openwhisk_services: >-
-  {{ (__eks_openwhisk_balancer | default({})).resources
-     | default((__eks_openwhisk_cluster | default({})).services) | default([]) }}
-__eks_openwhisk_service_is_known: >-
-  {{ (__eks_openwhisk_cluster | default({})).services is defined and _eks_openwhisk_release is not changed
-     and _eks_openwhisk_found_host | length > 0 }}
+__eks_openwhisk_services: "{{ __eks_openwhisk_balancer.resources | default(__eks_openwhisk_cluster.services) | default([]) }}"
 __eks_openwhisk_must_recreate: >-
   {{ __eks_openwhisk_cluster.services is defined and __eks_openwhisk_cluster.services
      | lambdafs.cluster._scheme_problem(__eks_openwhisk_values.whisk.ingress) | length > 0 }}
@@ -242,9 +199,6 @@ __eks_openwhisk_listed:
   subnet: "{{ lambdafs_subnet | lambdafs.cluster._or_empty }}"
 # The EKS node group whose nodes the role labels
 __eks_openwhisk_invoker_group: "{{ 'invoker-nodes' if __lambdafs_on_aws else '' }}"
-__eks_openwhisk_chain: >-
-  {{ lookup('ansible.builtin.file', __eks_openwhisk_certificate_path, rstrip=false)
-     ~ (lookup('ansible.builtin.file', __eks_openwhisk_tls_chain_file, rstrip=false) if __eks_openwhisk_tls_chain_file else '') }}
 
 # The NameNode deployments
 # Each NameNode of either system is an API node of NDB
@@ -252,25 +206,12 @@ __eks_openwhisk_api_slots: >-
   {{ (lambdafs_ndb_sql_count | int or lambdafs_ndb_mgmd_count | int)
      | lambdafs.cluster._ndb_api_slots(ndb_mgmd_reserved_datanodes | default(none))
      - lambdafs_hopsfs_namenode_count | lambdafs.cluster._or_empty | int }}
-# That of the queue. Without one, only the highest concurrency keeps NameNodes from evicting each other
 __eks_openwhisk_concurrency: >-
-  {{ _eks_openwhisk_capacity.concurrency if (_eks_openwhisk_release | default({})).has_queue | default(false)
-     else (__eks_openwhisk_cluster | default({})).queue.concurrency
-          | default(eks_openwhisk_namenode_concurrency | int or [50, eks_openwhisk_concurrency_limits.max | int] | min) }}
+  {{ (_eks_openwhisk_capacity if _eks_openwhisk_release.has_queue | default(false) else __eks_openwhisk_cluster.queue)
+     | default({})
+     | lambdafs.cluster._openwhisk_concurrency(eks_openwhisk_namenode_concurrency | int,
+                                               eks_openwhisk_concurrency_limits.max | int) }}
 __eks_openwhisk_responds: "{{ (__eks_openwhisk_api.status | default(0)) == 200 }}"
 _eks_openwhisk_jar_is_url: "{{ eks_openwhisk_namenode_jar | lambdafs.cluster._or_empty is match('https?://') }}"
-__eks_openwhisk_jar_settings:
-  jar: "{{ eks_openwhisk_namenode_jar | lambdafs.cluster._or_empty }}"
-  checksum: "{{ eks_openwhisk_namenode_jar_checksum | lambdafs.cluster._or_empty }}"
-  main_class: "{{ eks_openwhisk_namenode_main }}"
-  software: "{{ lambdafs_software | lambdafs.cluster._local_source }}"
-  is_remote: "{{ eks_openwhisk_client != 'localhost' }}"
-__eks_openwhisk_zookeeper: "{{ hostvars[__lambdafs_zookeeper_staying | first] }}"
 __eks_openwhisk_wanted: >-
   {{ range(eks_openwhisk_namenodes | int) | map('regex_replace', '^', eks_openwhisk_namenode_prefix) }}
-__eks_openwhisk_surplus: "{{ __eks_openwhisk_present | reject('in', __eks_openwhisk_wanted) }}"
-__eks_openwhisk_remaining_volumes: >-
-  {{ __eks_openwhisk_volumes.resources | default([])
-     | selectattr('spec.claimRef.namespace', 'defined')
-     | selectattr('spec.claimRef.namespace', 'eq', lambdafs_openwhisk_namespace)
-     | selectattr('spec.persistentVolumeReclaimPolicy', 'eq', 'Delete') | map(attribute='metadata.name') }}

@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 import json
-from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import jsonschema
 import pytest
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_keeper import log_keeper
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_values import (
+    first_values,
+    secret_values,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_checks import mounts_secret
 
 from tests.repository import ROOT
 from tests.unit.roles.role_templates import Roles
 
+KEYS = {"system": "a", "guest": "b", "database": "c"}
 TEMPLATE = "-Dwhisk.kubernetes.pod-template="
 
 
@@ -25,12 +29,9 @@ def role(**given: Any) -> Roles:
 
 def test_the_chart_takes_every_value_of_the_role() -> None:
     schema = json.loads((ROOT / "lab/charts/openwhisk/values.schema.json").read_text(encoding="utf-8"))
-    found = role(
-        _eks_openwhisk_capacity={"pool_memory_mb": 266666},
-        __eks_openwhisk_keys={"system": "a", "guest": "b", "database": "c"},
-    )
-    for name in ("values", "secret_values", "first_values"):
-        jsonschema.validate(found.value(f"__eks_openwhisk_{name}"), schema)
+    found = role(_eks_openwhisk_capacity={"pool_memory_mb": 266666})
+    for values in (found.value("__eks_openwhisk_values"), secret_values(KEYS, ""), first_values({})):
+        jsonschema.validate(values, schema)
     assert found.value("__eks_openwhisk_values.whisk.containerPool.userMemory") == "266666m"
     assert role(eks_openwhisk_pool_memory_mb=5).value("__eks_openwhisk_values.whisk.containerPool.userMemory") == "5m"
 
@@ -54,41 +55,32 @@ def test_an_override_of_the_pod_template_is_detected(given: dict[str, Any], expe
     )
 
 
-def test_only_the_charts_own_database_is_initialized() -> None:
-    assert role().value("__eks_openwhisk_first_values") == {"db": {"wipeAndInit": True}}
-    assert role(eks_openwhisk_values={"db": {"external": True}}).value("__eks_openwhisk_first_values") == {}
+@pytest.mark.parametrize(
+    ("database", "is_wiped"),
+    [
+        (None, True),
+        ({"external": True}, False),
+        ({"wipeAndInit": True}, True),
+        ({"wipeAndInit": True, "external": True}, True),
+    ],
+)
+def test_only_the_first_revision_wipes_a_database_and_an_external_one_on_request(database, is_wiped) -> None:
+    assert first_values({"db": database}) == ({"db": {"wipeAndInit": True}} if is_wiped else {})
+    assert role(eks_openwhisk_values={"db": database}).value("__eks_openwhisk_values.db.wipeAndInit") is False
 
 
-@pytest.mark.parametrize("external", [True, False])
-def test_a_requested_wipe_applies_only_to_the_first_revision(external: bool) -> None:
-    found = role(eks_openwhisk_values={"db": {"wipeAndInit": True, "external": external}})
-    assert found.value("__eks_openwhisk_first_values") == {"db": {"wipeAndInit": True}}
-    assert found.value("__eks_openwhisk_values")["db"]["wipeAndInit"] is False
-
-
-def test_invokers_are_restarted_before_their_tokens_expire() -> None:
-    def pod(name: str, days: int) -> dict[str, Any]:
-        created = datetime.now(UTC) - timedelta(days=days)
-        return {"metadata": {"name": name, "creationTimestamp": created.strftime("%Y-%m-%dT%H:%M:%SZ")}}
-
-    pods = {"resources": [pod("b", 61), pod("young", 59), pod("a", 89)]}
-    assert role(__eks_openwhisk_pods=pods).value("__eks_openwhisk_old_pods") == ["a", "b"]
-    assert role(__eks_openwhisk_pods={"skipped": True}).value("__eks_openwhisk_old_pods") == []
-    asked = int((datetime.now(UTC) - timedelta(days=50)).timestamp())
-    found = role(__eks_openwhisk_pods=pods, eks_openwhisk_restart_asked=asked)
-    assert found.value("__eks_openwhisk_old_pods") == ["a", "b", "young"]
-
-
-def test_a_successor_is_another_pod_of_the_same_name_that_is_ready() -> None:
-    def seen(uid: str, ready: str) -> bool:
-        pod = {"metadata": {"uid": uid}, "status": {"conditions": [{"type": "Ready", "status": ready}]}}
-        listed = {"resources": [{"metadata": {"uid": "old"}}]}
-        found = role(__eks_openwhisk_pods=listed, __eks_openwhisk_successor={"resources": [pod]})
-        return bool(found.value("__eks_openwhisk_succeeded"))
-
-    assert [seen("old", "True"), seen("new", "False"), seen("new", "True")] == [False, False, True]
-    none = role(__eks_openwhisk_pods={"resources": []}, __eks_openwhisk_successor={"resources": []})
-    assert none.value("__eks_openwhisk_succeeded") is False
+@pytest.mark.parametrize(
+    ("given", "expected"),
+    [
+        ({}, 50),
+        ({"eks_openwhisk_concurrency_limits": {"max": "20"}}, 20),
+        ({"eks_openwhisk_namenode_concurrency": "7"}, 7),
+        ({"eks_openwhisk_namenode_concurrency": 7, "__eks_openwhisk_cluster": {"queue": {"concurrency": 3}}}, 3),
+        ({"_eks_openwhisk_release": {"has_queue": True}}, 4),
+    ],
+)
+def test_actions_have_the_concurrency_of_the_installed_queue(given, expected) -> None:
+    assert role(_eks_openwhisk_capacity={"concurrency": 4}, **given).value("__eks_openwhisk_concurrency") == expected
 
 
 def test_nodes_that_take_an_invoker_are_counted() -> None:
@@ -148,7 +140,6 @@ def test_the_registry_credentials_reach_every_pod(mirror: str) -> None:
     found = role(
         eks_openwhisk_values={"docker": {"registry": {"name": mirror, "username": "me", "password": 123456}}},
         __eks_openwhisk_images={"images": [{"image": mirror + IMAGE, "digest": "sha256:new"}]},
-        __eks_openwhisk_keys={"system": "a", "guest": "b", "database": "c"},
     )
     name = "owdev-private-registry.auth"
     for daemons, image in (
@@ -163,14 +154,9 @@ def test_the_registry_credentials_reach_every_pod(mirror: str) -> None:
     values = found.value("__eks_openwhisk_values")
     assert name in values["invoker"]["options"]
     assert "123456" not in str(values)
-    assert found.value("__eks_openwhisk_secret_values.docker.registry") == {"password": "123456"}
+    secret = secret_values(KEYS, found.value("__eks_openwhisk_registry_password"))
+    assert secret["docker"]["registry"] == {"password": "123456"}
 
 
 def test_etcd_leases_last_as_long_as_openwhisks_default() -> None:
     assert role().value("__eks_openwhisk_values.etcd.leaseTimeout") == 10
-
-
-def test_invokers_are_restarted_after_controllers_and_schedulers() -> None:
-    names = ["owdev-controller-0", "owdev-scheduler-0", "owdev-invoker-0"]
-    pods = [{"metadata": {"name": name, "creationTimestamp": "2000-01-01T00:00:00Z"}} for name in reversed(names)]
-    assert role(__eks_openwhisk_pods={"resources": pods}).value("__eks_openwhisk_old_pods") == names

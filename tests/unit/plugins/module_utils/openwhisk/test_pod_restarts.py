@@ -1,0 +1,32 @@
+"""Which pods of OpenWhisk a rolling restart replaces."""
+
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._restarts import (
+    has_replacement,
+    outdated_pods,
+    restart_cutoff,
+)
+
+DAY = 86400
+
+
+def test_the_cutoff_is_the_maximum_age_or_a_later_request():
+    assert restart_cutoff(61 * DAY + 0.5, 60, 0) == "1970-01-02T00:00:00Z"
+    assert restart_cutoff(61 * DAY, 60, 2 * DAY) == "1970-01-03T00:00:00Z"
+
+
+def test_old_invokers_are_restarted_after_controllers_and_schedulers():
+    years = {"invoker-0": 2000, "scheduler-0": 2000, "controller-1": 2001, "controller-0": 2000}
+    pods = [
+        {"metadata": {"name": name, "creationTimestamp": f"{year}-01-01T00:00:00Z"}} for name, year in years.items()
+    ]
+    assert outdated_pods(pods, "2001-01-01T00:00:00Z", "invoker") == ["controller-0", "scheduler-0", "invoker-0"]
+
+
+@pytest.mark.parametrize(
+    ("uid", "ready", "expected"), [("old", "True", False), ("new", "False", False), ("new", "True", True)]
+)
+def test_a_replacement_is_another_pod_that_is_ready(uid, ready, expected):
+    pod = {"metadata": {"uid": uid}, "status": {"conditions": [{"type": "Ready", "status": ready}]}}
+    assert has_replacement([pod], [{"metadata": {"uid": "old"}}]) is expected
+    assert not has_replacement([], [pod])
