@@ -11,7 +11,9 @@
   until: ansible_check_mode or (eks_openwhisk_api_host or _eks_openwhisk_found_host) | length > 0
   when:
     - __eks_openwhisk_has_cluster
-    - __eks_openwhisk_cluster.services is not defined or _eks_openwhisk_release is changed or not _eks_openwhisk_found_host
+    - >-
+      __eks_openwhisk_cluster.services is not defined or _eks_openwhisk_release | default({}) is changed
+      or not _eks_openwhisk_found_host
 
 - name: Record the host name of the OpenWhisk API
   ansible.builtin.set_fact:

@@ -160,3 +160,10 @@ def test_the_registry_credentials_reach_every_pod(mirror: str) -> None:
 
 def test_etcd_leases_last_as_long_as_openwhisks_default() -> None:
     assert role().value("__eks_openwhisk_values.etcd.leaseTimeout") == 10
+
+
+def test_a_run_that_skips_the_release_reuses_the_inspected_service() -> None:
+    wait = yaml.safe_load((ROOT / "roles/eks_openwhisk/tasks/api_host.yml").read_text(encoding="utf-8"))[0]
+    service = {"status": {"loadBalancer": {"ingress": [{"hostname": "balancer"}]}}}
+    found = role(__eks_openwhisk_has_cluster=True, __eks_openwhisk_cluster={"services": [service]})
+    assert not all(map(found.value, wait["when"]))
