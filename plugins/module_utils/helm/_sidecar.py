@@ -12,7 +12,6 @@ from typing import Any
 
 QUEUE_KEY = "lambdafsQueue"
 """The value that describes the queue. A release without it has none."""
-CONTAINER = "queue"
 ADMITS = "QUEUE_ADMITS"
 """The container's environment variable with the concurrency and the limits, as JSON."""
 
@@ -30,8 +29,8 @@ _CONTAINER = """\
   imagePullPolicy: IfNotPresent
   env:
     - name: CONTROLLER
-      value: '%s'
-    - name: QUEUE_ADMITS
+      value: '%(controller)s'
+    - name: %(admits)s
       value: {{ .Values.lambdafsQueue.admits | toJson | quote }}
     - name: QUEUE_SHA256
       value: {{ .Values.lambdafsQueue | toJson | sha256sum | quote }}
@@ -88,17 +87,17 @@ def add_queue(chart: Path, values: Mapping[str, Any]) -> bool:
     if not (values.get(QUEUE_KEY) and configs and pods):
         return False
     config = templates[configs[0]]
-    controller = _UPSTREAM.findall(config)[0]
+    container = _CONTAINER % {"admits": ADMITS, "controller": _UPSTREAM.findall(config)[0]}
     # Other invocations must outlast the controller's longer wait too
     config = _READ_TIMEOUT.sub("proxy_read_timeout {{ .Values.lambdafsQueue.readTimeout }};", config)
     templates[configs[0]] = _ROOT_LOCATION.sub(
         lambda found: f"{{{{ .Values.lambdafsQueue.nginx | indent {len(found[1])} }}}}\n{found[0]}", config
     )
-    for place, text in ((_NGINX_CONTAINER, _CONTAINER % controller), (_VOLUME, _CONFIG_VOLUME), (_REPLICAS, _STRATEGY)):
+    for place, text in ((_NGINX_CONTAINER, container), (_VOLUME, _CONFIG_VOLUME), (_REPLICAS, _STRATEGY)):
         templates[pods[0]] = _inserted(templates[pods[0]], place, text)
-    templates[chart / "templates" / "added-queue.yaml"] = _CONFIG_MAP
-    for path, text in templates.items():
-        path.write_text(text, encoding="utf-8", errors="surrogateescape")
+    for path in (configs[0], pods[0]):
+        path.write_text(templates[path], encoding="utf-8", errors="surrogateescape")
+    (chart / "templates" / "added-queue.yaml").write_text(_CONFIG_MAP, encoding="utf-8")
     return True
 
 
