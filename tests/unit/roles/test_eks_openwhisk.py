@@ -170,15 +170,14 @@ def test_etcd_leases_last_as_long_as_openwhisks_default() -> None:
     assert role().value("__eks_openwhisk_values.etcd.leaseTimeout") == 10
 
 
-<<<<<<< HEAD
 def test_invokers_are_restarted_after_controllers_and_schedulers() -> None:
     names = ["owdev-controller-0", "owdev-scheduler-0", "owdev-invoker-0"]
     pods = [{"metadata": {"name": name, "creationTimestamp": "2000-01-01T00:00:00Z"}} for name in reversed(names)]
     assert role(__eks_openwhisk_pods={"resources": pods}).value("__eks_openwhisk_old_pods") == names
-=======
+
+
 def test_a_run_that_skips_the_release_reuses_the_inspected_service() -> None:
     wait = yaml.safe_load((ROOT / "roles/eks_openwhisk/tasks/api_host.yml").read_text(encoding="utf-8"))[0]
     service = {"status": {"loadBalancer": {"ingress": [{"hostname": "balancer"}]}}}
     found = role(__eks_openwhisk_has_cluster=True, __eks_openwhisk_cluster={"services": [service]})
     assert not all(map(found.value, wait["when"]))
->>>>>>> 63bcd673 (Find the API's host in a run that skips the Helm release)
