@@ -227,9 +227,6 @@ __eks_openwhisk_new_key: "{{ __eks_openwhisk_random | to_uuid }}:{{ __eks_openwh
 __eks_openwhisk_services: >-
   {{ (__eks_openwhisk_balancer | default({})).resources
      | default((__eks_openwhisk_cluster | default({})).services) | default([]) }}
-__eks_openwhisk_service_is_known: >-
-  {{ (__eks_openwhisk_cluster | default({})).services is defined and _eks_openwhisk_release is not changed
-     and _eks_openwhisk_found_host | length > 0 }}
 __eks_openwhisk_must_recreate: >-
   {{ __eks_openwhisk_cluster.services is defined and __eks_openwhisk_cluster.services
      | lambdafs.cluster._scheme_problem(__eks_openwhisk_values.whisk.ingress) | length > 0 }}
