@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -48,7 +47,8 @@ STATES: dict[str, Callable[[Host], Mapping[str, Any]]] = {
 _SPEC = {
     "name": {"type": "str", "required": True, "choices": list(PLANS)},
     "check": {"type": "bool", "default": False},
-    "reuse": {"type": "bool", "default": False},
+    "files": {"type": "dict", "default": {}},
+    "inputs": {"type": "dict", "default": {}},
     "render": {"type": "bool", "default": True},
 }
 # These keys of a module's result repeat its options and its message
@@ -67,13 +67,13 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """The plan, with the warnings of the inspection. Ansible registers it, but does not display it."""
         result: dict[str, Any] = super().run(tmp, task_vars) | {"changed": False, "warnings": []}
-        given = self.validate_argument_spec(_SPEC)[1]
-        name = given["name"]
+        given = plain(self.validate_argument_spec(_SPEC)[1])
+        name, templar = given["name"], self._templar.copy_with_new_env()  # a plan may define variables
 
-        def secrets(plan: Mapping[str, Any]) -> Secrets:
+        def secrets() -> Secrets:
             # No plan reads a password, and its default may generate it
             settings = [setting for setting, spec in _options(name).items() if not spec.get("no_log")]
-            return Secrets.of(settings, _knowing(self._templar, name, plan), self._loader)
+            return Secrets.of(settings, templar, self._loader)
 
         def inspect(module: str, /, **options: Any) -> dict[str, Any]:
             found = dict(self._execute_module(f"lambdafs.cluster.{module}", options, task_vars=task_vars))
@@ -85,46 +85,30 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             return found
 
         try:
-            plan = planned(self._templar, inspect, **given)
+            plan = planned(templar, inspect, given)
         except PlanError as error:
-            return result | {"failed": True, "msg": secrets({}).masked(str(error))}
+            return result | {"failed": True, "msg": secrets().masked(str(error))}
         except _ModuleFailed as failed:
-            return result | dict(secrets({}).masked(failed.args[0]))
+            return result | dict(secrets().masked(failed.args[0]))
         # Only such a run displays what later tasks do with the plan
-        shown = secrets(plan) if Display().verbosity or self._task.diff else Secrets()
+        shown = secrets() if Display().verbosity or self._task.diff else Secrets()
         return result | dict(shown.marked(plan)) | {"no_log": shown.are_in(plan), "_ansible_no_log": True}
 
 
-def planned(
-    templar: Templar,
-    inspect: Callable[..., dict[str, Any]],
-    name: str,
-    *,
-    check: bool = False,
-    reuse: bool = False,
-    render: bool = True,
-) -> dict[str, Any]:
-    """The plan for the templar's host.
+def planned(templar: Templar, inspect: Callable[..., dict[str, Any]], given: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the plan for the templar's host, given the task's arguments.
 
     Raises:
         PlanError: a setting is invalid, or the host cannot run the role.
     """
-    plan, options = PLANS[name][0] if render else STATES[name], _options(name)
-    variables, hostvars = TaskVariables(templar, options), HostVariables(templar.available_variables["hostvars"])
-
-    def knowing(part: Mapping[str, Any]) -> Host:
-        other = _knowing(templar, name, part)
-        return replace(host, variables=TaskVariables(other, options), lookup=partial(_lookup, other))
-
-    host = Host(variables, hostvars, inspect, partial(_lookup, templar), knowing, check, reuse)
-    if check:
+    name = given["name"]
+    variables, hostvars = TaskVariables(templar, _options(name)), HostVariables(templar.available_variables["hostvars"])
+    host = Host(
+        variables, hostvars, inspect, partial(_lookup, templar), given["files"], given["inputs"], given["check"]
+    )
+    if host.checks:
         host.require(blank_settings(templar.available_variables).values())
-        host.require(variables.problems(key for key in options if key not in _driver_plan.LATE_SETTINGS))
-    return dict(plan(host))
-
-
-def _knowing(templar: Templar, name: str, plan: Mapping[str, Any]) -> Templar:
-    return templar.copy_with_new_env(available_variables={**templar.available_variables, f"_{name}_plan": plan})
+    return dict(PLANS[name][0](host) if given["render"] else STATES[name](host))
 
 
 def _options(name: str) -> dict[str, Any]:

@@ -5,7 +5,8 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from abc import abstractmethod
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import PurePosixPath
 from typing import Any, TypedDict
@@ -26,27 +27,39 @@ class Archive(TypedDict):
     home: str
 
 
+class Variables(Mapping[str, Any]):
+    """The variables of a task. Each is evaluated once, and a setting is converted to the type in its argument spec."""
+
+    @abstractmethod
+    def define(self, **values: object) -> None:
+        """Set variables for the settings and templates that are evaluated afterwards."""
+
+    @abstractmethod
+    def problems(self, skip: Collection[str] = ()) -> Iterator[str]:
+        """Yield a message for each invalid setting of the role."""
+
+
 @dataclass(frozen=True)
 class Host:
-    """A host of the play. `host[name]` is the value of a variable, and of a setting in the type of its argument spec.
+    """The host that is being planned. `host[name]` returns the value of a setting.
 
     Attributes:
-        variables: those of the task. Each is evaluated once, when it is first read.
-        hostvars: those of every host.
+        variables: the task's variables.
+        hostvars: the variables of every host.
         inspect: runs a module of the collection on the host, given its name and options, and returns its result.
         lookup: Ansible's `lookup`.
-        knowing: given a part of this plan, the same host with variables that see it as the registered one.
-        checks: whether the plan rejects what cannot work, as in the phase preflight.
-        reuses: whether an earlier inspection in this run may stand in for a new one.
+        files: the task's argument `files`.
+        inputs: the task's argument `inputs`.
+        checks: the task's argument `check`.
     """
 
-    variables: Mapping[str, Any]
+    variables: Variables
     hostvars: Mapping[str, Mapping[str, Any]]
     inspect: Callable[..., dict[str, Any]]
     lookup: Callable[..., Any]
-    knowing: Callable[[Mapping[str, Any]], Host]
-    checks: bool = False
-    reuses: bool = False
+    files: Mapping[str, Mapping[str, str]]
+    inputs: Mapping[str, Any]
+    checks: bool
 
     def __getitem__(self, name: str) -> Any:
         return self.variables[name]
@@ -56,10 +69,11 @@ class Host:
         """Its name in the inventory."""
         return str(self["inventory_hostname"])
 
-    def plan_of(self, role: str, host: str = "") -> Mapping[str, Any]:
-        """The latest plan of a role for this or another host, which is registered as `_ROLE_plan`; empty if none."""
-        plan = (self.hostvars[host] if host else self.variables).get(f"_{role}_plan", {})
-        return {} if any(plan.get(outcome) for outcome in ("failed", "skipped", "unreachable")) else plan
+    def registered(self, names: Iterable[str], host: str = "") -> Iterator[Mapping[str, Any]]:
+        """Yield the successful results that this host, or the given one, has registered under these names."""
+        for result in filter(None, map((self.hostvars[host] if host else self.variables).get, names)):
+            if not any(result.get(outcome) for outcome in ("failed", "skipped", "unreachable")):
+                yield result
 
     def require(self, *problems: Iterable[str]) -> None:
         """Raise PlanError if this plan checks and there is a problem."""
@@ -86,14 +100,33 @@ class Host:
         """The age of the time in a setting; 0 if it is not set."""
         return time.time() - self[setting] if self[setting] else 0
 
-    def rendered(self, path: str, /, **values: object) -> dict[str, Any]:
-        """An entry for vm_files from the role's template that is named after the path."""
-        name = f"{PurePosixPath(path).name}.j2"
-        return public_file(path, self.lookup("ansible.builtin.template", name, template_vars=values))
+    def resolved(self, keys: Mapping[str, Any], **computed: object) -> dict[str, Any]:
+        """Replace each `{setting: NAME}` and `{computed: NAME}` among configuration keys with its value."""
+        values = dict(keys)
+        for key, source in keys.items():
+            if isinstance(source, Mapping):
+                values[key] = self[source["setting"]] if "setting" in source else computed[source["computed"]]
+        return values
 
-    def copied(self, path: str) -> dict[str, Any]:
-        """An entry for vm_files from the role's file of the same name."""
-        return public_file(path, self.lookup("ansible.builtin.file", PurePosixPath(path).name, rstrip=False))
+    def paths(self, *names: str) -> list[str]:
+        """Return the destinations of these files, or of all files."""
+        return [self.files[name]["path"] for name in names or self.files]
+
+    def rendered(
+        self, owner: Mapping[str, str] | None = None, skip: Collection[str] = (), **values: object
+    ) -> list[dict[str, Any]]:
+        """Return the files as entries for vm_files. Directories get the `owner`; templates get `values` and `files`."""
+
+        def entry(file: Mapping[str, str]) -> dict[str, Any]:
+            if "template" in file:
+                given = {"files": self.files, **values}
+                content = self.lookup("ansible.builtin.template", file["template"], template_vars=given)
+                return public_file(file["path"], content)
+            if "copy" in file:
+                return public_file(file["path"], self.lookup("ansible.builtin.file", file["copy"], rstrip=False))
+            return {**file, **(owner if owner and file.get("state") == "directory" else {})}
+
+        return [entry(file) for name, file in self.files.items() if name not in skip]
 
 
 def public_file(path: str, content: str) -> dict[str, Any]:

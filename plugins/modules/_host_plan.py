@@ -18,17 +18,23 @@ description:
   - From C(-vvv) on, the connection prints what the inspection finds. So the task sets C(no_log) as in the example.
 options:
   name:
-    description: The plan. Register the result as C(_NAME_plan), where later plans find it.
+    description: The plan. C(PLANS) in the action plugin names its function.
     type: str
     required: true
   check:
     description: Whether to validate all of the role's settings, and to fail if the host cannot run the role.
     type: bool
     default: false
-  reuse:
-    description: Whether an earlier inspection that found nothing to install may stand in for a new one.
-    type: bool
-    default: false
+  files:
+    description:
+      - The role's files by name, in the order in which they are written.
+      - Each has a C(path) and a C(template) or a file to C(copy), or is an entry for M(lambdafs.cluster.vm_files).
+    type: dict
+    default: {}
+  inputs:
+    description: What the plan needs besides the settings and the inventory.
+    type: dict
+    default: {}
   render:
     description: If false, the result only describes the host, and settings that only the files need are not evaluated.
     type: bool
@@ -40,12 +46,12 @@ extends_documentation_fragment:
 """
 
 EXAMPLES = r"""
-- name: Check and plan the ZooKeeper server
+- name: Plan the installation of NDB
   lambdafs.cluster._host_plan:
-    name: zookeeper
-    check: true
+    name: ndb_common
+    inputs: {upgrading: false, peer_plans: [_ndb_common_plan]}
   no_log: "{{ ansible_verbosity > 2 }}"
-  register: _zookeeper_plan
+  register: _ndb_common_plan
 """
 
 RETURN = r""" # """

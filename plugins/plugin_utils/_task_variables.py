@@ -4,14 +4,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleUndefinedVariable
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.template import Templar
 from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import plain
-from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import PlanError
+from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import PlanError, Variables
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import blank_problem, is_optional
 
 
@@ -22,8 +22,8 @@ class _Undefined(PlanError, KeyError):
         return str(self.args[0])
 
 
-class TaskVariables(Mapping[str, Any]):
-    """Converts those that are among the `options` of an argument spec, and raises PlanError if one is invalid."""
+class TaskVariables(Variables):
+    """Reads a templar's variables. A setting that does not match its entry in `options` raises PlanError."""
 
     def __init__(self, templar: Templar, options: Mapping[str, Mapping[str, Any]]) -> None:
         self._templar, self._options = templar, options
@@ -46,9 +46,13 @@ class TaskVariables(Mapping[str, Any]):
     def __len__(self) -> int:
         return len(self._templar.available_variables)
 
-    def problems(self, names: Iterable[str]) -> Iterator[str]:
-        """One message for each of these options that is invalid."""
-        for name in names:
+    def define(self, **values: object) -> None:
+        """Add the values to the templar's variables."""
+        self._templar.available_variables = {**self._templar.available_variables, **values}
+
+    def problems(self, skip: Collection[str] = ()) -> Iterator[str]:
+        """Evaluate each option, and yield its error."""
+        for name in (name for name in self._options if name not in skip):
             try:
                 self.__getitem__(name)
             except PlanError as error:
@@ -56,7 +60,7 @@ class TaskVariables(Mapping[str, Any]):
 
 
 class HostVariables(dict[str, Mapping[str, Any]]):
-    """`hostvars`, which would collect all variables of a host again for each one that is read."""
+    """Caches `hostvars`, which otherwise collects all variables of a host on every access."""
 
     def __init__(self, hostvars: Mapping[str, Mapping[str, Any]]) -> None:
         super().__init__()

@@ -24,7 +24,7 @@ MAY_BE_OVERWRITTEN = {
     "__aws_eks_created_addons": "finish.yml registers it again after prepare_nodes.yml, before it is read",
     "__backup_step": "read only by the next task",
     "_driver_vm_jar": "its readers are skipped with it",
-    "_driver_vm_software_plan": "read by the next task, which is skipped with it; other plans ignore a skipped one",
+    "__driver_vm_software_plan": "read by the next task, which is skipped with it; other plans ignore a skipped one",
     "__driver_vm_inspected": "`skipped` means that the files were not compared, so they are written",
     "__eks_openwhisk_api": "skipped only if the earlier result is no response either",
     "__eks_openwhisk_iam": "registered earlier only if the certificate is due, and then this is not skipped",

@@ -14,7 +14,6 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.action._host_plan import PLANS
 
 from tests.repository import ROOT
 
@@ -22,9 +21,6 @@ from tests.repository import ROOT
 VARIABLE = re.compile(r"(?<!\w)(?<!lambdafs\.cluster\.)_\w+\b(?!\.yml)")
 SETTERS = ("vars", "ansible.builtin.set_fact")
 PLAYBOOKS = "a playbook"
-# The action _host_plan finds these by their names
-REGISTERED_PLANS = {f"_{name}_plan" for name in PLANS}
-OTHER_PLANS = "another plan"
 
 
 @dataclass
@@ -105,7 +101,6 @@ def problems(root: Path) -> list[str]:
             for name, description in variables.items():
                 if name.startswith("__") or owner(name, roles) != role or not description:
                     found.append(f"{name} needs the prefix _{role}_ and a description")
-                used[name].readers.update([OTHER_PLANS] if name in REGISTERED_PLANS else [])
                 found += [f"{name} {text}" for text in check(role, used[name])]
     for name, usage in used.items():
         if (its_role := owner(name, roles)) and name.startswith("__"):

@@ -24,7 +24,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._role
 )
 
 # They may use driver_vm_hadoop_home and the role's other paths, so they are read and checked after the inspection
-LATE_SETTINGS = ("driver_vm_class_path", "driver_vm_library_path", "driver_vm_environment", "driver_vm_properties")
+_LATE_SETTINGS = ("driver_vm_class_path", "driver_vm_library_path", "driver_vm_environment", "driver_vm_properties")
 _CHRONY = "chrony.service"
 _TIME_FILE = "/etc/chrony/sources.d/lambdafs.sources"
 _JARS = ("common/lib/*", "common/*", "hdfs", "hdfs/lib/*", "hdfs/*")
@@ -72,6 +72,7 @@ class DriverPlan(SoftwarePlan, _Installation, _Paths, _Configuration, SshPlan):
 
 def host_plan(host: Host) -> DriverPlan:
     """Plan the installation and the files of one host."""
+    host.require(host.variables.problems(skip=_LATE_SETTINGS))
     software = software_plan(host)
     if host.checks:
         names = ("install_method", "jdk", "ndb_mgmd_hosts", "ndb_sql_hosts", "zookeeper_hosts")
@@ -81,10 +82,15 @@ def host_plan(host: Host) -> DriverPlan:
     installation = _installation(host, software, routed)
     found = installation["found"]
     paths = _paths(host, software, found)
-    inspected = host.knowing({"found": found, **paths})
+    host.variables.define(
+        driver_vm_hadoop_home=found["hadoop_home"],
+        driver_vm_java_home=found["java_home"],
+        driver_vm_conf_dir=paths["conf_dir"],
+        driver_vm_benchmark_dir=paths["benchmark_dir"],
+    )
     if host.checks:
-        host.require(properties_problems(inspected["driver_vm_properties"]))
-    configuration, ssh = _configuration(inspected, software, found, paths["conf_dir"]), ssh_plan(host)
+        host.require(properties_problems(host["driver_vm_properties"]))
+    configuration, ssh = _configuration(host, software, found, paths["conf_dir"]), ssh_plan(host)
     problems = list(installation_problems(software, found, installation["query"]))
     runs_chrony = _syncs_time(host, found) and found["time_service"] in ("", _CHRONY)
     sources = "".join(f"server {server} iburst\n" for server in host["driver_vm_time_servers"])
@@ -148,8 +154,8 @@ def _installation(host: Host, software: SoftwarePlan, routed: str) -> _Installat
         "client_address": host.variables.get("private_ip_address", "") if system == "lambdafs" and not routed else "",
         "units": {_CHRONY: []} if host["driver_vm_time_sync"] else {},
     }
-    earlier = host.plan_of("driver_vm") if host.reuses else {}
-    is_known = earlier and earlier["complete"] and earlier["query"] == query
+    earlier = host.inputs["earlier_plan"]
+    is_known = earlier.get("complete") and earlier["query"] == query
     found = earlier["found"] if is_known else host.inspect("hadoop_vm_info", **query)
     needs_chrony = _syncs_time(host, found) and not found["time_service"]
     packages = [*found["missing_packages"], *(["chrony"] if needs_chrony else [])]
@@ -191,12 +197,13 @@ def _configuration(host: Host, software: SoftwarePlan, found: Mapping[str, Any],
         "HADOOP_USER_NAME": host["driver_vm_hadoop_user"],
     }
     class_path = ":".join([conf_dir, *(f"{home}/share/hadoop/{jars}" for jars in _JARS), *classes])
+    (profile,) = host.rendered(own=own, class_path=class_path)
     script, prefix = f"{conf_dir}/hadoop-env.sh", "export JAVA_HOME="
     return {
         "configuration_files": [f"{conf_dir}/{name}" for name in NAMES.values()],
         "library_path": libraries,
         "environment": {**own, **host["driver_vm_environment"]},
-        "profile": host.rendered("/etc/profile.d/lambdafs.sh", own=own, class_path=class_path),
+        "profile": profile,
         "java_line": {"path": script, "prefix": prefix, "line": prefix + shlex.quote(java_home), "mode": "0644"},
         "log_line": {"path": script, "line": _LOG_LINE},
     }

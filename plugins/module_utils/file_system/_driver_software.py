@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from itertools import product
 from typing import Any, TypedDict
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import Host, PlanError
@@ -82,7 +81,7 @@ def record_plan(host: Host) -> dict[str, Any]:
         if all(f"driver_vm_{name}_{part}" in host.variables for part in ("archive", "archive_checksum"))
     ]
     archives = {name: _given(host, f"{name}_archive") for name in shared}
-    return {"files": software_selection(archives, _bundle(host)[1], _tags(host))["record"]}
+    return {"files": software_selection(archives, _bundle(host)[1], host.inputs["recorded"])["record"]}
 
 
 def has_tools(host: Host) -> bool:
@@ -91,11 +90,8 @@ def has_tools(host: Host) -> bool:
 
 
 def _selection(host: Host, bundle: Files | None) -> Mapping[str, Any]:
-    return software_selection({name: _given(host, f"{name}_archive") for name in _COMPONENTS}, bundle, _tags(host))
-
-
-def _tags(host: Host) -> Mapping[str, str]:
-    return dict(host.variables.get("__lambdafs_software_tags", {}))
+    archives = {name: _given(host, f"{name}_archive") for name in _COMPONENTS}
+    return software_selection(archives, bundle, host.inputs["recorded"])
 
 
 def _given(host: Host, name: str) -> dict[str, str]:
@@ -107,10 +103,11 @@ def _bundle(host: Host) -> tuple[str, Files | None]:
     location = local_source(host["lambdafs_software"])
     if location in ("", NONE):
         return location, {} if location else None
-    for reader, role in product(["", *host["driver_vm_drivers"]], ["driver_vm", "driver_vm_software"]):
-        if (plan := host.plan_of(role, reader)).get("location") == location:
-            return location, plan["bundle"]
-    return location, host.lookup("lambdafs.cluster.software_bundle", location, tags=_tags(host))
+    for reader in ("", *host["driver_vm_drivers"]):
+        for plan in host.registered(host.inputs["bundle_plans"], reader):
+            if plan.get("location") == location:
+                return location, plan["bundle"]
+    return location, host.lookup("lambdafs.cluster.software_bundle", location, tags=host.inputs["recorded"])
 
 
 def _archives(host: Host, software: Mapping[str, Any], links: Mapping[str, str]) -> Iterator[dict[str, Any]]:

@@ -32,7 +32,7 @@ def ssh_plan(host: Host) -> SshPlan:
         return {"is_driver": False, "peers": [], "known_hosts": [], "ssh_config": [], "ssh_block": {}}
     names = sorted({*host["driver_vm_drivers"], *host["driver_vm_clients"]} - {host.name})
     peers = [_login(name, host.hostvars[name], host["lambdafs_ssh_user"]) for name in names]
-    identity = host["driver_vm_ssh_identity"]
+    identity = host.inputs["ssh_identity"]
     config, known_hosts = (str(PurePosixPath(identity).with_name(name)) for name in ("config", "known_hosts_lambdafs"))
     login = (
         f"    IdentityFile {identity}\n"
@@ -41,9 +41,9 @@ def ssh_plan(host: Host) -> SshPlan:
         f"    UserKnownHostsFile {known_hosts}\n"
         "    StrictHostKeyChecking yes\n"
     )
-    owner = {"owner": host["lambdafs_ssh_user"], "group": host["__lambdafs_ssh_group"]}
+    owner = {"owner": host["lambdafs_ssh_user"], "group": host.inputs["ssh_group"]}
     addresses, block = [peer["address"] for peer in peers], {}
-    if host["__lambdafs_on_aws"]:
+    if host.inputs["on_aws"]:
         text = f"Host {' '.join(addresses) or 'none.invalid'}\n    User {owner['owner']}\n{login}"
         block = {"text": f"{text}# What follows is for every host again\nHost *\n", "marker": _MARKER}
         marked = f"{_MARKER.format(mark='BEGIN')}\n{block['text']}{_MARKER.format(mark='END')}\n"
@@ -51,7 +51,7 @@ def ssh_plan(host: Host) -> SshPlan:
     else:
         hosts = "".join("Host {address}\n    User {user}\n    Port {port}\n".format(**peer) for peer in peers)
         file = public_file(config, f"{hosts}Host *\n{login}")
-    known = Path(host["__lambdafs_state_dir"], "known_hosts")
+    known = Path(host.inputs["state_dir"], "known_hosts")
     keys = vm_known_hosts(known.read_text(encoding="utf-8") if known.exists() else "", peers)
     return {
         "is_driver": True,

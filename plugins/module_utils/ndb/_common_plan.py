@@ -5,10 +5,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from pathlib import Path
 from typing import Any, TypedDict
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import Archive, Host, PlanError, public_file
+from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import Archive, Host, PlanError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import nodes as ndb_nodes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._package_plan import package_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks import (
@@ -17,13 +16,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks 
     method_problems,
 )
 
-LIBRARY = "/usr/local/lib/lambdafs"
-"""The directory of the scripts that the units run."""
-CLIENT = f"{LIBRARY}/ndb_management.py"
 _KEYRING = "/etc/apt/keyrings/mysql.asc"
 _UNITS = ("ndb-mgmd.service", "ndb-datanode.service", "ndb-sql.service")
-# After an installation, the first one is the most recent
-_PLANS = ("ndb_common", "ndb_mgmd", "ndb_datanode", "ndb_sql")
 
 
 class CommonPlan(TypedDict):
@@ -72,7 +66,8 @@ def own_node(host: Host, nodes: Sequence[Mapping[str, Any]], kind: str) -> Mappi
 
 def host_plan(host: Host) -> CommonPlan:
     """Plan the installation of ndb_common_programs. An upgrade also needs to know what each unit runs."""
-    units: dict[str, list[str]] = {unit: [] for unit in _UNITS if _is_upgrading(host)}
+    host.require(host.variables.problems())
+    units: dict[str, list[str]] = {unit: [] for unit in _UNITS if host.inputs["upgrading"]}
     return common_plan(host, cluster_nodes(host), host["ndb_common_programs"], units=units)
 
 
@@ -90,7 +85,7 @@ def common_plan(host: Host, nodes: list[dict[str, Any]], programs: list[str], **
         user=host["ndb_common_user"],
         keyring=_KEYRING,
         package_version=version,
-        upgrading=_is_upgrading(host),
+        upgrading=host.inputs["upgrading"],
         restart_asked_ago=host.seconds_since("ndb_common_restart_asked"),
         **options,
     )
@@ -98,7 +93,7 @@ def common_plan(host: Host, nodes: list[dict[str, Any]], programs: list[str], **
     host.require(problems)
     uses_packages = server["method"] == "package"
     cluster = [_installed_version(host, node["name"]) for node in nodes if uses_packages and node["name"] != host.name]
-    apt = package_plan(server, version, cluster, _is_upgrading(host))
+    apt = package_plan(server, version, cluster, host.inputs["upgrading"])
     has_valid_key = is_valid_key(server["apt_key"], host["ndb_common_apt_key_fingerprint"])
     has_expired_key = bool(server["apt_key"]) and not has_valid_key
     is_pinned = apt["version"] in ("", server["held_version"])
@@ -126,16 +121,6 @@ def common_plan(host: Host, nodes: list[dict[str, Any]], programs: list[str], **
     }
 
 
-def management_client() -> dict[str, Any]:
-    """The entry for vm_files of the client that the units' scripts import."""
-    return public_file(CLIENT, Path(__file__).with_name("management.py").read_text(encoding="utf-8"))
-
-
-def owned_directory(plan: CommonPlan, path: str) -> dict[str, Any]:
-    """An entry for vm_files."""
-    return {"path": path, "state": "directory", "mode": "0750", **plan["owner"]}
-
-
 def check_directories(host: Host, plan: CommonPlan, *directories: Mapping[str, Any]) -> None:
     """Fail if a node cannot have its directories, which are given as _directories_check takes them."""
     parent = {"setting": "ndb_common_archive_dir", "path": host["ndb_common_archive_dir"], "kind": "parent"}
@@ -145,16 +130,11 @@ def check_directories(host: Host, plan: CommonPlan, *directories: Mapping[str, A
         user=host["ndb_common_user"],
         group=host["ndb_common_group"],
         unit_file="/etc/systemd/system/ndb-sql.service",
-        others=host.plan_of("zookeeper").get("directories", []),
+        others=host.inputs["zookeeper_directories"],
     )
-
-
-def _is_upgrading(host: Host) -> bool:
-    """Only upgrade.yml replaces the packages of installed servers."""
-    return bool(host.variables.get("__lambdafs_scope", {}).get("playbook") == "upgrade")
 
 
 def _installed_version(host: Host, other: str) -> str:
     """The version of the packages that this run has found on another host."""
-    plans = filter(None, (host.plan_of(role, other) for role in _PLANS))
+    plans = host.registered(host.inputs["peer_plans"], other)
     return next((str(plan["server"]["package_version"]) for plan in plans), "")

@@ -17,8 +17,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.foreign_serve
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE, of_kind
 
 UNIT = "ndb-datanode.service"
-_UNIT_FILE = f"/etc/systemd/system/{UNIT}"
-_STOP_PROGRAM = f"{common.LIBRARY}/ndb_stop_node.py"
 _LABEL = "ndb-data"
 
 
@@ -39,27 +37,20 @@ class DataNodePlan(DataNodeState):
 def host_state(host: Host, device: str = "") -> DataNodeState:
     """Inspect one data node, and the device that is to become its data volume."""
     nodes, directory = common.cluster_nodes(host), host["ndb_common_datanode_data_dir"]
-    node_id, needrestart = common.own_node(host, nodes, DATANODE)["id"], host["__lambdafs_needrestart"]
+    node_id = common.own_node(host, nodes, DATANODE)["id"]
     disk = {"node_id": node_id, "data_dir": directory, "known_file": host["ndb_datanode_known_file"], "label": _LABEL}
-    plan = common.common_plan(
-        host,
-        nodes,
-        ["ndbmtd"],
-        units={UNIT: [_UNIT_FILE]},
-        files=[needrestart["path"], directory, common.CLIENT, _STOP_PROGRAM, _UNIT_FILE],
-        data_node={**disk, "device": device},
-    )
+    units, disk = {UNIT: host.paths("unit")}, {**disk, "device": device}
+    plan = common.common_plan(host, nodes, ["ndbmtd"], units=units, files=host.paths(), data_node=disk)
     return {**plan, "id": node_id, "service": plan["server"]["units"][UNIT]}
 
 
 def host_plan(host: Host) -> DataNodePlan:
     """Plan the installation and the files of one data node."""
-    plan, needrestart = host_state(host, host["ndb_datanode_data_device"]), host["__lambdafs_needrestart"]
+    host.require(host.variables.problems())
+    plan = host_state(host, host["ndb_datanode_data_device"])
     server, node_id, directory = plan["server"], plan["id"], host["ndb_common_datanode_data_dir"]
     host.require(_problems(host, server))
-    unit = host.rendered(_UNIT_FILE, plan=plan, node_id=node_id, unit_file=_UNIT_FILE, stop_program=_STOP_PROGRAM)
-    scripts = common.management_client(), host.copied(_STOP_PROGRAM)
-    files = pending_files([needrestart, common.owned_directory(plan, directory), *scripts, unit], server)
+    files = pending_files(host.rendered(plan["owner"], plan=plan, node_id=node_id), server)
     if host.checks and files:
         wanted = {"setting": "ndb_common_datanode_data_dir", "path": directory, "markers": ["ndb_[0-9]*"]}
         common.check_directories(host, plan, wanted)

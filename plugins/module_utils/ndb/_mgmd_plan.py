@@ -16,9 +16,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import 
 
 UNIT = "ndb-mgmd.service"
 SHUTDOWN_UNIT = "ndb-mgmd-shutdown.service"
-_UNIT_FILE = f"/etc/systemd/system/{UNIT}"
-_SHUTDOWN_FILE = f"/etc/systemd/system/{SHUTDOWN_UNIT}"
-_WAIT_PROGRAM = f"{common.LIBRARY}/ndb_await_data_nodes.py"
 _BESIDE = {"ndbmtd": "ndb_common_datanode_hosts", "mysqld": "ndb_common_sql_hosts"}
 
 
@@ -37,27 +34,19 @@ class ManagerPlan(common.CommonPlan):
 
 def host_plan(host: Host) -> ManagerPlan:
     """Plan the installation and the files of one management server. Preflight includes the nodes beside it."""
+    host.require(host.variables.problems())
     nodes, port = common.cluster_nodes(host), host["ndb_common_mgmd_port"]
-    own, needrestart = common.own_node(host, nodes, MGMD), host["__lambdafs_needrestart"]
-    directories = [host["ndb_mgmd_conf_dir"], host["ndb_mgmd_data_dir"]]
+    own, directories = common.own_node(host, nodes, MGMD), [host["ndb_mgmd_conf_dir"], host["ndb_mgmd_data_dir"]]
     plan = common.common_plan(
         host,
         nodes,
         ["ndb_mgmd", *(program for program, hosts in _BESIDE.items() if host.checks and host.name in host[hosts])],
-        units={UNIT: [_UNIT_FILE], SHUTDOWN_UNIT: []},
-        files=[needrestart["path"], common.CLIENT, *directories, _WAIT_PROGRAM, _UNIT_FILE, _SHUTDOWN_FILE],
+        units={UNIT: host.paths("unit"), SHUTDOWN_UNIT: []},
+        files=host.paths(),
     )
-    server, address, config = plan["server"], f"{own['host']}:{port}", f"{directories[0]}/config.ini"
+    server, address, config = plan["server"], f"{own['host']}:{port}", host.inputs["config_ini"]
     host.require([foreign_server_problem(server["processes"], UNIT, port)])
-    bind = f" --bind-address={host['__lambdafs_listen_address']}" if host["__lambdafs_listen_address"] else ""
-    wanted = [
-        needrestart,
-        common.management_client(),
-        *(common.owned_directory(plan, path) for path in directories),
-        host.copied(_WAIT_PROGRAM),
-        host.rendered(_UNIT_FILE, plan=plan, node_id=own["id"], unit_file=_UNIT_FILE, config=config, bind_option=bind),
-        host.rendered(_SHUTDOWN_FILE, wait_program=_WAIT_PROGRAM, address=address),
-    ]
+    wanted = host.rendered(plan["owner"], plan=plan, node_id=own["id"], config=config, address=address)
     files = pending_files(wanted, server)
     if host.checks and files:
         common.check_directories(
@@ -82,7 +71,7 @@ def host_plan(host: Host) -> ManagerPlan:
 
 
 def _data_node(host: Host, name: str) -> dict[str, Any]:
-    server = host.plan_of("ndb_datanode", name).get("server")
+    server = next((plan["server"] for plan in host.registered([host.inputs["data_node_plan"]], name)), None)
     state = {key: server[key] for key in ("memory_mb", "cpus", "data_node")} if server else None
     return {"state": state, "device": host.hostvars[name].get("ndb_datanode_data_device")}
 

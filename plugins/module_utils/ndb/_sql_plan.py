@@ -17,9 +17,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.foreign_serve
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE, SQL, of_kind
 
 UNIT = "ndb-sql.service"
-_UNIT_FILE = f"/etc/systemd/system/{UNIT}"
-_TLS = {"ssl_ca": "ndb_sql_tls_ca", "ssl_cert": "ndb_sql_tls_certificate", "ssl_key": "ndb_sql_tls_key"}
-_DEFAULTS = {"skip_name_resolve": "ON", "disable_log_bin": "ON", "ndb_wait_connected": 120, "ndb_wait_setup": 120}
+# The server reads these when it starts
+_READ_FILES = ("my_cnf", "init_sql", "unit")
 
 
 class SqlNodeState(common.CommonPlan):
@@ -41,34 +40,27 @@ class SqlNodePlan(SqlNodeState):
 
 def host_state(host: Host) -> SqlNodeState:
     """Inspect one SQL node."""
-    read = _read_files(host)
-    files = [host["__lambdafs_needrestart"]["path"], *read]
-    plan = common.common_plan(host, common.cluster_nodes(host), ["mysqld"], units={UNIT: read}, files=files)
+    units = {UNIT: host.paths(*_READ_FILES)}
+    plan = common.common_plan(host, common.cluster_nodes(host), ["mysqld"], units=units, files=host.paths())
     return {**plan, "service": plan["server"]["units"][UNIT]}
-
-
-def _read_files(host: Host) -> list[str]:
-    """Those that the server starts with."""
-    return [f"{host['ndb_sql_conf_dir']}/my.cnf", f"{host['ndb_sql_conf_dir']}/init.sql", _UNIT_FILE]
 
 
 def host_plan(host: Host) -> SqlNodePlan:
     """Plan the installation and the files of one SQL node."""
-    plan, needrestart = host_state(host), host["__lambdafs_needrestart"]
+    host.require(host.variables.problems())
+    plan, keys = host_state(host), host.inputs["my_cnf"]
     conf_dir, socket_dir = host["ndb_sql_conf_dir"], posixpath.dirname(host["ndb_sql_socket"])
-    my_cnf, init_file, _unit_file = read = _read_files(host)
     server, extra = plan["server"], host["ndb_sql_extra_settings"]
-    tls = {name: host[setting] for name, setting in _TLS.items() if host[setting]}
+    tls = {key: path for key, path in host.resolved(keys["tls"]).items() if path}
     files = []
     if host.checks or host.name in host["ndb_common_sql_hosts"]:
         node_id = common.own_node(host, plan["nodes"], SQL)["id"]
-        fixed = _fixed_settings(host, plan, node_id, init_file)
+        computed = {"node_id": node_id, "connectstring": plan["connectstring"], "pid_file": f"{socket_dir}/mysqld.pid"}
+        fixed = host.resolved(keys["fixed"], base_dir=server["base_dir"], plugin_dir=server["plugin_dir"], **computed)
         foreign = foreign_server_problem(server["processes"], UNIT, host["ndb_sql_port"])
         host.require(sql_problems(host["ndb_sql_socket"], extra, fixed, tls), [foreign])
-        settings = {"max_connections": host["ndb_sql_max_connections"], **_DEFAULTS, **extra, **tls, **fixed}
-        unit = host.rendered(_UNIT_FILE, plan=plan, node_id=node_id, my_cnf=my_cnf, read=read)
-        # init.sql is first, since it shows that the my.cnf beside it is ours
-        wanted = [needrestart, host.rendered(init_file), host.rendered(my_cnf, settings=settings), unit]
+        settings = {**host.resolved(keys["general"]), **extra, **tls, **fixed}
+        wanted = host.rendered(plan=plan, node_id=node_id, settings=settings, read=host.paths(*_READ_FILES))
         files = pending_files(wanted, server)
     if host.checks:  # whatever the files: a data directory that was emptied would not be initialized
         common.check_directories(
@@ -88,29 +80,6 @@ def host_plan(host: Host) -> SqlNodePlan:
         "apparmor_paths": sql_paths({"configuration": conf_dir, "data": parent, "socket": socket_dir}, tls, extra),
         "staging": f"{parent}/.lambdafs-{name}.new",  # not a name that the host's owner would choose
         "is_configured": service["running"] and not files and not profile,
-    }
-
-
-def _fixed_settings(host: Host, plan: common.CommonPlan, node_id: int, init_file: str) -> dict[str, Any]:
-    """The role depends on these, so ndb_sql_extra_settings must not override them."""
-    return {
-        "user": host["ndb_common_user"],
-        "basedir": plan["server"]["base_dir"],
-        "plugin_dir": plan["server"]["plugin_dir"],
-        "datadir": host["ndb_sql_data_dir"],
-        "socket": host["ndb_sql_socket"],
-        "pid_file": f"{posixpath.dirname(host['ndb_sql_socket'])}/mysqld.pid",
-        "port": host["ndb_sql_port"],
-        "bind_address": host["ndb_sql_bind_address"],
-        "loose_mysqlx": "OFF",
-        "secure_file_priv": "NULL",
-        "require_secure_transport": "ON",  # Unix sockets count as secure
-        "plugin_load_add": "auth_socket.so",  # lets the system user root log in through the socket
-        "init_file": init_file,
-        "ndbcluster": "ON",
-        "ndb_connectstring": plan["connectstring"],
-        "ndb_nodeid": node_id,
-        "server_id": node_id,
     }
 
 

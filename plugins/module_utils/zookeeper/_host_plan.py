@@ -11,24 +11,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import inventory
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._checks import host_problems, settings_problems
 
-_UNIT_FILE = "/etc/systemd/system/zookeeper.service"
-_EXPORTER_FILE = "/etc/systemd/system/zookeeper-exporter.service"
-_EXPORTER = "/usr/local/lib/lambdafs/zookeeper_exporter.py"
 _LARGEST_DEFAULT_HEAP_MB = 4000
-# The role depends on these, so zookeeper_extra_settings must not override them
-_FIXED = {"reconfigEnabled": True, "standaloneEnabled": False}
-_SETTINGS = {
-    "tickTime": "zookeeper_tick_time",
-    "initLimit": "zookeeper_init_limit",
-    "syncLimit": "zookeeper_sync_limit",
-    "dataDir": "zookeeper_data_dir",
-    "dataLogDir": "zookeeper_data_log_dir",
-    "maxClientCnxns": "zookeeper_max_client_connections",
-    "admin.serverPort": "zookeeper_admin_port",
-    "autopurge.snapRetainCount": "zookeeper_autopurge_snapshots",
-    "autopurge.purgeInterval": "zookeeper_autopurge_interval",
-    "4lw.commands.whitelist": "zookeeper_four_letter_words",
-}
 # By setting, the entries that show that its directory is already ZooKeeper's
 _MARKERS = {
     "zookeeper_conf_dir": ["zoo.cfg.dynamic*"],
@@ -69,9 +52,9 @@ def host_state(host: Host, **options: Any) -> ServerState:
         conf_dir=host["zookeeper_conf_dir"],
         data_dir=host["zookeeper_data_dir"],
         log_dir=host["zookeeper_data_log_dir"],
-        exporter=_EXPORTER,
+        exporter=host.files["exporter"]["path"],
         user=host["zookeeper_user"],
-        files=[host["__lambdafs_needrestart"]["path"], _UNIT_FILE, _EXPORTER, _EXPORTER_FILE],
+        files=host.paths(),
         restart_asked_ago=host.seconds_since("zookeeper_restart_asked"),
         **options,
     )
@@ -80,9 +63,11 @@ def host_state(host: Host, **options: Any) -> ServerState:
 
 def host_plan(host: Host) -> ServerPlan:
     """Plan the installation and the files of one server."""
-    archive, needrestart = host.archive("zookeeper_archive"), host["__lambdafs_needrestart"]
+    host.require(host.variables.problems())
+    archive, keys = host.archive("zookeeper_archive"), host.inputs["zoo_cfg"]
     server_id = _server_id(host, _method(host), archive)
-    settings, metrics = _settings(host)
+    settings = {**host["zookeeper_extra_settings"], **host.resolved({**keys["general"], **keys["fixed"]})}
+    metrics = host.resolved(keys["metrics"]) if host["zookeeper_metrics"] else {}
     expected = {
         "settings": settings,
         "prometheus_settings": metrics,
@@ -111,7 +96,7 @@ def host_plan(host: Host) -> ServerPlan:
         "owner": host.owner("zookeeper", server["user_exists"]),
         "settings": {**settings, **(metrics if server["prometheus_provider"] else {})},
         "has_settings": bool(server.get("configured")),
-        "files": pending_files([needrestart, *_unit_files(host, server, server_id)], server),
+        "files": pending_files(_files(host, server, server_id), server),
     }
     if host.checks:
         _check_host(host, plan)
@@ -133,7 +118,7 @@ def _server_id(host: Host, method: str, archive: Archive) -> Any:
             "archive": archive["source"],
             "checksum": host["zookeeper_archive_checksum"],
             "extra_settings": host["zookeeper_extra_settings"],
-            "fixed_settings": _FIXED,
+            "fixed_settings": host.inputs["zoo_cfg"]["fixed"],
             "four_letter_words": host["zookeeper_four_letter_words"],
         }
         servers = inventory.describe_servers(host["zookeeper_hosts"], host.hostvars, first_id, ports)
@@ -143,24 +128,7 @@ def _server_id(host: Host, method: str, archive: Archive) -> Any:
     return inventory.describe_servers([host.name], host.hostvars, first_id, ports)[0]["id"]
 
 
-def _settings(host: Host) -> tuple[dict[str, Any], dict[str, Any]]:
-    """Those of every zoo.cfg, and those for a release that includes the metrics provider."""
-    address = host["__lambdafs_listen_address"]
-    settings = {
-        **host["zookeeper_extra_settings"],
-        **{name: host[setting] for name, setting in _SETTINGS.items()},
-        **({"admin.serverAddress": address} if address else {}),
-        **_FIXED,
-    }
-    metrics = {
-        "metricsProvider.className": "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider",
-        "metricsProvider.httpPort": host["zookeeper_metrics_port"],
-        "metricsProvider.exportJvmInfo": True,
-    }
-    return settings, metrics if host["zookeeper_metrics"] else {}
-
-
-def _unit_files(host: Host, server: Mapping[str, Any], server_id: int) -> list[dict[str, Any]]:
+def _files(host: Host, server: Mapping[str, Any], server_id: int) -> list[dict[str, Any]]:
     conf_dir = host["zookeeper_conf_dir"]
     command = [
         server["java"] or "/usr/bin/java",
@@ -169,10 +137,9 @@ def _unit_files(host: Host, server: Mapping[str, Any], server_id: int) -> list[d
         *host["zookeeper_jvm_options"],
         f"-cp {conf_dir}:{server['classpath']} org.apache.zookeeper.server.quorum.QuorumPeerMain {conf_dir}/zoo.cfg",
     ]
-    unit = host.rendered(_UNIT_FILE, server_id=server_id, command=" ".join(command))
-    if server["prometheus_provider"] or not host["zookeeper_metrics"]:
-        return [unit]
-    return [unit, host.copied(_EXPORTER), host.rendered(_EXPORTER_FILE, exporter=_EXPORTER)]
+    needs_exporter = host["zookeeper_metrics"] and not server["prometheus_provider"]
+    skip = () if needs_exporter else ("exporter", "exporter_unit")
+    return host.rendered(skip=skip, server_id=server_id, command=" ".join(command))
 
 
 def _check_host(host: Host, plan: ServerPlan) -> None:

@@ -11,4 +11,3 @@ results:
   _driver_vm_key_renewing: whether a rotation of the SSH key is unfinished
   _driver_vm_key_stat: the result of stat for the SSH key; defined after inspect_key.yml
   _driver_vm_plan: the DriverPlan of this host; defined after preflight.yml or inspect.yml
-  _driver_vm_software_plan: the SoftwarePlan of this host; defined after find_jar.yml or inspect_build.yml

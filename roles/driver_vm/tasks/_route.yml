@@ -4,7 +4,7 @@
     record: true
     files:
       - path: /etc/systemd/system/{{ __driver_vm_route_unit }}
-        content: "{{ lookup('ansible.builtin.template', __driver_vm_route_unit ~ '.j2') }}"
+        content: "{{ lookup('ansible.builtin.template', 'lambdafs-client-route.service.j2') }}"
         mode: "0644"
 
 - name: Add the routing rule, now and at boot
@@ -16,10 +16,9 @@
   when: not ansible_check_mode or _driver_vm_plan.found.routed_address | length > 0
 
 - name: Read the address that λFS's client announces
-  lambdafs.cluster._host_plan:
-    name: driver_vm
-  no_log: "{{ ansible_verbosity > 2 }}"
-  register: _driver_vm_plan
+  ansible.builtin.import_tasks: inspect.yml
+  vars:
+    __driver_vm_earlier_plan: {}
 
 - name: Check that λFS's client announces the private IP address
   ansible.builtin.assert:

@@ -3,12 +3,15 @@
 - name: Select the software
   lambdafs.cluster._host_plan:
     name: driver_vm_software
+    inputs:
+      recorded: "{{ __lambdafs_software_tags | default({}) }}"
+      bundle_plans: "{{ __driver_vm_plan_names }}"
   no_log: "{{ ansible_verbosity > 2 }}"
-  register: _driver_vm_software_plan
+  register: __driver_vm_software_plan
 
 - name: Find the NameNode jar
   lambdafs.cluster.namenode_jar_info:
     path: "{{ _driver_vm_jar_path or omit }}"
-    homes: "{{ _driver_vm_software_plan.homes }}"
+    homes: "{{ __driver_vm_software_plan.homes }}"
     main_class: "{{ _driver_vm_jar_class }}"
   register: _driver_vm_jar

@@ -4,6 +4,9 @@
 - name: Select the software archives for each file system
   lambdafs.cluster._host_plan:
     name: driver_vm_sources
+    inputs:
+      recorded: "{{ __lambdafs_software_tags | default({}) }}"
+      bundle_plans: "{{ __driver_vm_plan_names }}"
   no_log: "{{ ansible_verbosity > 2 }}"
   register: __driver_vm_planned
   loop: [lambdafs, hopsfs]

@@ -2,14 +2,17 @@
 - name: Select the software
   lambdafs.cluster._host_plan:
     name: driver_vm_software
+    inputs:
+      recorded: "{{ __lambdafs_software_tags | default({}) }}"
+      bundle_plans: "{{ __driver_vm_plan_names }}"
   no_log: "{{ ansible_verbosity > 2 }}"
-  register: _driver_vm_software_plan
+  register: __driver_vm_software_plan
 
 - name: Identify the build of Hadoop
   lambdafs.cluster._hadoop_build_info:
     system: "{{ driver_vm_system }}"
-    homes: "{{ _driver_vm_software_plan.homes }}"
-    links: "{{ _driver_vm_software_plan.archives | rejectattr('name', 'eq', 'helm') | items2dict('link', 'directory') }}"
-    keep: "{{ _driver_vm_software_plan.keep }}"
+    homes: "{{ __driver_vm_software_plan.homes }}"
+    links: "{{ __driver_vm_software_plan.archives | rejectattr('name', 'eq', 'helm') | items2dict('link', 'directory') }}"
+    keep: "{{ __driver_vm_software_plan.keep }}"
   become: true
   register: _driver_vm_build

@@ -1,11 +1,8 @@
 ---
 - name: Check the settings, and plan the driver or client
-  lambdafs.cluster._host_plan:
-    name: driver_vm
-    check: true
-    reuse: true
-  no_log: "{{ ansible_verbosity > 2 }}"
-  register: _driver_vm_plan
+  ansible.builtin.import_tasks: inspect.yml
+  vars:
+    __driver_vm_preflight: true
 
 - name: Check that the missing software can be installed
   ansible.builtin.include_tasks:

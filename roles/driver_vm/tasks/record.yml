@@ -3,6 +3,9 @@
 - name: Select the software to record
   lambdafs.cluster._host_plan:
     name: driver_vm_record
+    inputs:
+      recorded: "{{ __lambdafs_software_tags | default({}) }}"
+      bundle_plans: "{{ __driver_vm_plan_names }}"
   no_log: "{{ ansible_verbosity > 2 }}"
   register: __driver_vm_record
 

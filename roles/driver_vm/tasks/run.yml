@@ -101,6 +101,7 @@
   when: __driver_vm_steps.time and _driver_vm_plan.time_files | length > 0
   tags: [driver, service]
   block:
+    # host_plan() in plugins/module_utils/file_system/_driver_plan.py builds /etc/chrony/sources.d/lambdafs.sources
     - name: Configure NTP servers
       lambdafs.cluster.vm_files:
         record: true

@@ -8,11 +8,10 @@
   run_once: true
 
 - name: Check the settings, and plan the client
-  lambdafs.cluster._host_plan:
-    name: driver_vm
-    check: true
-  no_log: "{{ ansible_verbosity > 2 }}"
-  register: _driver_vm_plan
+  ansible.builtin.import_tasks: inspect.yml
+  vars:
+    __driver_vm_preflight: true
+    __driver_vm_earlier_plan: {}
 
 - name: Check the client's configuration for drift
   ansible.builtin.import_tasks: inspect_files.yml

@@ -27,6 +27,9 @@ _driver_vm_key_renewing: >-
   {{ __driver_vm_old_key is match('ssh-') and (__driver_vm_ssh_key ~ '.pub') is file
      and __driver_vm_old_key.split()[1] not in lookup('ansible.builtin.file', __driver_vm_ssh_key ~ '.pub') }}
 
+# A bundle may be remote, so a plan first looks for its listing in these variables of the host and of the drivers
+__driver_vm_plan_names: [_driver_vm_plan, __driver_vm_software_plan]
+
 # The paths that inspect_files.yml has found to differ; null until it has compared them
 __driver_vm_drift: "{{ __driver_vm_inspected.differing | default(none) }}"
 __driver_vm_steps: "{{ _driver_vm_plan | lambdafs.cluster._driver_steps(__driver_vm_drift) }}"
@@ -78,7 +81,8 @@ _driver_vm_facts:
   access_time_precision_ms: "{{ lambdafs_access_time_precision_ms | int }}"
   hopsfs_cache: "{{ driver_vm_hopsfs_cache | bool }}"
   hopsfs_handlers: "{{ lambdafs_hopsfs_handlers | int }}"
-# The files with their desired properties
+# hadoop_properties() in plugins/module_utils/file_system/hadoop_properties.py has the keys of hdfs-site.xml, core-site.xml
+# and ndb-config.properties
 __driver_vm_hadoop_files: >-
   {{ _driver_vm_facts | lambdafs.cluster._hadoop_files('client' if driver_vm_system == 'lambdafs' else 'hopsfs',
                                                         driver_vm_conf_dir, driver_vm_properties, __lambdafs_ssh_group) }}

@@ -1,4 +1,5 @@
 ---
+# The plan's keyring is /etc/apt/keyrings/mysql.asc
 # MySQL's repository key expires every two years, and is then published again under another name
 - name: Install a valid MySQL repository key
   when: not ansible_check_mode and not _ndb_common_plan.has_valid_key

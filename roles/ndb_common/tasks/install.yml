@@ -64,6 +64,7 @@
     record: true
     files:
       - path: /etc/apt/preferences.d/lambdafs-ndb
+        # From package_plan() in plugins/module_utils/ndb/_package_plan.py
         content: "{{ _ndb_common_plan.apt.preferences }}"
         mode: "0644"
   when: not _ndb_common_plan.is_pinned

@@ -1,10 +1,8 @@
 ---
 - name: Check the NDB settings and the host, and plan the installation
-  lambdafs.cluster._host_plan:
-    name: ndb_common
-    check: true
-  no_log: "{{ ansible_verbosity > 2 }}"
-  register: _ndb_common_plan
+  ansible.builtin.import_tasks: inspect.yml
+  vars:
+    __ndb_common_preflight: true
 
 - name: Check the MySQL APT repository
   ansible.builtin.include_tasks: repository.yml

@@ -8,6 +8,13 @@ _ndb_common_connectstring: >-
      | map('regex_replace', '$', ':' ~ ndb_common_mgmd_port) | join(',') }}
 _ndb_common_own: "{{ _ndb_common_nodes | selectattr('name', '==', inventory_hostname) }}"
 
+_ndb_common_client_file:
+  copy: "{{ role_path }}/../../plugins/module_utils/ndb/management.py"
+  path: /usr/local/lib/lambdafs/ndb_management.py
+_ndb_common_upgrading: "{{ __lambdafs_scope.playbook | default('') == 'upgrade' }}"
+# After an installation, the first one is the most recent
+_ndb_common_plan_names: [_ndb_common_plan, _ndb_mgmd_plan, _ndb_datanode_plan, _ndb_sql_plan]
+
 # What repository.yml checks, unless new_hosts.yml names a host that does not exist yet
 __ndb_common_host: "{{ _ndb_common_plan.server }}"
 __ndb_common_apt: "{{ _ndb_common_plan.apt }}"

@@ -4,6 +4,10 @@
   lambdafs.cluster._host_plan:
     name: ndb_datanode
     render: false
+    files: "{{ __ndb_datanode_files }}"
+    inputs:
+      upgrading: "{{ _ndb_common_upgrading }}"
+      peer_plans: "{{ _ndb_common_plan_names }}"
   no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_datanode_plan
 

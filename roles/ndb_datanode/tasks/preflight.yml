@@ -1,10 +1,8 @@
 ---
 - name: Check the settings and the host, and plan the data node
-  lambdafs.cluster._host_plan:
-    name: ndb_datanode
-    check: true
-  no_log: "{{ ansible_verbosity > 2 }}"
-  register: _ndb_datanode_plan
+  ansible.builtin.import_tasks: inspect_vm.yml
+  vars:
+    __ndb_datanode_preflight: true
 
 - name: Check that MySQL's repository has the missing packages
   ansible.builtin.include_role:

@@ -28,7 +28,7 @@
     - name: Write the data node's systemd unit, scripts and data directory
       lambdafs.cluster.vm_files:
         record: true
-        files: "{{ _ndb_datanode_plan.files }}"
+        files: "{{ _ndb_datanode_plan.files }}" # __ndb_datanode_files, rendered
       when: _ndb_datanode_plan.files | length > 0
 
 - name: Start the data nodes that are not running

@@ -1,4 +1,11 @@
 ---
+__ndb_datanode_files:
+  needrestart: "{{ __lambdafs_needrestart }}"
+  data_dir: {state: directory, path: "{{ ndb_common_datanode_data_dir }}", mode: "0750"}
+  client: "{{ _ndb_common_client_file }}"
+  stop_script: {copy: ndb_stop_node.py, path: /usr/local/lib/lambdafs/ndb_stop_node.py}
+  unit: {template: ndb-datanode.service.j2, path: /etc/systemd/system/ndb-datanode.service}
+
 # What is to be done on the hosts of the play, given the latest status of the cluster
 __ndb_datanode_tier: >-
   {{ ansible_play_hosts | map('extract', hostvars, '_ndb_datanode_plan') | lambdafs.cluster._ndb_datanode_tier_plan(

@@ -1,4 +1,5 @@
 ---
+# render() in plugins/module_utils/ndb/config_file.py builds config.ini
 - name: Validate or apply the cluster configuration (config.ini)
   lambdafs.cluster.ndb_config:
     path: "{{ _ndb_mgmd_plan.config }}"

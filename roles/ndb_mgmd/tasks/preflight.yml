@@ -1,10 +1,8 @@
 ---
 - name: Check the settings and the host, and plan the management server
-  lambdafs.cluster._host_plan:
-    name: ndb_mgmd
-    check: true
-  no_log: "{{ ansible_verbosity > 2 }}"
-  register: _ndb_mgmd_plan
+  ansible.builtin.import_tasks: inspect_unit.yml
+  vars:
+    __ndb_mgmd_preflight: true
 
 - name: Check that MySQL's repository has the missing packages
   ansible.builtin.include_role:

@@ -19,7 +19,7 @@
     - name: Write the management server's systemd units, scripts and directories
       lambdafs.cluster.vm_files:
         record: true
-        files: "{{ _ndb_mgmd_plan.files }}"
+        files: "{{ _ndb_mgmd_plan.files }}" # __ndb_mgmd_files, rendered
       when: inventory_hostname in __ndb_mgmd_steps.configure and _ndb_mgmd_plan.files | length > 0
 
     - name: Write config.ini unless the cluster already runs with it

@@ -1,4 +1,13 @@
 ---
+__ndb_mgmd_files:
+  needrestart: "{{ __lambdafs_needrestart }}"
+  client: "{{ _ndb_common_client_file }}"
+  conf_dir: {state: directory, path: "{{ ndb_mgmd_conf_dir }}", mode: "0750"}
+  data_dir: {state: directory, path: "{{ ndb_mgmd_data_dir }}", mode: "0750"}
+  wait_script: {copy: ndb_await_data_nodes.py, path: /usr/local/lib/lambdafs/ndb_await_data_nodes.py}
+  unit: {template: ndb-mgmd.service.j2, path: /etc/systemd/system/ndb-mgmd.service}
+  shutdown_unit: {template: ndb-mgmd-shutdown.service.j2, path: /etc/systemd/system/ndb-mgmd-shutdown.service}
+
 # The hosts of the play on which each step is pending
 __ndb_mgmd_steps: >-
   {{ ansible_play_hosts
@@ -19,7 +28,7 @@ __ndb_mgmd_content: "{{ __ndb_mgmd_configuration.content | default('') }}"
 __ndb_mgmd_saved_config: >-
   {{ lookup('ansible.builtin.file', __ndb_mgmd_saved_config_file, rstrip=false) if __ndb_mgmd_saved_config_file is file else '' }}
 
-# Data node parameters; the module computes the empty ones
+# The data node parameters in config.ini; the module computes the empty ones
 __ndb_mgmd_parameters:
   DataMemory: "{{ ndb_mgmd_data_memory | lambdafs.cluster._or_empty }}"
   SharedGlobalMemory: "{{ ndb_mgmd_shared_global_memory | lambdafs.cluster._or_empty }}"

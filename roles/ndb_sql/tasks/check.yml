@@ -1,11 +1,9 @@
 ---
 # The checks that need no password
 - name: Check the settings and the host, and plan the SQL node
-  lambdafs.cluster._host_plan:
-    name: ndb_sql
-    check: true
-  no_log: "{{ ansible_verbosity > 2 }}"
-  register: _ndb_sql_plan
+  ansible.builtin.import_tasks: plan.yml
+  vars:
+    __ndb_sql_preflight: true
 
 - name: Check that MySQL's repository has the missing packages
   ansible.builtin.include_role:

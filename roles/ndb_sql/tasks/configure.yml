@@ -2,7 +2,7 @@
 - name: Write my.cnf and the SQL node's systemd unit
   lambdafs.cluster.vm_files:
     record: true
-    files: "{{ _ndb_sql_plan.files }}"
+    files: "{{ _ndb_sql_plan.files }}" # __ndb_sql_files, rendered
   when: _ndb_sql_plan.files | length > 0
 
 - name: Configure AppArmor for mysqld

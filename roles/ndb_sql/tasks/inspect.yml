@@ -4,5 +4,9 @@
   lambdafs.cluster._host_plan:
     name: ndb_sql
     render: false
+    files: "{{ __ndb_sql_files }}"
+    inputs:
+      upgrading: "{{ _ndb_common_upgrading }}"
+      peer_plans: "{{ _ndb_common_plan_names }}"
   no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_sql_plan

@@ -1,4 +1,41 @@
 ---
+__ndb_sql_files:
+  needrestart: "{{ __lambdafs_needrestart }}"
+  init_sql: {template: init.sql.j2, path: "{{ ndb_sql_conf_dir }}/init.sql"} # first, since it marks my.cnf as ours
+  my_cnf: {template: my.cnf.j2, path: "{{ ndb_sql_conf_dir }}/my.cnf"}
+  unit: {template: ndb-sql.service.j2, path: /etc/systemd/system/ndb-sql.service}
+
+# The keys of my.cnf. host_plan() in plugins/module_utils/ndb/_sql_plan.py provides the computed values
+__ndb_sql_my_cnf:
+  general: # ndb_sql_extra_settings overrides these
+    max_connections: {setting: ndb_sql_max_connections}
+    skip_name_resolve: "ON"
+    disable_log_bin: "ON"
+    ndb_wait_connected: 120
+    ndb_wait_setup: 120
+  tls: # omitted if empty
+    ssl_ca: {setting: ndb_sql_tls_ca}
+    ssl_cert: {setting: ndb_sql_tls_certificate}
+    ssl_key: {setting: ndb_sql_tls_key}
+  fixed: # the role depends on these, so it rejects them in ndb_sql_extra_settings
+    user: {setting: ndb_common_user}
+    basedir: {computed: base_dir}
+    plugin_dir: {computed: plugin_dir}
+    datadir: {setting: ndb_sql_data_dir}
+    socket: {setting: ndb_sql_socket}
+    pid_file: {computed: pid_file}
+    port: {setting: ndb_sql_port}
+    bind_address: {setting: ndb_sql_bind_address}
+    loose_mysqlx: "OFF"
+    secure_file_priv: "NULL"
+    require_secure_transport: "ON" # Unix sockets count as secure
+    plugin_load_add: auth_socket.so # lets the system user root log in through the socket
+    init_file: "{{ __ndb_sql_files.init_sql.path }}"
+    ndbcluster: "ON"
+    ndb_connectstring: {computed: connectstring}
+    ndb_nodeid: {computed: node_id}
+    server_id: {computed: node_id}
+
 __ndb_sql_id: "{{ (_ndb_common_own | selectattr('kind', '==', 'sql') | first).id }}"
 __ndb_sql_play_ids: >-
   {{ _ndb_common_nodes | selectattr('kind', '==', 'sql') | selectattr('name', 'in', ansible_play_hosts) | map(attribute='id') }}

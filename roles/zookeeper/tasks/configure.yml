@@ -9,7 +9,7 @@
 - name: Write zoo.cfg and create the ZooKeeper directories
   lambdafs.cluster.zookeeper_config:
     path: "{{ zookeeper_conf_dir }}/zoo.cfg"
-    settings: "{{ _zookeeper_plan.settings }}"
+    settings: "{{ _zookeeper_plan.settings }}" # __zookeeper_zoo_cfg and zookeeper_extra_settings
     server_id: "{{ _zookeeper_plan.id }}"
     data_log_dir: "{{ zookeeper_data_log_dir }}"
     super_password_file: "{{ zookeeper_super_password_file }}"
@@ -21,5 +21,5 @@
 - name: Write the systemd units of ZooKeeper and its metrics exporter
   lambdafs.cluster.vm_files:
     record: true
-    files: "{{ _zookeeper_plan.files }}"
+    files: "{{ _zookeeper_plan.files }}" # __zookeeper_files, rendered
   when: _zookeeper_plan.files | length > 0

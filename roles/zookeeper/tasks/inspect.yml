@@ -4,5 +4,6 @@
   lambdafs.cluster._host_plan:
     name: zookeeper
     render: false
+    files: "{{ __zookeeper_files }}"
   no_log: "{{ ansible_verbosity > 2 }}"
   register: _zookeeper_plan

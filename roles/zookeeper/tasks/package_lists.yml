@@ -10,8 +10,6 @@
   changed_when: false
 
 - name: Check the host again with the version of the package
-  lambdafs.cluster._host_plan:
-    name: zookeeper
-    check: true
-  no_log: "{{ ansible_verbosity > 2 }}"
-  register: _zookeeper_plan
+  ansible.builtin.import_tasks: plan.yml
+  vars:
+    __zookeeper_preflight: true

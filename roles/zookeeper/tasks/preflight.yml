@@ -1,10 +1,8 @@
 ---
 - name: Check the settings and the host, and plan the ZooKeeper server
-  lambdafs.cluster._host_plan:
-    name: zookeeper
-    check: true
-  no_log: "{{ ansible_verbosity > 2 }}"
-  register: _zookeeper_plan
+  ansible.builtin.import_tasks: plan.yml
+  vars:
+    __zookeeper_preflight: true
 
 - name: Check the version of the distribution's ZooKeeper package
   ansible.builtin.include_tasks: package_lists.yml

@@ -1,4 +1,33 @@
 ---
+__zookeeper_files:
+  needrestart: "{{ __lambdafs_needrestart }}"
+  unit: {template: zookeeper.service.j2, path: /etc/systemd/system/zookeeper.service}
+  # With zookeeper_metrics, for a release without the metrics provider
+  exporter: {copy: zookeeper_exporter.py, path: /usr/local/lib/lambdafs/zookeeper_exporter.py}
+  exporter_unit: {template: zookeeper-exporter.service.j2, path: /etc/systemd/system/zookeeper-exporter.service}
+
+# wanted_files() in plugins/module_utils/zookeeper/files.py builds zoo.cfg from these keys, and zoo.cfg.dynamic and myid
+__zookeeper_zoo_cfg:
+  general:
+    tickTime: {setting: zookeeper_tick_time}
+    initLimit: {setting: zookeeper_init_limit}
+    syncLimit: {setting: zookeeper_sync_limit}
+    dataDir: {setting: zookeeper_data_dir}
+    dataLogDir: {setting: zookeeper_data_log_dir}
+    maxClientCnxns: {setting: zookeeper_max_client_connections}
+    admin.serverPort: {setting: zookeeper_admin_port}
+    admin.serverAddress: "{{ __lambdafs_listen_address or omit }}"
+    autopurge.snapRetainCount: {setting: zookeeper_autopurge_snapshots}
+    autopurge.purgeInterval: {setting: zookeeper_autopurge_interval}
+    4lw.commands.whitelist: {setting: zookeeper_four_letter_words}
+  fixed: # the role depends on these, so it rejects them in zookeeper_extra_settings
+    reconfigEnabled: true
+    standaloneEnabled: false
+  metrics: # with zookeeper_metrics, for a release that includes the provider
+    metricsProvider.className: org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
+    metricsProvider.httpPort: {setting: zookeeper_metrics_port}
+    metricsProvider.exportJvmInfo: true
+
 # The ensemble according to the inventory. It needs no facts and no plan, so --limit works
 __zookeeper_servers: >-
   {{ zookeeper_hosts | lambdafs.cluster.zookeeper_servers(

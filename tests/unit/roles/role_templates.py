@@ -9,15 +9,28 @@ from typing import Any
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
 from ansible_collections.lambdafs.cluster.plugins.action._host_plan import PLANS, planned
+from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import plain
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import _wanted
 
 from tests.repository import ROOT
 from tests.unit.roles.inspections import inspection
 
+PLAN_ACTION = "lambdafs.cluster._host_plan"
+
 
 @cache
-def _variables_in(path: Path) -> dict[str, Any]:
+def _loaded(path: Path) -> Any:
     return DataLoader().load_from_file(str(path), trusted_as_template=True) if path.exists() else {}
+
+
+@cache
+def task_of_plan(name: str, render: bool = True) -> dict[str, Any]:
+    """The task with which a role computes this plan."""
+    files = sorted((ROOT / "roles" / PLANS[name][1][-1]).glob("tasks/*.yml"))
+    tasks = (task for file in files for task in _loaded(file) if PLAN_ACTION in task)
+    return next(
+        one for one in tasks if (one[PLAN_ACTION]["name"], one[PLAN_ACTION].get("render", True)) == (name, render)
+    )
 
 
 class Roles:
@@ -29,7 +42,7 @@ class Roles:
         self.inspections: list[tuple[str, dict[str, Any]]] = []
         for kind in ("defaults", "vars"):
             for name in names:
-                self.variables |= _variables_in(ROOT / "roles" / name / kind / "main.yml")
+                self.variables |= _loaded(ROOT / "roles" / name / kind / "main.yml")
         self.variables["playbook_dir"] = str(ROOT / "playbooks")
         self.variables |= {"ansible_managed": "Ansible managed", "ansible_check_mode": False, **given}
 
@@ -39,8 +52,10 @@ class Roles:
             trust_as_template("{{ " + expression + " }}")
         )
 
-    def plan(self, name: str, found: dict[str, Any] | None = None, **options: bool) -> dict[str, Any]:
-        """Register a plan, as the action _host_plan does. The host differs from a deployed one in what is `found`."""
+    def plan(
+        self, name: str, found: dict[str, Any] | None = None, *, check: bool = False, render: bool = True
+    ) -> dict[str, Any]:
+        """Register a plan, as the role's task does. The host differs from a deployed one in what is `found`."""
 
         def inspect(module: str, /, **given: Any) -> dict[str, Any]:
             self.inspections.append((module, given))
@@ -48,7 +63,9 @@ class Roles:
 
         role = str(ROOT / "roles" / PLANS[name][1][-1])
         variables = {"role_path": role, "ansible_search_path": [role], **self.variables}
-        self.variables[f"_{name}_plan"] = plan = planned(Templar(self._loader, variables), inspect, name, **options)
+        templar, task = Templar(self._loader, variables), task_of_plan(name, render)
+        given = {"files": {}, "inputs": {}, **plain(templar.template(task[PLAN_ACTION]))}
+        self.variables[task["register"]] = plan = planned(templar, inspect, given | {"check": check, "render": render})
         return plan
 
     def deployed(self, name: str, found: dict[str, Any] | None = None) -> dict[str, Any]:

@@ -173,14 +173,14 @@ def test_a_setting_that_depends_on_the_host_is_not_recorded():
 def test_a_fully_installed_vm_is_inspected_again_if_settings_change(given, inspections):
     made = roles(**GIVEN)
     made.variables |= given
-    made.plan("driver_vm", reuse=True)
+    made.plan("driver_vm")
     assert len(made.inspections) == inspections
 
 
-@pytest.mark.parametrize(("found", "reuse"), [({"installed": False}, True), ({}, False)])
-def test_an_inspection_is_reused_only_on_request_and_if_it_found_everything(found, reuse):
-    made = roles(found=found)
-    made.plan("driver_vm", reuse=reuse)
+@pytest.mark.parametrize("given", [{"found": {"installed": False}}, {"__driver_vm_earlier_plan": {}}])
+def test_an_inspection_is_reused_only_from_an_earlier_plan_that_found_everything(given):
+    made = roles(**given)
+    made.plan("driver_vm")
     assert len(made.inspections) == 2
 
 

@@ -17,13 +17,18 @@ ROLES = pytest.mark.parametrize("role", ["zookeeper", "ndb_mgmd", "ndb_datanode"
 FOREIGN = {"pid": 7, "unit": "", "ports": []}
 
 
-def test_plans_are_registered_under_the_names_that_other_plans_read():
-    tasks = [task.content for file in ROOT.glob("roles/*/tasks/*.yml") for task in static_tasks(file)]
-    plans = [
-        (task["lambdafs.cluster._host_plan"]["name"], task) for task in tasks if "lambdafs.cluster._host_plan" in task
-    ]
-    other = {task["register"] for name, task in plans if task["register"] != f"_{name}_plan"}
-    assert other == {"__driver_vm_planned", "__driver_vm_record"}, "these are on the control node"
+@pytest.mark.parametrize("role", ["zookeeper", "ndb_common", "ndb_mgmd", "ndb_datanode", "ndb_sql", "driver_vm"])
+def test_a_role_names_its_templates_and_the_functions_that_build_its_files(role):
+    directory = ROOT / "roles" / role
+    text = "".join(file.read_text(encoding="utf-8") for file in directory.glob("*/*.yml"))
+    assert [file.name for file in directory.glob("templates/*") if file.name not in text] == []
+    for function, path in re.findall(r"(\w+)\(\) in (plugins/\S+\.py)", text):
+        assert f"def {function}(" in (ROOT / path).read_text(encoding="utf-8")
+
+
+def test_plans_get_private_variables_only_as_arguments():
+    texts = {file: file.read_text(encoding="utf-8") for file in ROOT.glob("plugins/module_utils/**/*.py")}
+    assert [file for file, text in texts.items() if "_planning import" in text and "__lambdafs_" in text] == []
 
 
 @ROLES

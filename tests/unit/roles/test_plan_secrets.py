@@ -16,6 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.action._host_plan import PLANS
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, options_of
 
 from tests.unit.playbook_tasks import static_tasks
+from tests.unit.roles.role_templates import PLAN_ACTION, task_of_plan
 from tests.unit.static_hosts import play
 from tests.unit.test_guards import no_units
 
@@ -61,7 +62,7 @@ def write_vault(directory: Path, values: dict[str, str]) -> None:
 def plan_task(name: str, check: bool = False, **keywords: Any) -> dict[str, Any]:
     variables = {"role_path": str(ROLES / PLANS[name][1][-1])} | keywords.pop("vars", {})
     return {
-        "lambdafs.cluster._host_plan": {"name": name, "check": check},
+        PLAN_ACTION: task_of_plan(name)[PLAN_ACTION] | {"check": check},
         "no_log": NO_LOG,
         "vars": variables,
     } | keywords
@@ -102,7 +103,7 @@ def leaks(output: str) -> set[str]:
 
 def test_every_plan_hides_the_output_of_its_connection():
     tasks = (task for file in ROLES.glob("*/tasks/*.yml") for task in static_tasks(file))
-    plans = [task for task in tasks if "lambdafs.cluster._host_plan" in task.content]
+    plans = [task for task in tasks if PLAN_ACTION in task.content]
     assert plans
     assert {task.file for task in plans if task.content.get("no_log") != NO_LOG} == set()
 
