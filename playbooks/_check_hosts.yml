@@ -63,7 +63,7 @@
       tags: [preflight, install, service, health]
     - name: Record whether the VM is fully installed
       ansible.builtin.set_fact:
-        _driver_vm_state_is_current: "{{ _driver_vm_plan.complete }}"
+        _driver_vm_was_complete: "{{ _driver_vm_plan.complete }}"
       tags: [install]
 
 # On AWS, preflight has checked their images

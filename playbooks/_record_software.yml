@@ -18,5 +18,5 @@
       when:
         - __lambdafs_software_tags is defined
         - >-
-          __drivers | map('extract', hostvars, '_driver_vm_state_is_current') | select('defined') | length > 0
+          __drivers | map('extract', hostvars, '_driver_vm_was_complete') | select('defined') | length > 0
           or __drivers | map('extract', hostvars, '_driver_vm_build') | select('defined') | length > 0

@@ -14,7 +14,7 @@
   tasks:
     - name: Skip drivers on which this run has installed or found the selected software
       ansible.builtin.meta: end_host
-      when: _driver_vm_state_is_current is defined
+      when: _driver_vm_was_complete is defined
 
     - name: Compare the driver's build with the selected software
       ansible.builtin.include_role:

@@ -3,7 +3,7 @@ inputs:
   _driver_vm_jar_class: the main class of the jar that find_jar.yml searches for
   _driver_vm_jar_path: the path of that jar if the user gave one, otherwise empty
   _driver_vm_keeps_home: whether remove.yml leaves the login user's home unchanged; false by default
-  _driver_vm_state_is_current: true if this run's preflight found nothing to install, so its host state is current
+  _driver_vm_was_complete: whether preflight found nothing to install; undefined unless the run includes the installation
 results:
   _driver_vm_build: the build that the host runs; defined after inspect_build.yml
   _driver_vm_facts: the addresses and settings from which Hadoop's configuration is computed

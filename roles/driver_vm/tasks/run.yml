@@ -26,7 +26,7 @@
 
 - name: Check a fully installed driver for configuration drift
   ansible.builtin.import_tasks: inspect_files.yml
-  when: _driver_vm_plan.is_driver and _driver_vm_state_is_current | default(false)
+  when: _driver_vm_plan.is_driver and _driver_vm_was_complete | default(false)
   tags: [driver, configure]
 
 - name: End the role if the host is up to date

@@ -35,7 +35,7 @@ __driver_vm_drift: "{{ __driver_vm_inspected.differing | default(none) }}"
 __driver_vm_steps: "{{ _driver_vm_plan | lambdafs.cluster._driver_steps(__driver_vm_drift) }}"
 # Whether this run has neither installed software on the host nor changed Hadoop's configuration
 __driver_vm_is_unchanged: >-
-  {{ _driver_vm_state_is_current | default(false)
+  {{ _driver_vm_was_complete | default(false)
      and (__driver_vm_drift == [] or not (__driver_vm_written | default({})).changed | default(true)) }}
 __driver_vm_route_unit: lambdafs-client-route.service
 
