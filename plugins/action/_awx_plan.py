@@ -74,7 +74,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
     _requires_connection = False
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """The plan. It has secrets, so the task is not logged, and errors are returned in `problems`."""
+        """Return the plan. It has secrets, so the task is not logged, and errors are returned in `problems`."""
         result: dict[str, Any] = super().run(tmp, task_vars) | {"changed": False}
         try:
             return result | self._plan(plain(self.validate_argument_spec(_SPEC)[1]), task_vars or {})
@@ -140,7 +140,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
     def _unreachable_files(
         self, sources: list[str], overrides: Collection[str], secret: Collection[str]
     ) -> Iterator[str]:
-        """A message for each file with settings for some hosts, unless the sync finds a copy of it."""
+        """Return a message for each file of host or group settings that AWX's inventory sync would not find."""
         for file, names in files_of_some_hosts(self._loader, sources):
             copy = COLLECTION / "inventory" / "awx" / file.path.relative_to(file.entry.parents[1])
             left = sorted({*names} - {*overrides})

@@ -56,7 +56,7 @@ _REPEATED = ("invocation", "exception")
 
 
 class _ModuleFailed(Exception):
-    """Carries the result of the module."""
+    """An inspection has failed. The argument is the module's result."""
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
@@ -65,7 +65,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
     TRANSFERS_FILES = False
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """The plan, with the warnings of the inspection. Ansible registers it, but does not display it."""
+        """Return the plan and the inspection's warnings. Ansible registers the result, but does not display it."""
         result: dict[str, Any] = super().run(tmp, task_vars) | {"changed": False, "warnings": []}
         given = plain(self.validate_argument_spec(_SPEC)[1])
         name, templar = given["name"], self._templar.copy_with_new_env()  # a plan may define variables

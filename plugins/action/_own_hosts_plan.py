@@ -35,7 +35,7 @@ _SPEC = {
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
-    """Derives from the user's own machines what AWS's inventory and listings provide."""
+    """Computes the facts about the user's own machines that the inventory and the API provide on AWS."""
 
     TRANSFERS_FILES = False
     _requires_connection = False
@@ -97,7 +97,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
 
 
 def _number(hostvars: Any, host: str, name: str) -> int:
-    """A setting that the user has given; 0 if it is missing or invalid, which preflight reports."""
+    """Return a setting as a number, or 0 if it is missing or invalid. Preflight reports an invalid one."""
     text = str(given(hostvars, host, [name]).get(name, "")).strip()
     return int(text) if text.isdecimal() else 0
 

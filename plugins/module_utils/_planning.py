@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the plan of a role is computed from, and the parts that several plans share."""
+"""The inputs of a role's plan, and the helpers that several plans share."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints 
 
 
 class PlanError(Exception):
-    """Why the role must not go on."""
+    """A setting or the state of the host prevents the role from running."""
 
 
 class Archive(TypedDict):
@@ -66,7 +66,7 @@ class Host:
 
     @property
     def name(self) -> str:
-        """Its name in the inventory."""
+        """The host's name in the inventory."""
         return str(self["inventory_hostname"])
 
     def registered(self, names: Iterable[str], host: str = "") -> Iterator[Mapping[str, Any]]:
@@ -76,7 +76,7 @@ class Host:
                 yield result
 
     def require(self, *problems: Iterable[str]) -> None:
-        """Raise PlanError if this plan checks and there is a problem."""
+        """Raise PlanError for any problem, if the task has set `check`."""
         if self.checks and (found := [text for some in problems for text in some if text]):
             raise PlanError("\n".join(found))
 
@@ -85,7 +85,7 @@ class Host:
         return local_source(self[setting], self["playbook_dir"])
 
     def archive(self, setting: str) -> Archive:
-        """The archive that a setting names, below the directory in the setting `SETTING_dir`."""
+        """Describe the archive in a setting. It is unpacked below the directory in `SETTING_dir`."""
         source = self.source(setting)
         name = PurePosixPath(source).name.removesuffix(".tar.gz")
         return {"source": source, "name": name, "home": f"{self[f'{setting}_dir']}/{name}"}
@@ -97,7 +97,7 @@ class Host:
         return {"owner": self[f"{role}_user"], "group": self[f"{role}_group"]}
 
     def seconds_since(self, setting: str) -> float:
-        """The age of the time in a setting; 0 if it is not set."""
+        """Return the seconds since the timestamp in a setting, or 0 if it is not set."""
         return time.time() - self[setting] if self[setting] else 0
 
     def resolved(self, keys: Mapping[str, Any], **computed: object) -> dict[str, Any]:
@@ -130,10 +130,10 @@ class Host:
 
 
 def public_file(path: str, content: str) -> dict[str, Any]:
-    """An entry for vm_files that everybody may read."""
+    """Return an entry for vm_files that describes a world-readable file."""
     return {"path": path, "content": content, "mode": "0644"}
 
 
 def pending_files(files: Sequence[Mapping[str, Any]], server: Mapping[str, Any]) -> list[Mapping[str, Any]]:
-    """All of the files if one differs from the `fingerprints` of the host, otherwise none."""
+    """Return all files if any of them differs from the host's `fingerprints`, otherwise none."""
     return list(files) if differing_files(files, server["fingerprints"]) else []

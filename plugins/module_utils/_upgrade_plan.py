@@ -44,7 +44,7 @@ class _Tier:
 
 
 def _zookeeper(hosts: Mapping[str, Mapping[str, Any]]) -> _Tier | None:
-    """The tier, or None if this run has inspected none of its hosts."""
+    """Describe ZooKeeper, or return None if this run has inspected none of its hosts."""
     queried = [name for name, host in hosts.items() if host["ensemble"]]
     if not queried:
         return None
@@ -55,7 +55,7 @@ def _zookeeper(hosts: Mapping[str, Mapping[str, Any]]) -> _Tier | None:
 
 
 def _ndb(hosts: Mapping[str, Mapping[str, Any]], package_version: str) -> _Tier | None:
-    """The tier, or None if this run has inspected none of its hosts."""
+    """Describe NDB, or return None if this run has inspected none of its hosts."""
     states = {name: host["state"] for name, host in hosts.items() if host["state"]}
     if not states:
         return None
@@ -84,7 +84,7 @@ def _with_commit(chart: str, commit: str | None) -> str:
 
 
 def _openwhisk_line(results: Mapping[str, Mapping[str, Any]]) -> str:
-    """The line for the Helm release. In check mode the chart of another commit is not fetched, so not compared."""
+    """Return the report's line for the Helm release. Check mode does not fetch or compare another commit's chart."""
     releases = json.loads(results["releases"].get("stdout", "[]"))
     live = releases[0] if releases else {}
     values = json.loads(results["release_values"].get("stdout", "{}")) or {}

@@ -20,7 +20,7 @@ _URL_WITH_PASSWORD = re.compile(r"://[^/]*:[^/]*@")
 def awx_plan(
     wanted: Mapping[str, Any], settings: JobSettings, credentials: Credentials, existing: Existing
 ) -> dict[str, Any]:
-    """The result of the module `_awx_plan`, whose options are `wanted`."""
+    """Return the result of the module `_awx_plan`. `wanted` has the module's options."""
     prefix = existing.prefix
     templates = [one for one in wanted["templates"] if settings.has_backups or not one.get("needs_backups")]
     names = [one["name"] for one in templates]
@@ -61,14 +61,14 @@ def _exposure(names: list[str], inventory: str) -> Iterator[str]:
 
 
 def _needs_sync(existing: Existing, templates: list[str]) -> bool:
-    """AWX syncs a project when its URL or branch changes, but not for a new credential or commit."""
+    """Whether to sync the project. AWX does so for a new URL or branch, but not for a new credential or commit."""
     project = existing.own("projects", existing.prefix)
     has_templates = all(existing.own("job_templates", f"{existing.prefix} {name}") for name in templates)
     return bool(project) and (bool(project["last_update_failed"]) or not has_templates)
 
 
 def _environment_name(existing: Existing) -> str:
-    """These names are unique across organizations. Releases up to 0.5.0 used the one without the organization."""
+    """Name the execution environment uniquely across organizations. Up to 0.5.0, the name had no organization."""
     name = f"{existing.prefix} environment"
     return name if existing.own("execution_environments", name) else f"{name} of {existing.organization_name}"
 
@@ -108,7 +108,7 @@ def _problems(wanted: Mapping[str, Any], plan: Mapping[str, Any], existing: Exis
 
 
 def _missing(wanted: Mapping[str, Any], plan: Mapping[str, Any], existing: Existing) -> Iterator[str]:
-    """The objects that a run would create, if others depend on one of them. Check mode cannot compare those."""
+    """Return the objects to create if other objects depend on them, which check mode then cannot compare."""
     prefix, inventory = existing.prefix, existing.own("inventories", existing.prefix)
     if not existing.organization:
         yield f"organization {existing.organization_name}"

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The named benchmarks of the utility: number in its menu, and the answers to its questions in their order.
+"""Defines each benchmark by its number in the utility's menu and the answers to the utility's prompts.
 
 The numbers and questions are those of the utility's branches generic (λFS) and vanilla-distributed (HopsFS).
 """
@@ -32,14 +32,14 @@ _CLEAR_LATENCIES = ("-4", "y")
 
 @dataclass(frozen=True)
 class Benchmark:
-    """A benchmark.
+    """One entry of the benchmark utility's menu.
 
     Attributes:
-        number: in the utility's menu.
+        number: its number in the menu.
         answers: builds the answers from a system's name and the settings.
         needs: the inputs that it prompts for, of: threads, operations, trials, paths, directories, workload, subtree.
         done: what the utility prints when it has a result; empty where it prints nothing of its own.
-        systems: where it exists.
+        systems: the file systems that support it.
     """
 
     number: int
@@ -127,7 +127,7 @@ LEAST = {
 
 
 def benchmark_plan(name: str, system: str, settings: Settings) -> dict[str, Any]:
-    """The input for the leader.
+    """Return what to enter at the prompts of the utility's leader process.
 
     Args:
         name: a name in BENCHMARKS.
@@ -155,11 +155,11 @@ def benchmark_plan(name: str, system: str, settings: Settings) -> dict[str, Any]
 
 
 def benchmark_problems(name: str, system: str, settings: Settings) -> list[str]:
-    """What keeps a benchmark from being run, one sentence each.
+    """Return a message for each reason why a benchmark cannot run.
 
     Args:
-        name: of the benchmark.
-        system: where it is to be run.
+        name: the benchmark's name.
+        system: the file system to run it on.
         settings: the role's settings by their names without its prefix.
     """
     if system not in SYSTEMS:

@@ -65,7 +65,7 @@ def plan(task: Any, found: Resources) -> dict[str, Any]:
 
 
 def _check_instance_stores(task: Any) -> None:
-    """Unlike stop.yml, the state machine cannot log in to a data node to see where its data is."""
+    """Check for instance stores. Unlike stop.yml, the state machine cannot log in to see where NDB's data is."""
     ec2 = task.client("ec2")
     instances = list_resources({"ec2": ec2}, ["instances"], owner_of(task))["instances"]
     types = {one["instance_type"] for one in instances_of(instances, [COMPONENTS["ndb_datanode"]])}

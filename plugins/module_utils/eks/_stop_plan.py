@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""How each node group loses its instances. Makes no AWS calls."""
+"""Decides how to remove the instances of each node group. Makes no AWS calls."""
 
 from __future__ import annotations
 

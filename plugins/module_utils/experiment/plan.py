@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The runs of an experiment, and which of them are left when some have a result."""
+"""Lists the runs of an experiment, and finds those that have no result yet."""
 
 from __future__ import annotations
 
@@ -93,7 +93,7 @@ def run_of(definition: Definition, system: str, benchmark: str, settings: Mappin
 
 
 def _workspace_path(definition: Definition, system: str) -> str:
-    """The same for every build, because the hash of a path selects its NameNode."""
+    """Return the workspace's path. All builds use the same one, because the hash of a path selects its NameNode."""
     names = filter(None, str(definition["prepare"]["subtree_root"]).split("/"))
     return "/".join(["", *names, f"experiment.{PLATFORMS[system]}"])
 
@@ -116,7 +116,7 @@ def preparations(definition: Definition, system: str) -> list[Run]:
 
 
 def measurements(definition: Definition, system: str, clients: int) -> Iterator[list[Run]]:
-    """For each operation, its repetitions with so many clients."""
+    """Return the repetitions of each operation for one number of clients."""
     for name, own in definition["operations"].items():
         yield [
             run_of(definition, system, name, own, clients=clients, repetition=number + 1)
@@ -140,11 +140,11 @@ def all_measurements(definition: Definition) -> Iterator[Run]:
 
 
 def plan_of(definition: Definition, results: Sequence[Result]) -> dict[str, Any]:
-    """What is left to do.
+    """Plan the runs that have no result yet.
 
     Args:
         definition: what read_experiment returns, and `deployment`, which identifies the deployment.
-        results: of all runs so far.
+        results: the results of all runs so far.
 
     Returns:
         `systems`, by name: `prepare`, a list of runs, and `sizes`, the points in descending order. Each point has
@@ -196,16 +196,16 @@ def paths_of(definition: Definition, system: str, results: Iterable[Result]) -> 
 
 
 def estimate(plan: Mapping[str, Any], results: Iterable[Result], present: Mapping[str, int]) -> dict[str, Any]:
-    """About how long the rest takes, in `seconds`, and for how many hours VMs run that come for it, in `client_hours`.
+    """Estimate the remaining time in `seconds`, and the hours of the additional VMs in `client_hours`.
 
     Args:
         plan: what plan_of returns.
-        results: of all runs so far, whose length counts for what is left.
+        results: the results so far. Their durations predict those of the remaining runs.
         present: how many clients each file system has anyway; `client_hours` has the same keys. With the key
             `hopsfs_namenode`, HopsFS's NameNodes are included.
 
     Returns:
-        Besides, `measured`: whether any run has shown how long it takes.
+        Both estimates, and `measured`, which is true if they are based on a finished run.
     """
     times: dict[str, list[float]] = {}
     for result in results:

@@ -117,7 +117,7 @@ def host_plan(host: Host) -> DriverPlan:
 
 
 def driver_steps(plan: DriverPlan, differing: Sequence[str] | None) -> dict[str, bool]:
-    """Whether each step is pending, given the paths that differ. Until they were compared, all files are written."""
+    """Return whether each step is pending, given the paths that differ. With None, all files are written."""
     # By their names, since the module has expanded ~ in the path of authorized_keys
     ssh = [path for path in differing or () if re.search("/[.]?ssh/(authorized_keys|config)$", path)]
     routed, found = plan["routed"], plan["found"]

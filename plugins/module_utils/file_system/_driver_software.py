@@ -19,7 +19,7 @@ _DIGITS = 12
 
 
 class SoftwarePlan(TypedDict):
-    """Each component comes from its own setting, from the bundle, or from the deployment's record."""
+    """A host's software. Each component comes from its own setting, the bundle, or the deployment's record."""
 
     system: str
     location: str  # of the bundle
@@ -68,13 +68,13 @@ def software_plan(host: Host) -> SoftwarePlan:
 
 
 def sources_plan(host: Host) -> dict[str, Any]:
-    """Only `system` and `software`, for the control node, which may lack the variables in a VM's paths."""
+    """Return only `system` and `software`. This runs on the control node, which may lack a VM's variables."""
     system, selection = host["driver_vm_system"], _selection(host, _bundle(host)[1])
     return {"system": system, "software": sources(selection["archives"], selection["bundle"], system)}
 
 
 def record_plan(host: Host) -> dict[str, Any]:
-    """The `files` that the deployment remembers, without the settings that depend on a host or its file system."""
+    """Return the `files` to record for the deployment. Settings that depend on the host are skipped."""
     shared = [
         name
         for name in _COMPONENTS
@@ -99,7 +99,7 @@ def _given(host: Host, name: str) -> dict[str, str]:
 
 
 def _bundle(host: Host) -> tuple[str, Files | None]:
-    """The location and the files. It may be remote, so what this host or a driver has read stands for the run."""
+    """Return the bundle's location and files. Reuse the listing if this host or a driver has already read it."""
     location = local_source(host["lambdafs_software"])
     if location in ("", NONE):
         return location, {} if location else None
@@ -111,7 +111,7 @@ def _bundle(host: Host) -> tuple[str, Files | None]:
 
 
 def _archives(host: Host, software: Mapping[str, Any], links: Mapping[str, str]) -> Iterator[dict[str, Any]]:
-    """Each is unpacked into a directory named after its checksum, which a symlink points to."""
+    """Yield the host's archives. Each gets a directory that is named after its checksum, and a symlink to it."""
     wanted = {name: software[name] for name in ("hadoop", "jdk", "ndb_client")}
     if host.name in host["driver_vm_drivers"] or host.name in host["driver_vm_clients"]:
         wanted["benchmark"] = software["benchmark"]

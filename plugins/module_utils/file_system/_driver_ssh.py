@@ -17,7 +17,7 @@ _MARKER = "# {mark} lambdafs.cluster"
 
 
 class SshPlan(TypedDict):
-    """On a host that is not a driver, the lists and `ssh_block` are empty."""
+    """A driver's SSH configuration. On other hosts, the lists and `ssh_block` are empty."""
 
     is_driver: bool
     peers: list[str]  # the addresses of the other hosts
@@ -27,7 +27,7 @@ class SshPlan(TypedDict):
 
 
 def ssh_plan(host: Host) -> SshPlan:
-    """Plan them. A client does not list the others, which would take time in the square of their number."""
+    """Plan a driver's SSH files. Clients get none, since listing all peers on each would take quadratic time."""
     if host.name not in host["driver_vm_drivers"]:
         return {"is_driver": False, "peers": [], "known_hosts": [], "ssh_config": [], "ssh_block": {}}
     names = sorted({*host["driver_vm_drivers"], *host["driver_vm_clients"]} - {host.name})

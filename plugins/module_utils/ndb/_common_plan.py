@@ -21,7 +21,7 @@ _UNITS = ("ndb-mgmd.service", "ndb-datanode.service", "ndb-sql.service")
 
 
 class CommonPlan(TypedDict):
-    """The installation on one host."""
+    """What is installed of NDB on one host, and what is missing."""
 
     server: dict[str, Any]  # the result of ndb_server_info
     programs: list[str]
@@ -42,7 +42,7 @@ class CommonPlan(TypedDict):
 
 
 def cluster_nodes(host: Host) -> list[dict[str, Any]]:
-    """The nodes according to the inventory. It needs no facts, so --limit works."""
+    """Return the cluster's nodes from the inventory. This needs no facts, so --limit works."""
     hosts = {kind: host[f"ndb_common_{kind}_hosts"] for kind in ndb_nodes.FIRST_ID}
     nodes = ndb_nodes.describe_nodes(hosts, host.hostvars)
     if host.checks:
@@ -57,7 +57,7 @@ def cluster_nodes(host: Host) -> list[dict[str, Any]]:
 
 
 def own_node(host: Host, nodes: Sequence[Mapping[str, Any]], kind: str) -> Mapping[str, Any]:
-    """The host's node of a kind."""
+    """Return the node of this kind that runs on the host."""
     for node in ndb_nodes.of_kind(nodes, kind):
         if node["name"] == host.name:
             return node
@@ -122,7 +122,7 @@ def common_plan(host: Host, nodes: list[dict[str, Any]], programs: list[str], **
 
 
 def check_directories(host: Host, plan: CommonPlan, *directories: Mapping[str, Any]) -> None:
-    """Fail if a node cannot have its directories, which are given as _directories_check takes them."""
+    """Fail if the node cannot use these directories. Each is an entry for the module _directories_check."""
     parent = {"setting": "ndb_common_archive_dir", "path": host["ndb_common_archive_dir"], "kind": "parent"}
     host.inspect(
         "_directories_check",

@@ -21,14 +21,14 @@ _LABEL = "ndb-data"
 
 
 class DataNodeState(common.CommonPlan):
-    """The data node on one host, as it is."""
+    """The current state of the data node on one host."""
 
     id: int
     service: dict[str, Any]  # the state of its unit
 
 
 class DataNodePlan(DataNodeState):
-    """What is to be done about it."""
+    """The state of a data node, and what to write and mount on its host."""
 
     files: list[Mapping[str, Any]]  # for vm_files; empty if none differs
     volume: dict[str, str]  # the data volume to format and mount; empty if it is mounted or there is none
@@ -97,14 +97,14 @@ def datanode_plan(
     """Plan the work on the hosts of a play. It fails if one of them was not inspected.
 
     Args:
-        plans: that of each host.
+        plans: the plan of each host.
         cluster: the result of ndb_cluster_info.
         managers: the result of ndb_datanode_info on each management server.
         replicas: the number of data nodes in a node group.
         data_dir: the DataDir of the data nodes.
 
     Returns:
-        Among others `steps`, in which a step is pending if its value is true or not empty. `restart` has node IDs.
+        The tier's plan. A step in `steps` is pending if its value is true or not empty. `restart` lists node IDs.
     """
     names = {node["id"]: node["name"] for node in of_kind(plans[0]["nodes"], DATANODE)}
     hosts = {names[plan["id"]]: plan for plan in plans}
@@ -147,6 +147,6 @@ def datanode_plan(
 
 
 def known_files(ids: Sequence[int], path: str) -> list[dict[str, Any]]:
-    """The record of the nodes that have ever been started, as vm_files takes it."""
+    """Return the entries for vm_files that record which nodes have ever been started."""
     directory = {"path": posixpath.dirname(path), "state": "directory", "mode": "0755", "force": False}
     return [directory, *([public_file(path, f"{json.dumps(list(ids))}\n")] if ids else [])]

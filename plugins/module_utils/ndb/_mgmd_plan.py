@@ -20,7 +20,7 @@ _BESIDE = {"ndbmtd": "ndb_common_datanode_hosts", "mysqld": "ndb_common_sql_host
 
 
 class ManagerPlan(common.CommonPlan):
-    """The management server on one host."""
+    """The state of a management server, and what to write on its host."""
 
     host: str  # its IP address
     address: str  # with the port
@@ -33,7 +33,7 @@ class ManagerPlan(common.CommonPlan):
 
 
 def host_plan(host: Host) -> ManagerPlan:
-    """Plan the installation and the files of one management server. Preflight includes the nodes beside it."""
+    """Plan one management server. Preflight also checks the binaries of other NDB nodes on the same host."""
     host.require(host.variables.problems())
     nodes, port = common.cluster_nodes(host), host["ndb_common_mgmd_port"]
     own, directories = common.own_node(host, nodes, MGMD), [host["ndb_mgmd_conf_dir"], host["ndb_mgmd_data_dir"]]

@@ -22,13 +22,13 @@ _READ_FILES = ("my_cnf", "init_sql", "unit")
 
 
 class SqlNodeState(common.CommonPlan):
-    """The SQL node on one host, as it is."""
+    """The current state of the SQL node on one host."""
 
     service: dict[str, Any]  # the state of its unit
 
 
 class SqlNodePlan(SqlNodeState):
-    """What is to be done about it."""
+    """The state of an SQL node, and what to write on its host."""
 
     serves: bool  # in check mode, a new host has no server to connect to
     files: list[Mapping[str, Any]]  # for vm_files; empty if none differs, or the host is to have no SQL node

@@ -43,7 +43,7 @@ def new_node_ids(nodes: Sequence[Mapping[str, Any]], before: Configuration, grou
 
 
 def replica_problems(before: Configuration, replicas: int) -> list[str]:
-    """The number of replicas must stay what it was at the first start."""
+    """Return a message if the number of replicas differs from that of the first start."""
     previous = {number_of(node.values.get("noofreplicas", "2")) for node in of(before, DATANODE)}
     return [
         f"{replicas} replicas requested but the cluster was created with {count}, expected {count}: the number cannot "
@@ -54,7 +54,7 @@ def replica_problems(before: Configuration, replicas: int) -> list[str]:
 
 
 def move_problems(before: Configuration, after: Configuration) -> list[str]:
-    """An address must keep its node id."""
+    """Return a message for each address whose node ID would change."""
     found: list[str] = []
     for kind in (MGMD, DATANODE):
         ids = {node.host: node.id for node in of(before, kind) if node.host}
@@ -72,7 +72,7 @@ def _at(configuration: Configuration, kind: str, host: str) -> set[int]:
 
 
 def removal_problems(before: Configuration, after: Configuration, in_contact: Collection[int]) -> list[str]:
-    """A data node cannot be removed, unless it has never started."""
+    """Reject the removal of a data node, unless it has never started."""
     gone = [
         node.id
         for node in of(before, DATANODE)

@@ -39,8 +39,8 @@ def capacity_plan(
     """The result and the warnings of `openwhisk_capacity_info` for its arguments.
 
     Args:
-        given: those arguments.
-        read_nodes: called once they are known to be valid.
+        given: the module's arguments.
+        read_nodes: returns the nodes. It is called only if the arguments are valid.
         shortage: returns why the deployments do not fit on the nodes.
 
     Raises:
@@ -93,7 +93,7 @@ def _limits(given: Mapping[str, Any], room: int, pools: Pools) -> list[int]:
 
 
 def _warnings(given: Mapping[str, Any], most: int) -> Iterator[str]:
-    """`most` is the number of NameNodes that the nodes and pools hold."""
+    """Return the warnings about capacity. `most` is the number of NameNodes that the nodes and pools hold."""
     if given["scheduler"]:
         yield (
             "OpenWhisk's scheduler starts a NameNode for each waiting request, so a deployment can exceed its limit "

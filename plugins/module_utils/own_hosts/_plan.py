@@ -43,7 +43,7 @@ class Plan:
 
     Attributes:
         cluster_name: name of the deployment.
-        groups: those of the inventory.
+        groups: the inventory's groups.
         recorded: the record before this run.
         found: the result of _own_host_info for each host within --limit; it has `problem` if that failed.
         settings: for each host, `private_ip_address` and `lambdafs_index` if given, and its ports and directories.
@@ -61,12 +61,12 @@ class Plan:
 
     @property
     def owner(self) -> str:
-        """What marks a host as this deployment's."""
+        """The mark that identifies a host as part of this deployment."""
         return self._mark_of(self.known)
 
     @property
     def origin(self) -> str:
-        """What tells this deployment's backups from those of others. Its hosts know it after a loss of the record."""
+        """The ID of this deployment in its backups. If the record is lost, it is read from the hosts."""
         marks = {found["owner"] for found in self.reached.values()} - {""}
         return (marks.pop() if len(marks) == 1 and not self.recorded.hosts else self.owner).split()[-1]
 
@@ -77,7 +77,7 @@ class Plan:
 
     @cached_property
     def known(self) -> Record:
-        """The record, without machines that are confirmed to be gone. Those that replace them get another mark."""
+        """The record, without the machines that the user has confirmed as gone. Their replacements get a new mark."""
         if self.confirms_new_hosts and self._has_other_machines:
             return Record(self.recorded.id, generation=uuid.uuid4().hex[:8])
         return self.recorded
@@ -100,7 +100,7 @@ class Plan:
 
     @property
     def recorded_hosts(self) -> dict[str, Host]:
-        """The hosts of the next record. One that leaves a group keeps its index there until another takes it."""
+        """The hosts to record. A host that leaves a group keeps its index there until another host takes it."""
         taken = {place for host in self.hosts.values() for place in host.indexes.items()}
 
         def kept(host: Host) -> dict[str, int]:
@@ -129,7 +129,7 @@ class Plan:
 
     @property
     def marks(self) -> dict[str, str]:
-        """The mark of each reached host that has one of the deployment, also from before `confirm_new_hosts`."""
+        """The deployment's mark on each reached host that has one, including marks from before `confirm_new_hosts`."""
         return {
             name: one["owner"] for name, one in self.reached.items() if is_same_deployment(one["owner"], self.owner)
         }
@@ -147,7 +147,7 @@ class Plan:
 
     @property
     def unproven_servers(self) -> list[str]:
-        """The recorded servers, unless one of them shows that the inventory is that of the deployment."""
+        """The recorded servers; empty if one of them proves that the inventory belongs to this deployment."""
         servers = {name for name, host in self.known.hosts.items() if _SERVERS & host.indexes.keys()}
         return sorted(servers) if servers.isdisjoint(map(self._recorded_names.get, self.proven)) else []
 
@@ -263,7 +263,7 @@ class Plan:
         return {name: self.known.hosts[recorded] for name, recorded in self._recorded_names.items()}
 
     def _is_ours(self, name: str) -> bool:
-        """A reinstalled machine has lost its mark, so nothing on it is ours."""
+        """Whether the host belongs to this deployment. A reinstalled machine has lost its mark, so it does not."""
         return name in self._earlier and name not in self.unmarked
 
     @cached_property
@@ -344,7 +344,7 @@ class Plan:
                     )
 
     def _user_problems(self) -> Iterator[str]:
-        """A driver runs benchmarks on its clients as its own user."""
+        """Check the login users, because a driver runs benchmarks on its clients as its own user."""
         for system in _BENCHMARKED:
             tiers = {f"driver_{system}", f"client_{system}"}
             users = {name: host.user for name, host in self.hosts.items() if tiers & host.indexes.keys()}

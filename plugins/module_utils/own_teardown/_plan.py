@@ -32,8 +32,8 @@ def teardown_plan(
             skipped on those that are unmarked or unreachable.
         hosts_plan: the result of _own_hosts_plan.
         has_kubeconfig: whether the run reaches Kubernetes.
-        groups: those of the inventory.
-        state_dir: its path.
+        groups: the inventory's groups.
+        state_dir: the path of the state directory.
         lost_hosts: the recorded hosts that the user has declared gone.
 
     Returns:

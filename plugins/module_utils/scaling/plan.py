@@ -317,7 +317,7 @@ def scaling_plan(
 
 
 def _user_data_problems(templates: Mapping[str, Resource], keys: Sequence[str]) -> list[str]:
-    """A run without the operators' keys would not maintain them. One with them must not replace other user data."""
+    """Reject a run that would leave the operators' keys unmaintained, or replace other user data with them."""
     problems = []
     for name, template in templates.items():
         text = base64.b64decode(template["latest"].get("user_data", "")).decode(errors="replace")

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Applies the decision table to a run, and words the result."""
+"""Applies the decision table for unfinished operations to a run, and builds the messages."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def plan(
 
     Args:
         run: the playbook.
-        evidence: what it has read.
+        evidence: the state that the run has read.
         settings: the run's values of the sizing, and of the archives if they are set.
         command: builds a command for this deployment.
         checkpoint: `only`; or `first` before a run starts VMs and prepares SSH, and `second` afterwards.
@@ -77,7 +77,7 @@ def plan(
 
 
 def _remembered(evidence: Evidence, settings: Mapping[str, Any]) -> dict[str, str]:
-    """The remembered values that this run would change. The command that finishes an operation must not."""
+    """Return the recorded values that this run would change. The command that finishes an operation keeps them."""
     stored = {name: str(value) for name, value in evidence.sizing.items() if name in settings}
     return {name: value for name, value in stored.items() if value != str(settings[name])}
 
@@ -88,7 +88,7 @@ def _text(finding: Finding) -> str:
 
 @dataclass(frozen=True)
 class _Advisor:
-    """Words the findings. Each command has a line of its own, which Ansible does not wrap."""
+    """Builds the messages. Each command has a line of its own, which Ansible does not wrap."""
 
     command: Command
     down: bool
@@ -128,7 +128,7 @@ class _Advisor:
         )
 
     def missing_archives(self, first: Finding, names: Sequence[str]) -> str:
-        """`first` is the upgrade, or an operation that has to be finished before it."""
+        """Report the archives that an upgrade needs. `first` is the upgrade, or an operation to finish before it."""
         if first.stage is not Stage.VERSIONS_MIXED:
             first = replace(first, playbook="start", variables={}, tags=(), purpose="continue with them")
         return (

@@ -21,14 +21,14 @@ _MARKERS = {
 
 
 class ServerState(TypedDict):
-    """The ZooKeeper server on one host, as it is."""
+    """The current state of the ZooKeeper server on one host."""
 
     server: dict[str, Any]  # the result of zookeeper_server_info
     directories: list[str]
 
 
 class ServerPlan(ServerState):
-    """What is to be done about it."""
+    """The state of a ZooKeeper server, and what to install and write on its host."""
 
     id: int
     archive: Archive
@@ -109,7 +109,7 @@ def _method(host: Host) -> str:
 
 
 def _server_id(host: Host, method: str, archive: Archive) -> Any:
-    """The ID according to the inventory. Preflight first checks all servers and the settings."""
+    """Return the server's ID from the inventory. In preflight, first check all servers and the settings."""
     ports = {name: host[f"zookeeper_{name}_port"] for name in ("client", "quorum", "election")}
     first_id = host["zookeeper_first_server_id"]
     if host.checks:

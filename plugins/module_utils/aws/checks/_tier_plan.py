@@ -55,7 +55,7 @@ def _tiers(settings: Settings, context: Mapping[str, Any]) -> list[dict[str, Any
 
 
 def _count(setting: Any, hosts: Sequence[str]) -> int:
-    """An Auto Scaling group without a count keeps its size."""
+    """Return the number of a tier's instances. An Auto Scaling group without a count keeps its size."""
     return len(hosts) if setting == "" else number(setting)
 
 

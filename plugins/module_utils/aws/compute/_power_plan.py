@@ -21,7 +21,7 @@ _DATA_NODE = COMPONENTS["ndb_datanode"]
 
 
 def _component(instance: Instance) -> str:
-    """If tag and name disagree, a data node wins, because stopping one is guarded."""
+    """Return an instance's component. If its tag or its name says data node, it is one, so the guard applies."""
     tags = instance["tags"]
     named = [component for component, name in _NAMES.items() if name.fullmatch(tags.get("Name", ""))]
     found = [one for one in (tags.get("Component"), *named) if one in _PLAYBOOK_TAGS]
@@ -29,7 +29,7 @@ def _component(instance: Instance) -> str:
 
 
 def _is_in_group(instance: Instance) -> bool:
-    """An Auto Scaling group or a node group would replace an instance that is stopped."""
+    """Whether an Auto Scaling group or a node group manages the instance, and would replace it if it stopped."""
     return bool(instance["tags"].keys() & {"aws:autoscaling:groupName", "eks:nodegroup-name"})
 
 

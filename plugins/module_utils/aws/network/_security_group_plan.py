@@ -31,7 +31,7 @@ _SOURCES = {
 def security_group_plan(groups: Sequence[Mapping[str, Any]], wanted: Mapping[str, Any]) -> dict[str, Any]:
     """The `name`, `tags` and inbound `rules` for amazon.aws.ec2_security_group, and how the group differs.
 
-    That is the rules that are `removed`, whether it `is_current`, and `problems`.
+    The result also has the `removed` rules, whether the group `is_current`, and `problems`.
 
     Args:
         groups: the deployment's security groups.
@@ -70,7 +70,7 @@ def security_group_plan(groups: Sequence[Mapping[str, Any]], wanted: Mapping[str
 
 
 def _unused_name(wanted: Mapping[str, Any]) -> tuple[str, list[str]]:
-    """The name for a new group, and why it cannot be created."""
+    """Return the name for a new group, and any problem that prevents its creation."""
     names = group_names(wanted["name"], wanted["cluster_name"])
     taken = {one["group_name"]: one["group_id"] for one in wanted["others"] if one["group_name"] in names}
     used = {group["group_id"] for instance in wanted["instances"] for group in instance["security_groups"]}

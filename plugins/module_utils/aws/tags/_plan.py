@@ -23,14 +23,14 @@ def user_tags(tags: Mapping[str, str]) -> dict[str, str]:
 
 
 def recorded_names(group_tags: Mapping[str, str]) -> list[str]:
-    """The names in the record."""
+    """Return the tag names that the security group has recorded."""
     parts = _parts(group_tags)
     text = "".join(parts[number] for number in sorted(parts))
     return sorted({unquote(name) for name in text.split(",") if name}.difference(RESERVED_TAGS))
 
 
 def kept_tags(group_tags: Mapping[str, str]) -> dict[str, str]:
-    """The tags that the setting has given to the deployment. They apply while it is not set."""
+    """Return the tags that `lambdafs_tags` added earlier. They apply while that setting is not set."""
     return {name: group_tags[name] for name in recorded_names(group_tags) if name in group_tags}
 
 
@@ -54,7 +54,7 @@ def record_additions(group_tags: Mapping[str, str], tags: Mapping[str, str]) -> 
 
 
 def updated(found: Mapping[str, str], tags: Mapping[str, str], removed: Collection[str]) -> dict[str, str]:
-    """The tags that a resource should have. Those that others have added stay."""
+    """Return the tags that a resource should have, including any that were added outside the collection."""
     return {**{name: value for name, value in found.items() if name not in removed}, **tags}
 
 
