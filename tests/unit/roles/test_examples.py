@@ -19,7 +19,7 @@ def readme(role: str) -> str:
 @documented
 def test_every_documented_entry_point_has_tasks_and_an_argument_spec(role: str) -> None:
     table = readme(role).partition("| entry point |")[2].partition("\n\n")[0]
-    entry_points = set(re.findall(r"^\| `(\w+)` \|", table, re.MULTILINE))
+    entry_points = set(re.findall(r"^\| `(\w+)` \| (?!Internal)", table, re.MULTILINE))
     specs = yaml.safe_load((ROOT / "roles" / role / "meta/argument_specs.yml").read_text(encoding="utf-8"))
     aliases = {name for name, spec in specs["argument_specs"].items() if spec["short_description"].startswith("Alias")}
     assert entry_points == set(specs["argument_specs"]) - aliases
