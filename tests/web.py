@@ -9,9 +9,11 @@ from threading import Thread
 
 
 @contextmanager
-def serving(directory: Path, address: str = "127.0.0.1") -> Iterator[str]:
+def serving(
+    directory: Path, address: str = "127.0.0.1", handler: type[SimpleHTTPRequestHandler] = SimpleHTTPRequestHandler
+) -> Iterator[str]:
     """The URL of a directory, served at an address of this machine."""
-    with ThreadingHTTPServer((address, 0), partial(SimpleHTTPRequestHandler, directory=directory)) as server:
+    with ThreadingHTTPServer((address, 0), partial(handler, directory=directory)) as server:
         Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         try:
             yield f"http://{address}:{server.server_port}"

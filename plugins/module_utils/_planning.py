@@ -11,6 +11,7 @@ from pathlib import PurePosixPath
 from typing import Any, TypedDict
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_source
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._archive_names import archive_name
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import differing_files
 
 
@@ -73,7 +74,7 @@ class Host:
     def archive(self, setting: str) -> Archive:
         """The archive that a setting names, below the directory in the setting `SETTING_dir`."""
         source = self.source(setting)
-        name = PurePosixPath(source).name.removesuffix(".tar.gz")
+        name = archive_name(source)
         return {"source": source, "name": name, "home": f"{self[f'{setting}_dir']}/{name}"}
 
     def owner(self, role: str, user_exists: bool) -> dict[str, str]:

@@ -25,11 +25,7 @@ from tests.web import serving
 
 CLOSED = "http://127.0.0.1:9"
 SECRETS = "/api/v1/namespaces/openwhisk/secrets"
-EXTERNAL_REQUESTS = {
-    "roles/aws_network/tasks/operator.yml",
-    "roles/ndb_common/tasks/check_key.yml",
-    "roles/ndb_common/tasks/repository.yml",
-}
+EXTERNAL_REQUESTS = {"roles/aws_network/tasks/operator.yml"}
 
 
 def tasks() -> Iterator[tuple[str, dict[str, Any]]]:

@@ -22,6 +22,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._role
     installation_problems,
     properties_problems,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._archive_names import decompressors
 
 # They may use driver_vm_hadoop_home and the role's other paths, so they are read and checked after the inspection
 LATE_SETTINGS = ("driver_vm_class_path", "driver_vm_library_path", "driver_vm_environment", "driver_vm_properties")
@@ -42,6 +43,7 @@ class _Installation(TypedDict):
     missing_files: list[dict[str, Any]]
     missing_links: dict[str, str]  # the target by symlink
     missing_packages: list[str]
+    java_packages: list[str]  # empty unless Java is to be installed from one
     needs_package_lists: bool  # to tell whether APT offers Java; those of a new host may be empty
     complete: bool  # nothing is to be installed
 
@@ -152,16 +154,19 @@ def _installation(host: Host, software: SoftwarePlan, routed: str) -> _Installat
     is_known = earlier and earlier["complete"] and earlier["query"] == query
     found = earlier["found"] if is_known else host.inspect("hadoop_vm_info", **query)
     needs_chrony = _syncs_time(host, found) and not found["time_service"]
-    packages = [*found["missing_packages"], *(["chrony"] if needs_chrony else [])]
+    archives = [archive for archive in software["archives"] if archive["link"] in found["unlinked"]]
+    tools = decompressors(*(archive["source"] for archive in archives if found["apt"]))
+    packages = [*found["missing_packages"], *tools, *(["chrony"] if needs_chrony else [])]
     installs_java = found["jdk"] == "package" and not found["java_installed"]
     is_lacking = found["unlinked"] or found["outdated_files"] or packages
     return {
         "found": found,
         "query": query,
-        "missing_archives": [archive for archive in software["archives"] if archive["link"] in found["unlinked"]],
+        "missing_archives": archives,
         "missing_files": [file for file in software["single_files"] if file["path"] in found["outdated_files"]],
         "missing_links": {link: target for link, target in links.items() if link in found["unlinked"]},
         "missing_packages": packages,
+        "java_packages": [host["driver_vm_jdk_package"]] if installs_java else [],
         "needs_package_lists": installs_java and found["apt"] and not found["java_offered"],
         "complete": found["installed"] and found["java_installed"] and not is_lacking,
     }

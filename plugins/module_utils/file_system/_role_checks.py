@@ -11,6 +11,7 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._configuration_files import NAMES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._driver_software import SoftwarePlan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._architecture import architecture_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._archive_names import archive_name
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._builds import unrecorded_problem
 
 
@@ -39,7 +40,7 @@ def driver_problems(plan: SoftwarePlan, given: Mapping[str, Any]) -> Iterator[st
         setting = one["setting"]
         if not re.match("sha256:[0-9a-f]{64}$", str(one["checksum"])):
             yield f"{setting}_checksum is '{one['checksum']}', expected sha256: and 64 digits, because {setting} is set"
-        if "directory" in one and not re.match(r".+\.(tar|tgz|tar\.(gz|bz2|xz|zst))$", one["source"]):
+        if "directory" in one and not archive_name(one["source"]):
             yield f"{setting} is '{one['source']}', expected the URL or path of a tar archive"
 
 

@@ -16,6 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks 
     is_valid_key,
     method_problems,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._archive_names import decompressors
 
 LIBRARY = "/usr/local/lib/lambdafs"
 """The directory of the scripts that the units run."""
@@ -36,11 +37,13 @@ class CommonPlan(TypedDict):
     owner: dict[str, str]  # `owner` and `group` of NDB's files
     archive: Archive
     apt: dict[str, Any]  # the result of package_plan
+    tools: list[str]  # the distribution's packages that the installation needs
     keyring: str
     has_valid_key: bool
     has_expired_key: bool  # which prevents APT from updating its cache
     is_pinned: bool
     needs_repository: bool
+    needs_apt: bool
     method_problems: list[str]
     binary_problems: list[str]
     complete: bool  # nothing is to be installed
@@ -104,6 +107,12 @@ def common_plan(host: Host, nodes: list[dict[str, Any]], programs: list[str], **
     is_pinned = apt["version"] in ("", server["held_version"])
     binary_problems = [*server["unfit"], *(f"{library} is missing" for library in server["missing_libraries"])]
     lacks_client = "mysqld" in programs and not server["pymysql"]
+    unpacks = server["method"] == "archive" and server["missing"] and server["apt"]
+    tools = [
+        *(["gpg", "python3-debian"] if apt["packages"] else []),
+        *(decompressors(archive["source"]) if unpacks else []),
+        *(["python3-pymysql"] if lacks_client else []),
+    ]
     is_lacking = server["missing"] or apt["packages"] or binary_problems or has_expired_key or lacks_client
     complete = server["user_exists"] and is_pinned and not is_lacking
     return {
@@ -114,11 +123,13 @@ def common_plan(host: Host, nodes: list[dict[str, Any]], programs: list[str], **
         "owner": host.owner("ndb_common", server["user_exists"]),
         "archive": archive,
         "apt": apt,
+        "tools": tools,
         "keyring": _KEYRING,
         "has_valid_key": has_valid_key,
         "has_expired_key": has_expired_key,
         "is_pinned": is_pinned,
         "needs_repository": bool(server["apt"] and apt["packages"]),
+        "needs_apt": bool(server["apt"] and tools),
         "method_problems": problems,
         "binary_problems": binary_problems,
         "complete": complete,

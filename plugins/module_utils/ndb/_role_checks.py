@@ -8,14 +8,20 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._archive_names import archive_name
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._proxy import without_secrets
+
 # In the names of Oracle's archives, by Debian's name for the architecture
 _PLATFORMS = {"amd64": "x86_64", "arm64": "aarch64"}
 
 
 def install_problems(method: str, archive: str, checksum: object, fingerprint: object) -> Iterator[str]:
     """Check the settings that select and verify NDB's binaries."""
-    if method == "archive" and not re.match(r".+\.tar\.gz$", archive):
-        yield f"ndb_common_archive is '{archive}', expected the URL or path of mysql-cluster-VERSION-PLATFORM.tar.gz"
+    if (method == "archive" or (method == "auto" and archive)) and not archive_name(archive):
+        yield (
+            f"ndb_common_archive is '{archive}', expected the URL or path of mysql-cluster-VERSION-PLATFORM.tar.xz "
+            "or .tar.gz"
+        )
     if archive and not re.match("[0-9a-f]{64}$", str(checksum)):
         yield f"ndb_common_archive_checksum is '{checksum}', expected the archive's SHA-256 in 64 digits"
     if not re.match("[0-9A-F]{40}$", str(fingerprint)):
@@ -30,6 +36,7 @@ def is_valid_key(listing: str, fingerprint: str) -> bool:
 def key_problems(listing: str, fingerprint: str, url: str, repository: str) -> Iterator[str]:
     """Check the downloaded key of the repository. Each primary key (pub) is followed by its fingerprint (fpr)."""
     found = re.findall("^pub:.*\nfpr:+([0-9A-F]{40}):", listing, re.MULTILINE)
+    url, repository = without_secrets(url), without_secrets(repository)
     if found != [fingerprint]:
         yield (
             f"{url} holds the keys {', '.join(found) or '(none)'}, expected {fingerprint} only: check whether MySQL "

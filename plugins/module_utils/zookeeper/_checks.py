@@ -8,6 +8,8 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._archive_names import archive_name
+
 _RESERVED = re.compile(r"(server|weight|group)[.].*|clientPort|dynamicConfigFile")
 _NEEDED_WORDS = ("conf", "mntr", "srvr")
 # Lets the first start on ZooKeeper 3.4 data write the missing snapshot
@@ -17,7 +19,7 @@ _TRUST_EMPTY = "-Dzookeeper.snapshot.trust.empty=true"
 def settings_problems(given: Mapping[str, Any]) -> Iterator[str]:
     """Check `method`, `archive`, `checksum`, `four_letter_words`, and `extra_settings` against `fixed_settings`."""
     if given["method"] == "archive":
-        if not re.match(r".+-bin\.tar\.gz$", given["archive"]):
+        if not archive_name(given["archive"]).endswith("-bin"):
             yield (
                 f"zookeeper_archive is '{given['archive']}', expected the URL or path of "
                 "apache-zookeeper-VERSION-bin.tar.gz"

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from typing import Any, TypedDict
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import Archive, Host, pending_files
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._archive_names import decompressors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import inventory
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._checks import host_problems, settings_problems
 
@@ -50,7 +51,6 @@ class ServerPlan(ServerState):
     id: int
     archive: Archive
     packages: list[str]  # the missing ones; none is upgraded
-    needs_package_lists: bool  # the APT cache of a new host may be empty
     needs_user: bool
     complete: bool  # nothing is to be installed
     owner: dict[str, str]  # `owner` and `group` of its files
@@ -97,6 +97,7 @@ def host_plan(host: Host) -> ServerPlan:
         *(["zookeeper", "libslf4j-java"] if lacks_package else []),
         *([] if server["java"] else ["default-jre-headless"]),
         *([] if server["kazoo"] else ["python3-kazoo"]),
+        *(decompressors(archive["source"]) if server["method"] == "archive" and not server["installed"] else []),
     ]
     # Debian's package creates the user zookeeper
     needs_user = not server["user_exists"] and (server["method"], host["zookeeper_user"]) != ("package", "zookeeper")
@@ -105,7 +106,6 @@ def host_plan(host: Host) -> ServerPlan:
         "id": server_id,
         "archive": archive,
         "packages": packages,
-        "needs_package_lists": lacks_package and server["apt"] and not server["version"],
         "needs_user": needs_user,
         "complete": server["installed"] and not packages and not needs_user,
         "owner": host.owner("zookeeper", server["user_exists"]),

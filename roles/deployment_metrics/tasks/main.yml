@@ -27,11 +27,8 @@
   when: not __lambdafs_on_aws
 
 - name: Install the Prometheus exporters
-  ansible.builtin.apt:
-    name: "{{ ['prometheus-node-exporter'] + (['prometheus-sql-exporter'] if __deployment_metrics_has_sql else []) }}"
-    install_recommends: false
-    update_cache: true
-    lock_timeout: 300
+  lambdafs.cluster._apt_packages:
+    packages: "{{ ['prometheus-node-exporter'] + (['prometheus-sql-exporter'] if __deployment_metrics_has_sql else []) }}"
   register: __deployment_metrics_packages
   retries: 3
   delay: 10

@@ -3,14 +3,11 @@
   when: _driver_vm_plan.needs_package_lists
   block:
     - name: Update the APT cache to find the Java package
-      ansible.builtin.apt:
-        update_cache: true
-        lock_timeout: 300
+      lambdafs.cluster._apt_packages:
       register: __driver_vm_apt_update
-      retries: 3
+      retries: 1
       delay: 10
       until: __driver_vm_apt_update is succeeded
-      changed_when: false
 
     - name: Check whether APT offers the Java package
       ansible.builtin.include_tasks: inspect.yml
@@ -21,6 +18,17 @@
     fail_msg: "{{ inventory_hostname }}: {{ _driver_vm_plan.problems | join('; ') }}"
     quiet: true
 
+- name: Check that APT can install the missing packages
+  lambdafs.cluster._apt_packages:
+    packages: "{{ _driver_vm_plan.missing_packages + _driver_vm_plan.java_packages }}"
+    state: installable
+    may_remove: true
+  register: __driver_vm_installable
+  retries: 1
+  delay: 10
+  until: __driver_vm_installable is succeeded
+
+# A skipped item would be displayed with its URL
 - name: Verify the local software files that will be copied to the host
   ansible.builtin.include_role:
     name: lambdafs.cluster.software_archive
@@ -31,8 +39,7 @@
     _software_archive_source: "{{ __driver_vm_item.source }}"
     _software_archive_checksum: "{{ __driver_vm_item.checksum }}"
     _software_archive_setting: "{{ __driver_vm_item.setting }}"
-  loop: "{{ _driver_vm_plan.missing_archives + _driver_vm_plan.missing_files }}"
+  loop: "{{ (_driver_vm_plan.missing_archives + _driver_vm_plan.missing_files) | rejectattr('source', 'match', 'https?://') }}"
   loop_control:
     loop_var: __driver_vm_item
     label: "{{ __driver_vm_item.setting }}"
-  when: __driver_vm_item.source is not match('https?://')

@@ -7,6 +7,16 @@
 - name: Inspect the installed software
   ansible.builtin.import_tasks: inspect.yml
 
+- name: Install chrony, decompressors and the Python clients for ZooKeeper and MySQL
+  lambdafs.cluster._apt_packages:
+    packages: "{{ _driver_vm_plan.missing_packages }}"
+    may_remove: true # chrony replaces an inactive time service
+  register: __driver_vm_installed
+  retries: 3
+  delay: 10
+  until: __driver_vm_installed is succeeded
+  when: _driver_vm_plan.missing_packages | length > 0
+
 - name: Install the missing software archives
   ansible.builtin.include_role:
     name: lambdafs.cluster.software_archive
@@ -17,11 +27,12 @@
   vars:
     _software_archive_source: "{{ __driver_vm_item.source }}"
     _software_archive_checksum: "{{ __driver_vm_item.checksum }}"
+    _software_archive_setting: "{{ __driver_vm_item.setting }}"
     _software_archive_dest: "{{ __driver_vm_item.directory }}"
   loop: "{{ _driver_vm_plan.missing_archives }}"
   loop_control:
     loop_var: __driver_vm_item
-    label: "{{ __driver_vm_item.source | basename }}"
+    label: "{{ __driver_vm_item.name }}"
 
 - name: Create the missing directories of the basic test and kubectl
   lambdafs.cluster.vm_files:
@@ -40,6 +51,7 @@
   vars:
     _software_archive_source: "{{ __driver_vm_item.source }}"
     _software_archive_checksum: "{{ __driver_vm_item.checksum }}"
+    _software_archive_setting: "{{ __driver_vm_item.setting }}"
     _software_archive_dest: "{{ __driver_vm_item.path }}"
     _software_archive_mode: "{{ __driver_vm_item.mode }}"
   loop: "{{ _driver_vm_plan.missing_files }}"
@@ -62,34 +74,11 @@
   loop: "{{ _driver_vm_plan.missing_links | dict2items }}"
 
 - name: Install Java beside the host's default Java
-  when: _driver_vm_plan.found.jdk == 'package' and not _driver_vm_plan.found.java_installed
-  block:
-    - name: Update the APT cache for the Java package
-      ansible.builtin.apt:
-        update_cache: true
-        lock_timeout: 300
-      register: __driver_vm_package_lists
-      retries: 3
-      delay: 10
-      until: __driver_vm_package_lists is succeeded
-      changed_when: false
-
-    - name: Install Java
-      lambdafs.cluster._java_default:
-        packages: ["{{ driver_vm_jdk_package }}"]
-      register: __driver_vm_java_package
-      retries: 3
-      delay: 10
-      until: __driver_vm_java_package is succeeded
-
-- name: Install chrony and the Python clients for ZooKeeper and MySQL
-  ansible.builtin.apt:
-    name: "{{ _driver_vm_plan.missing_packages }}"
-    install_recommends: false
-    update_cache: true
-    lock_timeout: 300
-  register: __driver_vm_installed
+  lambdafs.cluster._apt_packages:
+    packages: "{{ _driver_vm_plan.java_packages }}"
+    keep_default_java: true
+  register: __driver_vm_java_package
   retries: 3
   delay: 10
-  until: __driver_vm_installed is succeeded
-  when: _driver_vm_plan.missing_packages | length > 0
+  until: __driver_vm_java_package is succeeded
+  when: _driver_vm_plan.java_packages | length > 0

@@ -36,9 +36,10 @@
           become: false
 
         - name: Download kubectl and verify its published checksum
-          ansible.builtin.get_url:
+          lambdafs.cluster._download:
             url: "{{ __driver_vm_kubectl_url }}"
-            checksum: "sha256:{{ __driver_vm_kubectl_url }}.sha256"
+            setting: driver_vm_kubectl_releases
+            checksum_suffix: .sha256
             dest: /usr/local/bin/kubectl
             owner: root
             group: root

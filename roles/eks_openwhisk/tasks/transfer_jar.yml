@@ -39,8 +39,9 @@
   when: (__eks_openwhisk_jar.url or __eks_openwhisk_jar.upload) | length > 0
 
 - name: Download the NameNode jar
-  ansible.builtin.get_url:
+  lambdafs.cluster._download:
     url: "{{ __eks_openwhisk_jar.url }}"
+    setting: eks_openwhisk_namenode_jar
     dest: "{{ __eks_openwhisk_jar.path }}"
     checksum: "sha256:{{ __eks_openwhisk_jar.checksum }}"
     mode: "0644"

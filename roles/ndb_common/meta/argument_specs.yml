@@ -59,7 +59,7 @@ argument_specs:
       ndb_common_archive:
         type: str
         default: ''
-        description: URL of C(mysql-cluster-VERSION-PLATFORM.tar.gz), or its path on the control node.
+        description: URL of C(mysql-cluster-VERSION-PLATFORM.tar.xz) or C(.tar.gz), or its path on the control node.
       ndb_common_archive_checksum:
         type: str
         default: ''

@@ -8,10 +8,10 @@
         paths: ["{{ _ndb_common_plan.keyring }}", "{{ _ndb_common_plan.keyring }}.new"]
 
     - name: Download the MySQL repository key
-      ansible.builtin.get_url:
+      lambdafs.cluster._download:
         url: "{{ ndb_common_apt_key }}"
+        setting: ndb_common_apt_key
         dest: "{{ _ndb_common_plan.keyring }}.new"
-        force: true
         owner: root
         group: root
         mode: "0644"

@@ -1,13 +1,11 @@
 ---
 # Changes nothing, and needs no GnuPG. A control node may have no route to the VMs' mirror; apt_key.yml then decides
 - name: Fetch the MySQL repository key
-  ansible.builtin.uri:
+  lambdafs.cluster._download:
     url: "{{ ndb_common_apt_key }}"
-    return_content: true
-    timeout: 10
+    setting: ndb_common_apt_key
   register: __ndb_common_published_key
   failed_when: false
-  check_mode: false
 
 - name: Check that the MySQL repository key is valid
   ansible.builtin.assert:
@@ -16,6 +14,6 @@
     quiet: true
   vars:
     __ndb_common_problems: >-
-      {{ __ndb_common_published_key.content | default('') | lambdafs.cluster._ndb_key_listing
+      {{ __ndb_common_published_key.content | lambdafs.cluster._ndb_key_listing
          | lambdafs.cluster._ndb_key_problems(ndb_common_apt_key_fingerprint, ndb_common_apt_key, ndb_common_apt_repository) }}
-  when: __ndb_common_published_key.status | default(0) in [200, 404]
+  when: __ndb_common_published_key.content is defined

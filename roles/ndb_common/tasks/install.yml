@@ -29,6 +29,20 @@
     shell: /usr/sbin/nologin
   when: not _ndb_common_plan.server.user_exists
 
+# With an expired key, every update of the package lists reports an error
+- name: Replace an expired MySQL repository key, or disable the repository if no package is needed from it
+  ansible.builtin.include_tasks: "{{ 'apt_key.yml' if _ndb_common_plan.apt.packages else 'sources.yml' }}"
+  when: _ndb_common_plan.has_expired_key
+
+- name: Install the distribution's packages that NDB needs
+  lambdafs.cluster._apt_packages:
+    packages: "{{ _ndb_common_plan.tools }}"
+  register: __ndb_common_tools
+  retries: 3
+  delay: 10
+  until: __ndb_common_tools is succeeded
+  when: _ndb_common_plan.tools | length > 0
+
 - name: Install NDB from the archive
   ansible.builtin.include_role:
     name: lambdafs.cluster.software_archive
@@ -44,11 +58,6 @@
   when:
     - _ndb_common_plan.server.method == 'archive'
     - _ndb_common_plan.server.missing | length > 0
-
-# With an expired key, APT cannot update its cache for any package
-- name: Replace an expired MySQL repository key, or disable the repository if no package is needed from it
-  ansible.builtin.include_tasks: "{{ 'apt_key.yml' if _ndb_common_plan.apt.packages else 'sources.yml' }}"
-  when: _ndb_common_plan.has_expired_key
 
 - name: Install NDB from the MySQL APT repository
   ansible.builtin.include_tasks: package.yml
@@ -80,16 +89,3 @@
       {{ __ndb_common_host.bin_dir }} that run on {{ __ndb_common_host.distribution }} {{ __ndb_common_host.codename }}: choose
       an archive that is built for it, or install what is missing
     quiet: true
-
-- name: Install PyMySQL
-  ansible.builtin.apt:
-    name: python3-pymysql
-    install_recommends: false
-    fail_on_autoremove: true
-    update_cache: true
-    lock_timeout: 300
-  register: __ndb_common_pymysql
-  retries: 3
-  delay: 10
-  until: __ndb_common_pymysql is succeeded
-  when: "'mysqld' in ndb_common_programs and not _ndb_common_plan.server.pymysql"

@@ -1,23 +1,17 @@
 ---
 - name: Update the APT cache
-  ansible.builtin.apt:
-    update_cache: true
-    lock_timeout: 300
+  lambdafs.cluster._apt_packages:
   register: __ndb_common_apt_update
-  retries: 3
+  retries: 1
   delay: 10
   until: __ndb_common_apt_update is succeeded
-  changed_when: false
 
 - name: Find the packages that provide the missing libraries
   ansible.builtin.include_tasks: inspect.yml
 
 - name: Install the library packages
-  ansible.builtin.apt:
-    name: "{{ _ndb_common_plan.server.library_packages }}"
-    install_recommends: false
-    fail_on_autoremove: true
-    lock_timeout: 300
+  lambdafs.cluster._apt_packages:
+    packages: "{{ _ndb_common_plan.server.library_packages }}"
   when: _ndb_common_plan.server.library_packages | length > 0
 
 - name: Locate the installed libraries

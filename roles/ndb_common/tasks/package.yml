@@ -8,18 +8,6 @@
 - name: Check the MySQL APT repository
   ansible.builtin.import_tasks: repository.yml
 
-- name: Install gpg and python3-debian
-  ansible.builtin.apt:
-    name: [gpg, python3-debian]
-    install_recommends: false
-    fail_on_autoremove: true
-    update_cache: true
-    lock_timeout: 300
-  register: __ndb_common_tools
-  retries: 3
-  delay: 10
-  until: __ndb_common_tools is succeeded
-
 - name: Add the MySQL repository key
   ansible.builtin.include_tasks: apt_key.yml
 
@@ -49,12 +37,8 @@
   when: _ndb_common_plan.apt.version | length > 0
 
 - name: Install the NDB packages
-  ansible.builtin.apt:
-    name: "{{ _ndb_common_plan.apt.packages }}"
-    install_recommends: false
-    fail_on_autoremove: true
-    update_cache: true
-    lock_timeout: 300
+  lambdafs.cluster._apt_packages:
+    packages: "{{ _ndb_common_plan.apt.packages }}"
   register: __ndb_common_packages
   retries: 3
   delay: 10

@@ -6,6 +6,16 @@
   no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_common_plan
 
+- name: Check that APT can install the distribution's packages that NDB needs
+  lambdafs.cluster._apt_packages:
+    packages: "{{ _ndb_common_plan.tools }}"
+    state: installable
+  register: __ndb_common_installable
+  retries: 1
+  delay: 10
+  until: __ndb_common_installable is succeeded
+  when: _ndb_common_plan.needs_apt
+
 - name: Check the MySQL APT repository
   ansible.builtin.include_tasks: repository.yml
   when: _ndb_common_plan.needs_repository

@@ -1,14 +1,12 @@
 ---
 - name: Fetch the release file of the MySQL APT repository
-  ansible.builtin.uri:
+  lambdafs.cluster._download:
     url: "{{ __ndb_common_suite_url }}/InRelease"
-    return_content: true
-    status_code: [200, 404]
+    setting: ndb_common_apt_repository
   register: __ndb_common_release
   retries: 3
   delay: 5
   until: __ndb_common_release is succeeded
-  check_mode: false
 
 - name: Check that the MySQL APT repository has packages for this host
   ansible.builtin.assert:
@@ -27,15 +25,13 @@
          | map('split') | flatten }}
 
 - name: Fetch the package index of the MySQL APT repository
-  ansible.builtin.uri:
+  lambdafs.cluster._download:
     url: "{{ __ndb_common_suite_url }}/{{ ndb_common_apt_component }}/binary-{{ __ndb_common_host.architecture }}/Packages"
-    return_content: true
-    status_code: [200, 404]
+    setting: ndb_common_apt_repository
   register: __ndb_common_index
   retries: 3
   delay: 5
   until: __ndb_common_index is succeeded
-  check_mode: false
 
 - name: Check that the MySQL APT repository has the NDB version
   ansible.builtin.assert:
@@ -43,6 +39,4 @@
     fail_msg: "{{ __ndb_common_problems | join('\n') }}"
     quiet: true
   vars:
-    __ndb_common_problems: >-
-      {{ __ndb_common_apt
-         | lambdafs.cluster._ndb_version_problems(__ndb_common_index.content if __ndb_common_index.status == 200 else '') }}
+    __ndb_common_problems: "{{ __ndb_common_apt | lambdafs.cluster._ndb_version_problems(__ndb_common_index.content | default('')) }}"

@@ -6,10 +6,10 @@
   no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_datanode_plan
 
-- name: Check that MySQL's repository has the missing packages
+- name: Check that the missing packages can be installed
   ansible.builtin.include_role:
     name: lambdafs.cluster.ndb_common
     tasks_from: preflight.yml
   vars:
     ndb_common_programs: "{{ _ndb_datanode_plan.programs }}"
-  when: _ndb_datanode_plan.needs_repository
+  when: _ndb_datanode_plan.needs_apt

@@ -1,11 +1,7 @@
 ---
 - name: Install the file system tools
-  ansible.builtin.apt:
-    name: "{{ {'xfs': 'xfsprogs', 'ext4': 'e2fsprogs'}[_settings_volume.fstype] }}"
-    install_recommends: false
-    fail_on_autoremove: true
-    update_cache: true
-    lock_timeout: 300
+  lambdafs.cluster._apt_packages:
+    packages: "{{ {'xfs': 'xfsprogs', 'ext4': 'e2fsprogs'}[_settings_volume.fstype] }}"
   register: __settings_packages
   retries: 3
   delay: 10

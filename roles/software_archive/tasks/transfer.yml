@@ -15,8 +15,9 @@
   when: not __software_archive_is_url
 
 - name: Download the software
-  ansible.builtin.get_url:
+  lambdafs.cluster._download:
     url: "{{ _software_archive_source }}"
+    setting: "{{ _software_archive_setting }}"
     dest: "{{ __software_archive_path | default(_software_archive_dest) }}"
     checksum: "{{ _software_archive_checksum }}"
     owner: root

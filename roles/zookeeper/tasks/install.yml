@@ -11,25 +11,14 @@
 
 # ZooKeeper's package depends on the distribution's Java
 - name: Install packages without changing the host's default Java
+  lambdafs.cluster._apt_packages:
+    packages: "{{ _zookeeper_plan.packages }}"
+    keep_default_java: true
+  register: __zookeeper_packages
+  retries: 3
+  delay: 10
+  until: __zookeeper_packages is succeeded
   when: _zookeeper_plan.packages | length > 0
-  block:
-    - name: Update the APT cache for ZooKeeper's packages
-      ansible.builtin.apt:
-        update_cache: true
-        lock_timeout: 300
-      register: __zookeeper_package_lists
-      retries: 3
-      delay: 10
-      until: __zookeeper_package_lists is succeeded
-      changed_when: false
-
-    - name: Install missing packages for ZooKeeper
-      lambdafs.cluster._java_default:
-        packages: "{{ _zookeeper_plan.packages }}"
-      register: __zookeeper_packages
-      retries: 3
-      delay: 10
-      until: __zookeeper_packages is succeeded
 
 - name: Create the ZooKeeper group
   ansible.builtin.group:

@@ -1,13 +1,12 @@
 ---
-- name: Update the APT cache to find the ZooKeeper package
-  ansible.builtin.apt:
-    update_cache: true
-    lock_timeout: 300
-  register: __zookeeper_apt_update
-  retries: 3
+- name: Check that APT can install the packages for ZooKeeper
+  lambdafs.cluster._apt_packages:
+    packages: "{{ _zookeeper_plan.packages }}"
+    state: installable
+  register: __zookeeper_installable
+  retries: 1
   delay: 10
-  until: __zookeeper_apt_update is succeeded
-  changed_when: false
+  until: __zookeeper_installable is succeeded
 
 - name: Check the host again with the version of the package
   lambdafs.cluster._host_plan:

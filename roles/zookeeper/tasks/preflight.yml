@@ -6,6 +6,6 @@
   no_log: "{{ ansible_verbosity > 2 }}"
   register: _zookeeper_plan
 
-- name: Check the version of the distribution's ZooKeeper package
+- name: Check the missing packages and the version of the distribution's ZooKeeper
   ansible.builtin.include_tasks: package_lists.yml
-  when: _zookeeper_plan.needs_package_lists
+  when: _zookeeper_plan.packages | length > 0

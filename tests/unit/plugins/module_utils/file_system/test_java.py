@@ -61,11 +61,13 @@ def test_a_package_does_not_replace_the_default(tmp_path, priority, ending, mode
     link, first = tmp_path / "bin/java", java(tmp_path / "first", "1.8") / "bin/java"
     subprocess.run([alternatives, "--install", link, "java", first, "1081"], check=True)
     second = java(tmp_path / "second", "17") / "bin/java"
-    program(tmp_path / "bin/apt-get", f"{name} --install {link} java {second} {priority}\n{ending}")
+    install = f"{name} --install {link} java {second} {priority}\n{ending}"
+    program(tmp_path / "bin/apt-get", f'case "$*" in *jdk) {install};; esac')
+    program(tmp_path / "bin/dpkg-query", "")
 
     done = subprocess.run(
-        [sys.executable, ROOT / "plugins/modules/_java_default.py"],
-        input=json.dumps({"ANSIBLE_MODULE_ARGS": {"packages": ["jdk"]}}).encode(),
+        [sys.executable, ROOT / "plugins/modules/_apt_packages.py"],
+        input=json.dumps({"ANSIBLE_MODULE_ARGS": {"packages": ["jdk"], "keep_default_java": True}}).encode(),
         env={"PATH": str(tmp_path / "bin"), "PYTHONPATH": str(ROOT / "collections"), "PYTHONSAFEPATH": "1"},
         capture_output=True,
         check=False,

@@ -1,0 +1,80 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _download
+short_description: Download a file through the host's proxy (internal)
+version_added: 0.8.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Unlike M(ansible.builtin.get_url), it finds the proxy in APT's configuration and in C(/etc/environment), and never
+    reports the URL.
+options:
+  url:
+    description: The URL, which may have credentials and a query.
+    type: str
+    required: true
+  setting:
+    description: The name of the setting that the URL comes from, for error messages.
+    type: str
+    required: true
+  dest:
+    description: The file to write. Without it, the module returns RV(content).
+    type: path
+  checksum:
+    description: The checksum of O(dest), as C(ALGORITHM:DIGITS). A file that has it is not downloaded again.
+    type: str
+  checksum_suffix:
+    description: Appended to O(url), it names a file with the SHA-256 of O(dest).
+    type: str
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - ansible.builtin.files
+  - lambdafs.cluster.attributes
+"""
+
+EXAMPLES = r"""
+- name: Fetch the repository's key
+  lambdafs.cluster._download:
+    url: "{{ ndb_common_apt_key }}"
+    setting: ndb_common_apt_key
+"""
+
+RETURN = r"""
+content:
+  description: The text of the file; empty if the server has no such file.
+  returned: success, without O(dest)
+  type: str
+"""
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import NO_LOG, MixedSecretsModule, hide
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._download import download
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._proxy import without_secrets
+
+
+@reports_errors
+def main() -> None:
+    """Run the module."""
+    module = MixedSecretsModule(
+        argument_spec={
+            "url": {"type": "str", "required": True, "no_log": NO_LOG},
+            "setting": {"type": "str", "required": True},
+            "dest": {"type": "path"},
+            "checksum": {"type": "str"},
+            "checksum_suffix": {"type": "str"},
+        },
+        add_file_common_args=True,
+        supports_check_mode=True,
+    )
+    if (url := module.params["url"]) != without_secrets(url):
+        hide(module, [url])
+    module.exit_json(**download(module))
+
+
+if __name__ == "__main__":
+    main()
