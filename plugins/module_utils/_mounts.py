@@ -17,6 +17,6 @@ def mount_rows(text: str) -> list[list[str]]:
 
 
 def mount_entry(table: Path, directory: Path) -> list[str]:
-    """The row in effect for a directory; empty if it has none."""
+    """The row in effect for a directory, which may be a link; empty if it has none."""
     rows = mount_rows(table.read_text(encoding="utf-8", errors="replace")) if table.is_file() else []
-    return next((row for row in reversed(rows) if row[1] == str(directory)), [])
+    return next((row for row in reversed(rows) if row[1] in (str(directory), str(directory.resolve()))), [])

@@ -80,6 +80,12 @@ def directory_problems(directories: Sequence[Directory], service: Service, other
 def _problem(wanted: Directory, service: Service, others: Sequence[str]) -> str:
     if not wanted.path.startswith("/"):
         return "expected an absolute path"
+    for link in (Path(wanted.path), *Path(wanted.path).parents):
+        if link.is_symlink() and not link.exists():
+            return (
+                f"but {link} is a link to the missing {os.path.realpath(link)}, expected a directory: mount its disk, "
+                "or create it"
+            )
     path = Path(wanted.path).resolve()
     if wanted.kind == "runtime":
         return _runtime_problem(path, service)

@@ -51,7 +51,8 @@ def ensure(module: AnsibleModule, wanted: Mapping[str, Any]) -> list[dict[str, A
             replace_file(path, text.encode())
     owner, group = wanted["owner"] or str(os.geteuid()), wanted["group"] or str(os.getegid())
     attributes: dict[str, Any] = {}
-    differs = set_attributes(module, path, owner, group, wanted["mode"], False, attributes)
+    target = path.resolve() if is_directory else path  # a directory may be a link to another disk
+    differs = set_attributes(module, target, owner, group, wanted["mode"], False, attributes)
     if attributes or (differs and not differences):
         differences.append({**headers, **attributes})
     return differences

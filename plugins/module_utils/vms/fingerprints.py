@@ -15,13 +15,13 @@ from typing import Any
 def fingerprints(paths: Iterable[str]) -> dict[str, dict[str, str]]:
     """The `state`, `sha256`, `owner`, `group` and `mode` of each file and directory.
 
-    A path is omitted if it is missing, is a link, is unreadable, or has an owner or group without a name.
+    A path is omitted if it is missing, is a link to a file, is unreadable, or has an owner or group without a name.
     """
     found = {}
     for name in paths:
         path = Path(name)
         with suppress(OSError, KeyError):
-            mode = path.lstat().st_mode
+            mode = (path.stat() if path.is_dir() else path.lstat()).st_mode
             if stat.S_ISDIR(mode) or stat.S_ISREG(mode):
                 content = None if stat.S_ISDIR(mode) else path.read_bytes()
                 found[name] = _fingerprint(content, path.owner(), path.group(), f"{stat.S_IMODE(mode):04o}")
