@@ -64,6 +64,7 @@ from pathlib import Path
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._marks import read_marks
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_directory import sql_data_dir
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import PYMYSQL_ERROR, Login, SqlServer
 
 ARGUMENT_SPEC = {
@@ -79,7 +80,7 @@ def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     values = module.params
     server = None if PYMYSQL_ERROR else SqlServer(Login(socket=values["login_socket"]))
-    module.exit_json(changed=False, **read_marks(server, Path(values["data_dir"]), values["account"]))
+    module.exit_json(changed=False, **read_marks(server, Path(sql_data_dir(values["data_dir"])), values["account"]))
 
 
 if __name__ == "__main__":

@@ -43,6 +43,10 @@ options:
     description: The user that the NDB processes run as.
     type: str
     default: mysql
+  sql_data_dir:
+    description: The directory, or the link to one, that is set for the data of an SQL node.
+    type: str
+    version_added: 0.8.0
   keyring:
     description: The APT keyring file that contains the signing key of the MySQL packages.
     type: str
@@ -225,6 +229,11 @@ data_node:
   returned: with O(data_node)
   type: dict
   version_added: 0.2.0
+sql_data_dir:
+  description: MySQL's C(datadir), which is below O(sql_data_dir) if that is a link to a directory without MySQL's data.
+  returned: with O(sql_data_dir)
+  type: str
+  version_added: 0.8.0
 fingerprints:
   description: The fingerprint of each existing path in O(files), for P(lambdafs.cluster.differing_files#filter).
   returned: success
@@ -265,6 +274,7 @@ from pathlib import Path
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import compare_packages
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_directory import sql_data_dir
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_disk import OPTIONS, describe_disk
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.server import METHODS, Layout, describe
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import fingerprints
@@ -285,6 +295,7 @@ def main() -> None:
             "package_version": {"type": "str", "default": ""},
             "upgrading": {"type": "bool", "default": False},
             "data_node": {"type": "dict", "options": OPTIONS},
+            "sql_data_dir": {"type": "str"},
             "units": {"type": "dict", "default": {}},
             "files": {"type": "list", "elements": "str", "default": []},
             "restart_asked_ago": {"type": "float", "default": 0},
@@ -312,6 +323,8 @@ def main() -> None:
             found["data_node"] = describe_disk(module, values["data_node"])
     except ValueError as error:
         module.fail_json(msg=str(error))
+    if values["sql_data_dir"] is not None:
+        found["sql_data_dir"] = sql_data_dir(values["sql_data_dir"])
     if warning := compare_packages(found, values["package_version"], values["upgrading"]):
         module.warn(warning)
     for unit in found["units"].values():

@@ -17,6 +17,10 @@ author:
   - lambdafs.cluster developers (@lambdafs)
 options:
   database: {}
+  data_dir:
+    description: The data directory of an SQL node on this host, whose generated CA is the default of O(login_ca).
+    type: path
+    version_added: 0.8.0
   patience:
     description: Seconds to keep retrying after transient errors, such as those during a node restart.
     type: float
@@ -50,6 +54,7 @@ milliseconds:
 from dataclasses import asdict
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_directory import sql_data_dir
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     SqlError,
     login_of,
@@ -66,6 +71,7 @@ def main() -> None:
     module = sql_module(
         {
             "database": {"type": "str", "required": True},
+            "data_dir": {"type": "path"},
             "patience": {"type": "float", "default": 60},
         }
     )
@@ -73,6 +79,8 @@ def main() -> None:
     if module.check_mode:
         module.exit_json(changed=False, **asdict(ProbeResult("", 0)))
     require_pymysql(module)
+    if (directory := module.params["data_dir"]) and not module.params["login_ca"]:
+        module.params["login_ca"] = f"{sql_data_dir(directory)}/ca.pem"
     try:
         result = probe(login_of(module.params), module.params["database"], module.params["patience"])
     except (ProbeFailed, SqlError) as error:

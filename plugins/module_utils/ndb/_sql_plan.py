@@ -39,11 +39,11 @@ class SqlNodePlan(SqlNodeState):
     is_configured: bool
 
 
-def host_state(host: Host) -> SqlNodeState:
-    """Inspect one SQL node."""
+def host_state(host: Host, **options: Any) -> SqlNodeState:
+    """Inspect one SQL node, with further `options` for ndb_server_info."""
     read = _read_files(host)
     files = [host["__lambdafs_needrestart"]["path"], *read]
-    plan = common.common_plan(host, common.cluster_nodes(host), ["mysqld"], units={UNIT: read}, files=files)
+    plan = common.common_plan(host, common.cluster_nodes(host), ["mysqld"], units={UNIT: read}, files=files, **options)
     return {**plan, "service": plan["server"]["units"][UNIT]}
 
 
@@ -54,7 +54,7 @@ def _read_files(host: Host) -> list[str]:
 
 def host_plan(host: Host) -> SqlNodePlan:
     """Plan the installation and the files of one SQL node."""
-    plan, needrestart = host_state(host), host["__lambdafs_needrestart"]
+    plan, needrestart = host_state(host, sql_data_dir=host["ndb_sql_data_dir"]), host["__lambdafs_needrestart"]
     conf_dir, socket_dir = host["ndb_sql_conf_dir"], posixpath.dirname(host["ndb_sql_socket"])
     my_cnf, init_file, _unit_file = read = _read_files(host)
     server, extra = plan["server"], host["ndb_sql_extra_settings"]
@@ -75,11 +75,11 @@ def host_plan(host: Host) -> SqlNodePlan:
             host,
             plan,
             {"setting": "ndb_sql_conf_dir", "path": conf_dir, "kind": "configuration", "markers": ["init.sql"]},
-            {"setting": "ndb_sql_data_dir", "path": host["ndb_sql_data_dir"], "kind": "new", "markers": ["mysql.ibd"]},
+            {"setting": "ndb_sql_data_dir", "path": server["sql_data_dir"], "kind": "new", "markers": ["mysql.ibd"]},
             {"setting": "ndb_sql_socket", "path": socket_dir, "kind": "runtime"},
         )
     service, profile = plan["service"], server["apparmor_profiles"]["mysqld"]
-    parent, name = posixpath.split(posixpath.normpath(host["ndb_sql_data_dir"]))
+    parent, name = posixpath.split(posixpath.normpath(server["sql_data_dir"]))
     return {
         **plan,
         "serves": service["running"] or not host["ansible_check_mode"],
@@ -97,7 +97,7 @@ def _fixed_settings(host: Host, plan: common.CommonPlan, node_id: int, init_file
         "user": host["ndb_common_user"],
         "basedir": plan["server"]["base_dir"],
         "plugin_dir": plan["server"]["plugin_dir"],
-        "datadir": host["ndb_sql_data_dir"],
+        "datadir": plan["server"]["sql_data_dir"],
         "socket": host["ndb_sql_socket"],
         "pid_file": f"{posixpath.dirname(host['ndb_sql_socket'])}/mysqld.pid",
         "port": host["ndb_sql_port"],

@@ -1,7 +1,7 @@
 ---
 - name: Check whether the MySQL data directory exists
   ansible.builtin.stat:
-    path: "{{ ndb_sql_data_dir }}"
+    path: "{{ _ndb_sql_plan.server.sql_data_dir }}"
     get_checksum: false
     get_mime: false
     get_attributes: false
@@ -18,7 +18,7 @@
 
     - name: Record the data directory for the teardown
       lambdafs.cluster._record_paths:
-        paths: ["{{ ndb_sql_data_dir }}", "{{ _ndb_sql_plan.staging }}"]
+        paths: ["{{ _ndb_sql_plan.server.sql_data_dir }}", "{{ _ndb_sql_plan.staging }}"]
 
     # The AppArmor profile of MySQL's packages does not let mysqld change the owner of a directory
     - name: Create the staging directory
@@ -39,9 +39,9 @@
           - --user={{ ndb_common_user }}
           - --basedir={{ _ndb_sql_plan.server.base_dir }}
           - --datadir={{ _ndb_sql_plan.staging }}
-        creates: "{{ ndb_sql_data_dir }}"
+        creates: "{{ _ndb_sql_plan.server.sql_data_dir }}"
 
     - name: Move the initialized data directory into place
       ansible.builtin.command:
-        argv: [mv, --no-target-directory, "{{ _ndb_sql_plan.staging }}", "{{ ndb_sql_data_dir }}"]
-        creates: "{{ ndb_sql_data_dir }}"
+        argv: [mv, --no-target-directory, "{{ _ndb_sql_plan.staging }}", "{{ _ndb_sql_plan.server.sql_data_dir }}"]
+        creates: "{{ _ndb_sql_plan.server.sql_data_dir }}"

@@ -6,7 +6,8 @@
     login_port: "{{ ndb_sql_port }}"
     login_user: "{{ ndb_sql_user }}"
     login_password: "{{ ndb_sql_password }}"
-    login_ca: "{{ ndb_sql_tls_ca or ndb_sql_data_dir ~ '/ca.pem' }}"
+    login_ca: "{{ ndb_sql_tls_ca or omit }}"
+    data_dir: "{{ ndb_sql_data_dir }}"
     database: "{{ __ndb_sql_checked }}"
     patience: "{{ ndb_sql_verify_timeout }}"
   register: __ndb_sql_probe

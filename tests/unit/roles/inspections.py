@@ -22,6 +22,7 @@ def _ndb(options: dict[str, Any]) -> dict[str, Any]:
         "package_version": "8.4.7",
         "server_packages": {"mysql-cluster-community-data-node": "8.4.7"},
         "held_version": "8.4.7",
+        "sql_data_dir": options.get("sql_data_dir"),
         "apt_key": "",
         "architecture": "amd64",
         "memory_mb": 8000,

@@ -2,6 +2,7 @@
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import mount_entry
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_directory import sql_data_dir
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._directories import (
     Directory,
     Service,
@@ -11,6 +12,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints 
 from ansible_collections.lambdafs.cluster.plugins.modules import vm_files
 
 from tests.unit.plugins.modules.running import run
+from tests.unit.roles.role_templates import content_of, on_server
 
 
 @pytest.fixture
@@ -38,3 +40,17 @@ def test_a_link_without_a_target_is_rejected(link, kind, below):
 def test_a_volume_is_found_at_the_target(link, tmp_path):
     (tmp_path / "mounts").write_text(f"/dev/sdb {link.resolve()} xfs rw\n")
     assert mount_entry(tmp_path / "mounts", link)[:1] == ["/dev/sdb"]
+
+
+def test_an_sql_node_is_initialized_inside_the_target(link):
+    roles = on_server("ndb_sql", ndb_sql_data_dir=str(link))
+    plan = roles.plan("ndb_sql", {"sql_data_dir": sql_data_dir(str(link))}, check=True)
+    assert f"datadir = {link}/lambdafs\n" in content_of(plan, "my.cnf")
+    assert plan["staging"].startswith(f"{link}/")
+    checked = [Directory(**one) for one in roles.inspections[-1][1]["directories"] if one["kind"] == "new"]
+    assert list(directory_problems(checked, Service("root", 0))) == []
+
+
+def test_an_sql_node_keeps_data_that_was_moved_behind_a_link(link):
+    (link / "mysql.ibd").touch()
+    assert sql_data_dir(str(link)) == str(link)

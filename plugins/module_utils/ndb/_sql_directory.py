@@ -1,0 +1,16 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Where an SQL node keeps its data."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+
+def sql_data_dir(setting: str) -> str:
+    """MySQL's datadir for the value of ndb_sql_data_dir.
+
+    A new datadir is renamed into place. That must not replace a link or its target, so it is created inside.
+    """
+    path = Path(setting)
+    return str(path / "lambdafs") if path.is_symlink() and not (path / "mysql.ibd").exists() else setting
