@@ -38,9 +38,9 @@ def architecture_problems(architecture: str, archives: Mapping[str, Mapping[str,
             names = _processor(Path(source).expanduser(), _NATIVE_FILES[part])
         except (tarfile.TarError, EOFError, OSError):
             yield (
-                f"the processor is {architecture} and {source} cannot be inspected, expected {_USUAL}, for which "
-                f"upstream builds: use an x86-64 machine, or set {archive['setting']} to a local copy of your build "
-                f"for {architecture}"
+                f"the processor is {architecture} and the {part} archive cannot be inspected, expected {_USUAL}, for "
+                f"which upstream builds: use an x86-64 machine, or set {archive['setting']} to a local copy of your "
+                f"build for {architecture}"
             )
             continue
         if names and architecture not in names:

@@ -25,3 +25,4 @@
     library_path: "{{ driver_vm_library_path }}"
     finds_namenode_jar: "{{ lambdafs_eks | bool and eks_openwhisk_namenode_jar | default('', true) in ['', 'none'] }}"
     runs_basic_test: "{{ lambdafs_eks | bool and file_system_basic_test | default('auto') != 'never' }}"
+  no_log: "{{ ansible_verbosity > 2 }}" # the options are then printed, with the URLs

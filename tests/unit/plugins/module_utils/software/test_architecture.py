@@ -45,6 +45,7 @@ def test_arm_needs_its_own_build(built, architecture, machines, rejected):
 def test_an_archive_that_cannot_be_read_is_taken_for_upstreams(architecture, rejected):
     remote = {"hadoop": {"source": "https://e.example/hadoop.tar.gz", "setting": "hadoop_setting"}}
     assert_names(architecture_problems(architecture, remote), *rejected)
+    assert "e.example" not in "".join(architecture_problems(architecture, remote)), "a URL may be secret"
 
 
 @pytest.mark.parametrize(("name", "rejected"), [("ubuntu/images/noble", ["client_lambdafs"]), ("with Hadoop", [])])
