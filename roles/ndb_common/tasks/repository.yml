@@ -39,4 +39,5 @@
     fail_msg: "{{ __ndb_common_problems | join('\n') }}"
     quiet: true
   vars:
-    __ndb_common_problems: "{{ __ndb_common_apt | lambdafs.cluster._ndb_version_problems(__ndb_common_index.content | default('')) }}"
+    __ndb_common_problems: >-
+      {{ __ndb_common_apt | lambdafs.cluster._ndb_version_problems(__ndb_common_index.content | default('')) }}
