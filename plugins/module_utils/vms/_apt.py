@@ -83,6 +83,7 @@ class Apt:
         hooks = (f"#clear APT::Update::{name};\n" for name in ("Pre-Invoke", "Post-Invoke", "Post-Invoke-Success"))
         (directory / "apt.conf").write_text("".join(hooks), encoding="ascii")
         places = {"State::Lists": directory / "lists", "Cache": directory, "Cache::Archives": directory / "archives"}
+        places["Log"] = directory  # a simulation writes its plan there
         self._options = [f"-c{directory}/apt.conf", *(f"-oDir::{name}={path}" for name, path in places.items())]
 
     def update(self) -> None:
