@@ -12,6 +12,7 @@ from pathlib import PurePosixPath
 from typing import Any, TypedDict
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_source
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._archive_names import archive_name
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import differing_files
 
 
@@ -87,7 +88,7 @@ class Host:
     def archive(self, setting: str) -> Archive:
         """Describe the archive in a setting. It is unpacked below the directory in `SETTING_dir`."""
         source = self.source(setting)
-        name = PurePosixPath(source).name.removesuffix(".tar.gz")
+        name = archive_name(source)
         return {"source": source, "name": name, "home": f"{self[f'{setting}_dir']}/{name}"}
 
     def owner(self, role: str, user_exists: bool) -> dict[str, str]:

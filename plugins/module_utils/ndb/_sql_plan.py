@@ -38,17 +38,17 @@ class SqlNodePlan(SqlNodeState):
     is_configured: bool
 
 
-def host_state(host: Host) -> SqlNodeState:
-    """Inspect one SQL node."""
+def host_state(host: Host, **options: Any) -> SqlNodeState:
+    """Inspect one SQL node, with further `options` for ndb_server_info."""
     units = {UNIT: host.paths(*_READ_FILES)}
-    plan = common.common_plan(host, common.cluster_nodes(host), ["mysqld"], units=units, files=host.paths())
+    plan = common.common_plan(host, common.cluster_nodes(host), ["mysqld"], units=units, files=host.paths(), **options)
     return {**plan, "service": plan["server"]["units"][UNIT]}
 
 
 def host_plan(host: Host) -> SqlNodePlan:
     """Plan the installation and the files of one SQL node."""
     host.require(host.variables.problems())
-    plan, keys = host_state(host), host.inputs["my_cnf"]
+    plan, keys = host_state(host, sql_data_dir=host["ndb_sql_data_dir"]), host.inputs["my_cnf"]
     conf_dir, socket_dir = host["ndb_sql_conf_dir"], posixpath.dirname(host["ndb_sql_socket"])
     server, extra = plan["server"], host["ndb_sql_extra_settings"]
     tls = {key: path for key, path in host.resolved(keys["tls"]).items() if path}
@@ -56,7 +56,8 @@ def host_plan(host: Host) -> SqlNodePlan:
     if host.checks or host.name in host["ndb_common_sql_hosts"]:
         node_id = common.own_node(host, plan["nodes"], SQL)["id"]
         computed = {"node_id": node_id, "connectstring": plan["connectstring"], "pid_file": f"{socket_dir}/mysqld.pid"}
-        fixed = host.resolved(keys["fixed"], base_dir=server["base_dir"], plugin_dir=server["plugin_dir"], **computed)
+        directories = {name: server[name] for name in ("base_dir", "plugin_dir", "sql_data_dir")}
+        fixed = host.resolved(keys["fixed"], **directories, **computed)
         foreign = foreign_server_problem(server["processes"], UNIT, host["ndb_sql_port"])
         host.require(sql_problems(host["ndb_sql_socket"], extra, fixed, tls), [foreign])
         settings = {**host.resolved(keys["general"]), **extra, **tls, **fixed}
@@ -67,11 +68,11 @@ def host_plan(host: Host) -> SqlNodePlan:
             host,
             plan,
             {"setting": "ndb_sql_conf_dir", "path": conf_dir, "kind": "configuration", "markers": ["init.sql"]},
-            {"setting": "ndb_sql_data_dir", "path": host["ndb_sql_data_dir"], "kind": "new", "markers": ["mysql.ibd"]},
+            {"setting": "ndb_sql_data_dir", "path": server["sql_data_dir"], "kind": "new", "markers": ["mysql.ibd"]},
             {"setting": "ndb_sql_socket", "path": socket_dir, "kind": "runtime"},
         )
     service, profile = plan["service"], server["apparmor_profiles"]["mysqld"]
-    parent, name = posixpath.split(posixpath.normpath(host["ndb_sql_data_dir"]))
+    parent, name = posixpath.split(posixpath.normpath(server["sql_data_dir"]))
     return {
         **plan,
         "serves": service["running"] or not host["ansible_check_mode"],
