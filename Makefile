@@ -97,7 +97,7 @@ live-all: test-setup ## ndb, molecule and e2e-all
 	@$(SHARDS_TOOL) run ndb molecule e2e-all
 
 .PHONY: lint lint-fast lint-ansible
-lint: lint-fast lint-ansible ## ruff, mypy, yamllint, shellcheck, ansible-lint, changelog, names in the docs, reference
+lint: lint-fast lint-ansible ## ruff, mypy, import-linter, yamllint, shellcheck, ansible-lint, changelog, names in the docs, reference
 	pytest tests/unit/test_docs.py
 
 lint-fast: venv
@@ -105,6 +105,7 @@ lint-fast: venv
 	ruff check
 	ruff format --check
 	mypy
+	PYTHONPATH=collections lint-imports --no-logo --cache-dir .cache/import-linter
 	yamllint --strict .
 	shellcheck $(SCRIPTS)
 	antsibull-changelog lint

@@ -124,6 +124,8 @@ plugin_routing:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight
     eks_rules:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.eks.rules
+    file_system.lambdafs_probe:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.probes.lambdafs_probe
     hadoop_config:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config
     hadoop_files:
@@ -165,7 +167,7 @@ plugin_routing:
     lambdafs_links:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_links
     lambdafs_probe:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_probe
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.probes.lambdafs_probe
     ndb.config_standing:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_retained
     ndb.schema.standing:
@@ -234,6 +236,8 @@ plugin_routing:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan
     settings_rules:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.settings.rules
+    software.packing:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.packing
     ssh_host_keys:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_host_keys
     ssh_keys:
@@ -379,6 +383,8 @@ import_redirection:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight
   ansible_collections.lambdafs.cluster.plugins.module_utils.eks_rules:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.eks.rules
+  ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_probe:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.probes.lambdafs_probe
   ansible_collections.lambdafs.cluster.plugins.module_utils.hadoop_config:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config
   ansible_collections.lambdafs.cluster.plugins.module_utils.hadoop_files:
@@ -420,7 +426,7 @@ import_redirection:
   ansible_collections.lambdafs.cluster.plugins.module_utils.lambdafs_links:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_links
   ansible_collections.lambdafs.cluster.plugins.module_utils.lambdafs_probe:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_probe
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.probes.lambdafs_probe
   ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_standing:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_retained
   ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.standing:
@@ -489,6 +495,8 @@ import_redirection:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan
   ansible_collections.lambdafs.cluster.plugins.module_utils.settings_rules:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.settings.rules
+  ansible_collections.lambdafs.cluster.plugins.module_utils.software.packing:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.packing
   ansible_collections.lambdafs.cluster.plugins.module_utils.ssh_host_keys:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_host_keys
   ansible_collections.lambdafs.cluster.plugins.module_utils.ssh_keys:

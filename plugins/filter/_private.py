@@ -14,10 +14,11 @@ author: lambdafs.cluster developers (@lambdafs)
 from collections.abc import Callable
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_group, tagged
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_shortage import launch_shortage, start_shortage
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_text import failure_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import components
 from ansible_collections.lambdafs.cluster.plugins.module_utils._upgrade_plan import upgrade_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._shortage import launch_shortage, start_shortage
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._tier_plan import tier_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._power_plan import (
     instances_of,
@@ -26,7 +27,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._powe
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tag_drift import tag_drift
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tier_settings import vm_tiers
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._volume_plan import volume_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import select_group, tagged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import policies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._role_plan import iam_role_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._plan import network_plan
@@ -45,7 +45,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._comple
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import cpu_facts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._failure import failure_message
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._results_dir import results_dir_problem
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._duration import estimate_line, parse_duration
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import deadline_policies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._suspects import (
     ndb_suspects,
@@ -80,6 +79,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._conf
     configuration_files,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._driver_plan import driver_steps
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._jar_source import jar_source
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._role_checks import (
     format_problems,
     namenode_problems,
@@ -140,6 +140,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._pla
     teardown_plan as own_teardown_plan,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import or_empty
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._duration import estimate_line, parse_duration
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import (
     kubeconfig_problems,
     output_problems,
@@ -148,7 +149,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path, local_source
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.control_node import missing_requirements
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._builds import build_report, client_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._jar_source import jar_source
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import recorded_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._renewal_plan import renewal_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status._answers import status_answers, status_schema

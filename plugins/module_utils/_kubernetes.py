@@ -16,6 +16,10 @@ Object = Mapping[str, Any]
 
 ACTION_LABEL = "user-action-pod"
 """OpenWhisk's invoker sets it to true on the pod of each action."""
+CONFIGURATION = "namenode-config"
+"""Name of the volume with a NameNode's configuration, and the end of its Secret's name."""
+KEEPER = "namenode-logs"
+"""Name of the container that keeps NameNodes' logs, and the end of its DaemonSet's name."""
 
 _REQUEST_SECONDS = 30
 _PROXY_SECONDS = 5

@@ -7,6 +7,9 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+MOUNTS = Path("/proc/mounts")
+FSTAB = Path("/etc/fstab")
+
 
 def mount_rows(text: str) -> list[list[str]]:
     """Source, path, type and options of each entry. The table writes a blank as an octal number."""

@@ -74,6 +74,7 @@ except ImportError:
 
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import (
     ENDPOINT_REGION,
     OTHER_QUERIES,
@@ -84,7 +85,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import
     volume_query,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import load, store
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
 
 
 @reports_errors

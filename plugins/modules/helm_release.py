@@ -232,6 +232,7 @@ from ansible.module_utils.basic import AnsibleModule, missing_required_lib
 from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import isolated
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
+from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import named_secrets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._plain_http import unpublish_http
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._sidecar import QUEUE_KEY, add_queue
@@ -259,7 +260,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.release impo
     remove,
     with_chart,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
 
 ARGUMENT_SPEC = {
     "release": {"type": "str", "required": True},

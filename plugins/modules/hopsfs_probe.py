@@ -46,8 +46,8 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_probe import probe_hopsfs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import require_pymysql
+from ansible_collections.lambdafs.cluster.plugins.module_utils.probes.lambdafs_probe import probe_hopsfs
 
 
 @reports_errors

@@ -94,7 +94,7 @@ from pathlib import Path
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import one_at_a_time
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software import packing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import packing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import SYSTEMS, BundleError, sha256_of
 
 _PATHS = ("hadoop_home", "java_home", "benchmark_dir", "basic_test_jar")

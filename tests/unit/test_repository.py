@@ -6,6 +6,7 @@ import ast
 import re
 import subprocess
 import sys
+import tomllib
 from pathlib import Path
 from typing import Any
 
@@ -251,7 +252,7 @@ def test_what_runs_on_vms_has_new_types_in_annotations_only(on_vms: list[Path]) 
     assert [place for path in on_vms for place in new_types(path)] == []
 
 
-@pytest.mark.parametrize("package", ["deadline", "own_hosts", "retagging", "scaling", "state"])
-def test_aws_does_not_import_the_packages_that_build_on_it(package):
-    files = [path for path in project_files() if path.is_relative_to("plugins/module_utils/aws")]
-    assert files and findings(rf"module_utils\.{package}\b", files) == []
+def test_every_package_of_module_utils_has_a_layer():
+    (contract,) = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["importlinter"]["contracts"]
+    packages = {path.parts[2] for path in project_files() if path.match("plugins/module_utils/*/*.py")}
+    assert packages == {name for layer in contract["layers"] for name in layer.split(" | ")}

@@ -8,11 +8,11 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import OTHER_TITLE, SCALED, TITLES, title_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices, price_of, shipped_prices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import surcharge_note
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import recorded_disk_size
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
 
 Resource = Mapping[str, Any]
 Resources = Mapping[str, Sequence[Resource]]

@@ -12,7 +12,6 @@ from uuid import UUID
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import request_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions import Simulation, request
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._duration import parse_duration
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._plan import plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._report import report
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._resources import Resources
@@ -23,6 +22,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._timer i
     running_timers,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._duration import parse_duration
 
 with suppress(ImportError):  # AnsibleAWSModule reports the missing library
     from botocore.exceptions import BotoCoreError, ClientError

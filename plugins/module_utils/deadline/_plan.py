@@ -8,18 +8,13 @@ import json
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import has_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import COMPONENTS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._instance_stores import with_instance_stores
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._power_plan import instances_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import has_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources, owner_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.roles import roles_info
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._definition import definition
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._duration import (
-    NEVER,
-    format_duration,
-    parse_duration,
-)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import role_policy, trust_policy
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._resources import (
     DURATION_TAG,
@@ -28,6 +23,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._resourc
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import Item, read
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._duration import (
+    NEVER,
+    format_duration,
+    parse_duration,
+)
 
 _POLICY = "stop"
 

@@ -6,8 +6,8 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._duration import format_duration
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._timer import Timer
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._duration import format_duration
 
 
 def report(stop_after: str, timer: Timer | None, now: datetime) -> dict[str, str]:

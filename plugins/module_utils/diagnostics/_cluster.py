@@ -12,7 +12,12 @@ from time import monotonic
 from typing import Any
 
 from ansible.module_utils.common.yaml import yaml_dump
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, Release, name_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
+    CONFIGURATION,
+    Object,
+    Release,
+    name_of,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evidence import (
     TRUNCATED,
     Evidence,
@@ -25,7 +30,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._reda
     named_secrets,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import parse
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import CONFIGURATION
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 
 _KINDS = {

@@ -12,9 +12,8 @@ from datetime import datetime
 from functools import partial
 from time import monotonic
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release, is_ready, name_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import KEEPER, Release, is_ready, name_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evidence import TRUNCATED, Evidence, shares
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_keeper import KEEPER
 
 _INDEX_LINE = re.compile(r"^(\d+) ([1-9]\d*) (([a-z0-9][a-z0-9.-]*)_\d+\.log)$", re.MULTILINE)
 _RECORD = re.compile(r"^(\d{4}-\S+) (stdout|stderr) ([FP]) ?(.*)\n", re.MULTILINE)

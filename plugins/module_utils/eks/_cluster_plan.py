@@ -8,7 +8,7 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import (
     PLACEHOLDER_ID,
     Resource,
     has_tags,

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import Resource
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import Resource
 
 
 def eks_ingress_plan(groups: Iterable[Resource], vm_group: str, node_group: str) -> list[dict[str, Any]]:

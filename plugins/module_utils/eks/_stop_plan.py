@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import Resource
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import Resource
 
 UNRECOVERABLE = ("CREATE_FAILED", "DELETE_FAILED", "FAILED")
 """States of a cluster, node group or add-on in which EKS accepts only its deletion."""

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import delete_node_group, kubectl
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._shortage import reported_shortage
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_shortage import reported_shortage
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
 
 Answer = Mapping[str, Any]

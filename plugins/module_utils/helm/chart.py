@@ -15,10 +15,10 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.common.yaml import yaml_load
+from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import Helm
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source, runtimes_from, values_from
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
 
 CHART_FILE = "Chart.yaml"
 _IMAGE_PREFIX = re.compile(rb"\{\{-?\s*\.Values\.docker\.registry\.name\s*-?\}\}")

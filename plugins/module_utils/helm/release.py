@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, Protocol
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import Helm, HelmError, Revision
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import (
     Replacement,
@@ -18,7 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest imp
     replacements,
     shown,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import OWN_KEY, Values, contains, merged
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import OWN_KEY, Values, contains
 
 DEPLOYED = "deployed"
 GOOD = {DEPLOYED, "superseded"}

@@ -1,36 +1,18 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Values of a Helm release: merging them, and finding some in others."""
+"""Compares the values of Helm releases."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
+
 Values = Mapping[str, Any]
 
 OWN_KEY = "lambdafsChart"
 """Name of the value that holds the digest of a revision's chart. Charts ignore it."""
-
-
-def merged(*layers: Values) -> dict[str, Any]:
-    """Layers merged as Helm merges values files: maps key by key, everything else as a whole, later ones win."""
-    result: dict[str, Any] = {}
-    for layer in layers:
-        for key, value in layer.items():
-            present = result.get(key)
-            if isinstance(present, dict) and isinstance(value, Mapping):
-                result[key] = merged(present, value)
-            else:
-                result[key] = _copy(value)
-    return result
-
-
-def _copy(value: Any) -> Any:
-    """A deep copy. `copy.deepcopy` of a list that a filter has received would also copy all of Ansible's variables."""
-    if isinstance(value, Mapping):
-        return merged(value)
-    return [_copy(item) for item in value] if isinstance(value, list) else value
 
 
 def contains(values: Values, part: Values) -> bool:

@@ -10,17 +10,17 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import mount_entry
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import FSTAB, MOUNTS, mount_entry
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import _blank_disks
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._blank_disks import content, require_blank
 
 LSBLK = ("lsblk", "--json", "--tree", "--bytes", "--output", "PATH,TYPE,FSTYPE,LABEL,PTTYPE,MODEL,MOUNTPOINT,SIZE")
 FINDMNT = ("findmnt", "--noheadings", "--nofsroot", "--output", "SOURCE", "--target")
-WIPEFS = ("wipefs", "--noheadings", "--output", "TYPE")
+WIPEFS = _blank_disks.WIPEFS
 # EC2 gives its NVMe disks two models: this one, and "Amazon Elastic Block Store"
 INSTANCE_STORE_MODEL = "Amazon EC2 NVMe Instance Storage"
 # cloud-init's copy of the EC2 metadata, needed because disks of older instance types have no model
 INSTANCE_DATA = Path("/run/cloud-init/instance-data.json")
-MOUNTS = Path("/proc/mounts")
-FSTAB = Path("/etc/fstab")
 # The partitions of boot loaders and firmware have no signature, but all are smaller
 _SMALLEST_PARTITION = 1 << 30
 
@@ -91,16 +91,6 @@ def find_disks(devices: Sequence[Mapping[str, Any]], label: str, mapped: Collect
     )
 
 
-def content(device: Mapping[str, Any]) -> str:
-    """A short description of a device's content; empty if it is blank."""
-    if device.get("fstype"):
-        return str(device["fstype"])
-    # A partition has the PTTYPE of its disk
-    if device.get("pttype") and device.get("type") != "part":
-        return f"a partition table ({device['pttype']})"
-    return "partitions or volumes" if device.get("children") else ""
-
-
 def every_device(devices: Sequence[Mapping[str, Any]]) -> Iterator[Mapping[str, Any]]:
     """All devices of a tree."""
     for device in devices:
@@ -148,16 +138,6 @@ def check_named(device: str, devices: Sequence[Mapping[str, Any]], label: str) -
             "another, or set it to '' to use the file system of ndb_common_datanode_data_dir"
         )
     return True
-
-
-def require_blank(device: str, run: Callable[[Sequence[str]], str]) -> None:
-    """Probe the device itself, because `lsblk` relies on udev, which may not have scanned it yet.
-
-    Raises:
-        ValueError: it is not blank.
-    """
-    if found := run([*WIPEFS, device]).split():
-        raise ValueError(f"{device} contains {', '.join(found)}, which udev has not detected, expected a blank disk")
 
 
 def data_volume(

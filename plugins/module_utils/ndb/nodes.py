@@ -13,6 +13,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._ndb_limits import MAX_DATA_NODES, REPLICAS
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tier_index import tier_index
 
 MGMD = "mgmd"
@@ -20,10 +21,8 @@ DATANODE = "datanode"
 SQL = "sql"
 FIRST_ID = {MGMD: 1, DATANODE: 3, SQL: 145}
 # The last SQL id leaves one slot for the file systems
-LAST_ID = {MGMD: 2, DATANODE: 144, SQL: 254}
+LAST_ID = {MGMD: 2, DATANODE: FIRST_ID[DATANODE] + MAX_DATA_NODES - 1, SQL: 254}
 MAX_ID = 255
-MAX_DATA_NODES = LAST_ID[DATANODE] - FIRST_ID[DATANODE] + 1
-REPLICAS = (1, 2, 3, 4)
 TITLES = {MGMD: "management server", DATANODE: "data node", SQL: "SQL node"}
 
 

@@ -8,6 +8,7 @@ import hashlib
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
+    CONFIGURATION,
     KubernetesError,
     Object,
     Release,
@@ -26,7 +27,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._recove
     read_components,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._scaling import live_queue
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import CONFIGURATION
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 

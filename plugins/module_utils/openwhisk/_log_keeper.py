@@ -7,12 +7,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import KEEPER
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.puller import LITTLE, _on_invoker_nodes
 
-KEEPER = "namenode-logs"
-"""Name of the container, and the end of the DaemonSet's name."""
 NODE_LOGS = "/var/log"
 
 

@@ -8,12 +8,13 @@ from collections.abc import Sequence
 from http import HTTPStatus
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
+    KEEPER,
     KubernetesError,
     Object,
     Release,
     name_of,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_keeper import KEEPER, NODE_LOGS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_keeper import NODE_LOGS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 # The keeper names a log POD_INODE.log. The index goes last, because it shows that a node has logs. The parent may hold

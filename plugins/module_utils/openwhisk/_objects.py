@@ -11,12 +11,12 @@ from http import HTTPStatus
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
     ACTION_LABEL,
+    CONFIGURATION,
     KubernetesError,
     Object,
     Release,
     name_of,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import CONFIGURATION
 
 # What Kubernetes maintains by itself
 _DERIVED_KINDS = ("Endpoints", "Event")

@@ -14,6 +14,7 @@ from functools import partial
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import kubectl
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
+    KEEPER,
     KubernetesError,
     Object,
     Release,
@@ -21,7 +22,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes impor
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import Deployment
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import is_ready
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_keeper import KEEPER
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_removal import (
     log_directory,
     may_have_logs,

@@ -8,10 +8,9 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import CONFIGURATION
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
 
-CONFIGURATION = "namenode-config"
-"""Name of the volume with a NameNode's configuration, and the end of its Secret's name."""
 FILES = {
     "hdfs-site.xml": "/conf/hdfs-site.xml",
     "core-site.xml": "/conf/core-site.xml",

@@ -7,8 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.subnet_plan import ROLE_TAGS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import merged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._queue import (
     PATIENCE_SECONDS,
     controller_options,

@@ -10,7 +10,7 @@ from functools import partial
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import ansible_dict_to_tag_filter_dict
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import has_tags
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import has_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     KINDS,
     KINDS_BY_NAME,

@@ -16,12 +16,12 @@ from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import (
     GROUP_SPEC,
     MAX_TAGS,
     own_group,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import select_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 

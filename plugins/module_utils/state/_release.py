@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import select_group
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import Records, in_file, in_group

@@ -12,13 +12,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import mount_entry
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.data_volume import (
-    FSTAB,
-    MOUNTS,
-    content,
-    require_blank,
-)
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import FSTAB, MOUNTS, mount_entry
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._blank_disks import content, require_blank
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._file_system_growth import GrowthError, disk_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.processes import _open_files
 

@@ -28,6 +28,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._ebs_k
     key_state_problem,
     key_warning,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._node_types import node_type_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import (
     ELASTIC_IP_QUOTA,
     SCALING_SETTINGS,
@@ -68,7 +69,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissio
     permissions_warning,
     simulations,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._node_types import node_type_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._versions import select_version
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import endpoint_warning
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_check import (

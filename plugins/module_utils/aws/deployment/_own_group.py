@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import select_group
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import OWNER_SPEC, Owner, Resource
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import LISTING_TIMEOUT

@@ -8,7 +8,7 @@ import json
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import Resource, has_tags
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import Resource, has_tags
 
 
 def iam_role_plan(

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import cycle
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import Resource
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import Resource
 
 _ADVICE = "restore the setting, or deploy with another lambdafs_cluster_name."
 

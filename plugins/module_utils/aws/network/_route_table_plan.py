@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import Resource, has_tags
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import Resource, has_tags
 
 _DEFAULT_ROUTE = "0.0.0.0/0"
 

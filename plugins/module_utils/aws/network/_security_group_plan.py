@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import (
     group_names,
     has_tags,
     select_group,

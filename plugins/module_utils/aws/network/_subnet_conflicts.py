@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from ipaddress import IPv4Network
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._resources import Resource
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import Resource
 
 _SETTINGS = {"public_cidrs": "lambdafs_public_subnet_cidrs", "private_cidrs": "lambdafs_private_subnet_cidrs"}
 _SMALLEST_PREFIX = 26

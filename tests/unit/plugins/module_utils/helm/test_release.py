@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import Helm, HelmError, Revision, Target
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import Replacement
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.release import (
@@ -19,7 +20,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.release impo
     remove,
     with_chart,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import contains, merged
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.values import contains
 
 FIRST = {"db": {"wipeAndInit": True}}
 VALUES = {"db": {"wipeAndInit": False}, "size": 1}

@@ -7,12 +7,11 @@ import json
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import KubernetesError
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import CONFIGURATION, KubernetesError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import (
     Deployment,
     require_free_secrets,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import CONFIGURATION
 
 PLACE = {"uid": "1", "server": "https://kube", "namespace": "openwhisk", "release": "owdev"}
 NEW = Deployment("", b"", None)

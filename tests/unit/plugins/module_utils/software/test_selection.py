@@ -6,7 +6,7 @@ import hashlib
 import random
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._jar_source import jar_source
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._jar_source import jar_source
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._selection import JAR, software_selection
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tags import UNRECORDED, changed_tags, decode
 
