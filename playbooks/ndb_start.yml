@@ -57,6 +57,8 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_mgmd
         tasks_from: run.yml
+      vars:
+        _ndb_mgmd_state_is_current: true
 
 - name: Start the data nodes, except those added to a running cluster
   hosts: ndb_datanode
@@ -67,3 +69,5 @@
       ansible.builtin.import_role:
         name: lambdafs.cluster.ndb_datanode
         tasks_from: start.yml
+      vars:
+        _ndb_datanode_state_is_current: true

@@ -41,7 +41,7 @@ class CommonPlan(TypedDict):
     method_problems: list[str]
     binary_problems: list[str]
     complete: bool  # nothing is to be installed
-    is_current: bool  # preflight found nothing to install, so the later phases need not plan again
+    is_current: bool  # complete in the phase preflight, so the installation does not outdate this plan
 
 
 def cluster_nodes(host: Host) -> list[dict[str, Any]]:

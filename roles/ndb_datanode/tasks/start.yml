@@ -5,7 +5,7 @@
     file: inspect_vm.yml
     apply:
       tags: [ndb, configure, service, health]
-  when: not _ndb_datanode_plan.is_current | default(false)
+  when: not (_ndb_datanode_state_is_current | default(false) and _ndb_datanode_plan.is_current | default(false))
   tags: [ndb, configure, service, health]
 
 - name: Gather the cluster state

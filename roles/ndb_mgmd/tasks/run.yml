@@ -5,7 +5,7 @@
     file: inspect.yml
     apply:
       tags: [ndb, configure, service, health]
-  when: not _ndb_mgmd_plan.is_current | default(false)
+  when: not (_ndb_mgmd_state_is_current | default(false) and _ndb_mgmd_plan.is_current | default(false))
   tags: [ndb, configure, service, health]
 
 - name: End the role if all management servers are up to date

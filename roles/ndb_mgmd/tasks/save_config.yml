@@ -14,4 +14,4 @@
   delegate_to: localhost
   become: false
   run_once: true
-  when: __ndb_mgmd_is_unsaved
+  when: __ndb_mgmd_content not in ['', __ndb_mgmd_saved_config]

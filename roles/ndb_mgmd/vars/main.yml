@@ -12,8 +12,7 @@ __ndb_mgmd_files:
 __ndb_mgmd_steps: >-
   {{ ansible_play_hosts
      | lambdafs.cluster._host_variables(hostvars, {'plan': '_ndb_mgmd_plan', 'configuration': '__ndb_mgmd_configuration'})
-     | lambdafs.cluster._ndb_mgmd_steps
-     | combine({'save': [inventory_hostname] if __ndb_mgmd_is_unsaved else []}) }}
+     | lambdafs.cluster._ndb_mgmd_steps }}
 # True while the configuration is only validated, which is not reported as a change
 __ndb_mgmd_check: false
 # The size, the disks and the data of the data node hosts
@@ -28,7 +27,6 @@ __ndb_mgmd_saved_config_file: "{{ __lambdafs_state_dir }}/ndb_config.ini"
 __ndb_mgmd_content: "{{ __ndb_mgmd_configuration.content | default('') }}"
 __ndb_mgmd_saved_config: >-
   {{ lookup('ansible.builtin.file', __ndb_mgmd_saved_config_file, rstrip=false) if __ndb_mgmd_saved_config_file is file else '' }}
-__ndb_mgmd_is_unsaved: "{{ __ndb_mgmd_content not in ['', __ndb_mgmd_saved_config] }}"
 
 # The data node parameters in config.ini; the module computes the empty ones
 __ndb_mgmd_parameters:
