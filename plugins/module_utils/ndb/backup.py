@@ -37,7 +37,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import
     is_being_restored,
     read_content,
     read_databases,
-    read_names,
     read_tables,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
@@ -173,7 +172,7 @@ def take(
     """
     cluster = look()
     require_whole(cluster)
-    TableCreator(server, DRILL_PREFIX, _BUSY_SECONDS, dry=False, progress=progress).remove(read_names(server))
+    TableCreator(server, DRILL_PREFIX, _BUSY_SECONDS, dry=False, progress=progress).remove_drills()
     tables = read_tables(server)
     require_stable_schema(server, tables)
     if not tables:

@@ -204,6 +204,12 @@ class TableCreator:
                 for one in filter(present.__contains__, (self._prefix + name, *marks)):
                     self._do(f"DROP DATABASE IF EXISTS {quoted(one)}")
 
+    def remove_drills(self) -> None:
+        """Drop what interrupted drills have left, also the copy of a database that no longer exists."""
+        present = read_names(self._server)
+        originals = {*present, *(name.removeprefix(DRILL_PREFIX) for name in present)}
+        self.remove(sorted(filter(self._marks, originals)))
+
     def _marks(self, database: str) -> list[str]:
         return [mark_of(self._prefix + database)] if self._prefix == DRILL_PREFIX else []
 

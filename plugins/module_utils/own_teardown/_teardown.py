@@ -64,7 +64,7 @@ def tear_down(host: Host, options: Mapping[str, Any], check_mode: bool) -> dict[
     software = find_software(host, created - replaced)
     in_use = [Path(hadoop_home).resolve()] if hadoop_home else []
     homes = _hadoop_homes({*archives, *in_use, *(above for path in installed.paths for above in path.parents)})
-    staying = [*servers.staying, *software.staying, *_other_passwords(homes)]
+    staying = [*servers.staying, *software.staying, *_other_passwords(homes), *_unreachable(servers.data)]
     staying += [f"{path}, because an earlier release has unpacked it without a record" for path in archives]
     if hadoop_home and not _HADOOP.fullmatch(Path(hadoop_home).resolve().name) and Path(hadoop_home).exists():
         staying.append(f"the configuration in {hadoop_home}/etc/hadoop, which can hold the NDB password")
@@ -118,6 +118,12 @@ def _other_passwords(homes: Sequence[Path]) -> Iterator[str]:
     for other in _hadoop_homes({path for home in homes for path in entries(home.parent)} - {*homes}):
         if (file := other / "etc/hadoop/ndb-config.properties").exists():
             yield f"{file}, which can hold the NDB password, because the deployment has not recorded that Hadoop"
+
+
+def _unreachable(data: Iterable[Content]) -> Iterator[str]:
+    paths = {path for content in data for path in (content.directory, *content.directory.parents)}
+    for link in sorted(path for path in paths if path.is_symlink() and not path.exists()):
+        yield f"the data behind {link}, because its target {link.resolve()} is missing, as on an unmounted disk"
 
 
 def _replacements(paths: set[Path]) -> Iterator[str]:

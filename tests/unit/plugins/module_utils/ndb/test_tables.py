@@ -101,5 +101,13 @@ def test_what_an_interrupted_drill_has_created_is_dropped(statements):
     with suppress(KeyboardInterrupt):
         drill.create_without_keys({"db": "CREATE DATABASE `db`"}, [])
         drill.remove(["db"])
-    drill.remove(sorted(server.present))
+    drill.remove_drills()
     assert server.present == {"db", "bits", "drill_bits"}
+
+
+def test_a_drills_copy_is_dropped_after_its_original():
+    server = Databases("db")
+    drill = TableCreator(server, DRILL_PREFIX, 0, dry=False)
+    drill.create_without_keys({"old": "CREATE DATABASE `old`"}, [])
+    drill.remove_drills()
+    assert server.present == {"db"}

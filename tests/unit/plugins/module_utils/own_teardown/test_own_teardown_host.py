@@ -137,7 +137,7 @@ class Machine:
         self.unit("ndb-datanode", data_dir=f"@/{ndb_data}", ndbmtd=f"@/opt/{NDB}/bin/ndbmtd")
         self.unit("ndb-mgmd", data_dir="@/var/lib/lambdafs-ndb-mgmd", config="@/etc/lambdafs-ndb/config.ini")
         self.unit("ndb-sql", my_cnf="@/etc/ndb-sql/my.cnf")
-        self.unit("ndb-mgmd-shutdown", wait_program="@/usr/local/lib/lambdafs/ndb_await_data_nodes.py")
+        self.unit("ndb-mgmd-shutdown", wait_script="@/usr/local/lib/lambdafs/ndb_await_data_nodes.py")
         for name in ("zookeeper-exporter", "hopsfs-namenode"):
             self.unit(name)
 
@@ -177,6 +177,14 @@ def test_the_host_ends_as_it_began_and_check_mode_predicts_that(machine):
     assert machine.tear_down() == predicted
     assert (machine.paths(), machine.running, machine.enabled, predicted["remaining"]) == (before, set(), set(), [])
     assert not machine.tear_down()["changed"]
+
+
+def test_data_behind_a_link_to_an_unmounted_disk_is_named(machine):
+    machine.create("disk/ndb/", "data/")
+    (machine.root / "data/ndb").symlink_to(machine.root / "disk/ndb")
+    machine.deploy()
+    (machine.root / "disk").rename(machine.root / "unmounted")
+    assert stays(machine.tear_down(check_mode=True), "data/ndb", "disk/ndb")
 
 
 def test_stopping_deletes_nothing(machine):
