@@ -29,3 +29,5 @@
     finds_namenode_jar: "{{ lambdafs_eks | bool and eks_openwhisk_namenode_jar | default('', true) in ['', 'none'] }}"
     runs_basic_test: "{{ lambdafs_eks | bool and file_system_basic_test | default('auto') != 'never' }}"
   no_log: "{{ ansible_verbosity > 2 }}" # the options are then printed, with the URLs
+  vars:
+    ansible_no_target_syslog: true

@@ -21,7 +21,7 @@ __ndb_sql_my_cnf:
     user: {setting: ndb_common_user}
     basedir: {computed: base_dir}
     plugin_dir: {computed: plugin_dir}
-    datadir: {computed: sql_data_dir} # ndb_sql_data_dir, or the target of that link
+    datadir: {computed: sql_data_dir} # ndb_sql_data_dir, or a subdirectory if that is a link
     socket: {setting: ndb_sql_socket}
     pid_file: {computed: pid_file}
     port: {setting: ndb_sql_port}
