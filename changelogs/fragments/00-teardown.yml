@@ -1,4 +1,9 @@
 ---
+release_summary: >-
+  This release fixes losses of data and access in 0.7.0. On your own machines, ``teardown.yml`` could delete backups, your other
+  files and ``authorized_keys``, so upgrade before you run it. With ``ansible_become_user`` in the inventory, ``site.yml`` could
+  lock you out. With ``-v``, playbooks printed secrets, so rotate those in output that you have kept or shared. The entries for
+  teardown and driver_vm under Bugfixes say how to recover.
 bugfixes:
   - >-
     teardown - on your own machines, it deleted backups in ``/var/lib/lambdafs`` and reported that they stay. It now deletes
