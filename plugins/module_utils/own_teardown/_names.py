@@ -7,6 +7,8 @@ A directory is matched with a slash at its end. Backups and the results of bench
 
 from __future__ import annotations
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._leftovers import HADOOP_LOGS
+
 ZOOKEEPER_DATA = r"myid|version-2/((log|snapshot)\.[0-9a-f]+(\.gz|\.snappy)?|(accepted|current)Epoch(\.tmp)?)?"
 ZOOKEEPER_CONFIGURATION = r"zoo\.cfg(\.dynamic(\.[0-9a-f]+|\.next)?|\.bak)?(\.tmp)?"
 NDB_DATA = (
@@ -26,7 +28,7 @@ SQL_DATABASES = r"(?!ndbinfo/)[^/]+/|(mysql|performance_schema|sys)/[^/]+\.(ibd|
 SQL_CONFIGURATION = r"my\.cnf|init\.sql"
 HADOOP_HOME = (
     r"etc/(hadoop/((core|hdfs)-site\.xml|ndb-config\.properties|hadoop-env\.sh)?)?"
-    r"|logs/(SecurityAuth-[\w.-]+\.audit|hadoop\.log)?"
+    rf"|logs/({HADOOP_LOGS})?"
 )
 LOGS = r"(basic-test|format)-\d{8}T\d{6}Z\.log|experiment-workspace\.log"
 BACKUP_MARKS = r"ndb-backup-\d+"

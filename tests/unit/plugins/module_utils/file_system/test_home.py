@@ -142,7 +142,17 @@ def test_a_link_goes_only_if_it_has_our_target(tmp_path, target, left):
 def test_an_empty_file_of_the_user_among_the_logs_stays(home):
     (home / ".hadoop/logs").mkdir(parents=True)
     (home / ".hadoop/logs/done").touch()
-    assert run(home_leftovers(home, [], "")) == 0
+    (home / ".hadoop/logs/fairscheduler-statedump.log").touch()
+    run(home_leftovers(home, [], ""))
+    assert tree(home / ".hadoop/logs") == ["done"]
+
+
+@pytest.mark.parametrize("name", [".hadoop", ".hadoop/logs"])
+def test_the_users_link_to_another_place_for_logs_stays(home, name):
+    (home / ".hadoop/logs").mkdir(parents=True)
+    (home / name).symlink_to((home / name).rename(home / "disk"))
+    run(home_leftovers(home, [], ""))
+    assert (home / name).is_symlink()
 
 
 @pytest.mark.parametrize("own", ["ssh-ed25519 AAAAours alice@laptop", 'from="10.*" ssh-ed25519 AAAAours lambdafs demo'])

@@ -48,7 +48,8 @@ OF_THE_OTHERS = (
     "data/zookeeper/version-2/snapshot.1a disk2/zookeeper/logs/version-2/log.1 "
     "etc/zookeeper/lambdafs/zoo.cfg.dynamic.100 "
     "etc/lambdafs-ndb/config.ini var/lib/lambdafs-ndb-mgmd/ndb_49_config.bin.1 var/lib/lambdafs/ndb-backup-3 "
-    f"var/log/lambdafs/format-20260102T030405Z.log {HADOOP}/etc/hadoop/ndb-config.properties"
+    f"var/log/lambdafs/format-20260102T030405Z.log {HADOOP}/etc/hadoop/ndb-config.properties "
+    f"{HADOOP}/logs/fairscheduler-statedump.log"
 )
 FOREIGN = ("notes.txt", "ndb_1_out.log.old", "snapshot.mine", "zoo.cfg.orig", "dump.sql", "mine/ibdata1")
 
