@@ -17,12 +17,7 @@ options:
     description: Files, links and directories.
     type: list
     elements: path
-    default: []
-  scratch:
-    description: Temporary directories.
-    type: list
-    elements: path
-    default: []
+    required: true
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
@@ -45,10 +40,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed im
 @reports_errors
 def main() -> None:
     """Run the module."""
-    paths = {"type": "list", "elements": "path", "default": []}
-    module = AnsibleModule(argument_spec={"paths": paths, "scratch": paths}, supports_check_mode=True)
+    paths = {"type": "list", "elements": "path", "required": True}
+    module = AnsibleModule(argument_spec={"paths": paths}, supports_check_mode=True)
     if not module.check_mode:
-        remember(map(Path, module.params["paths"] + module.params["scratch"]))
+        remember(map(Path, module.params["paths"]))
     module.exit_json(changed=False)
 
 

@@ -1,8 +1,9 @@
 ---
 - name: Record the software's paths for the teardown
   lambdafs.cluster._record_paths:
-    paths: ["{{ __software_archive_path | default(_software_archive_dest) }}"]
-    scratch: "{{ [__software_archive_staging] if __software_archive_path is defined else [] }}"
+    paths: >-
+      {{ [__software_archive_path, __software_archive_staging] if __software_archive_path is defined
+         else [_software_archive_dest] }}
 
 # Installs a single file as _software_archive_dest, or the archive for unpack.yml
 - name: Copy the software to the host
