@@ -254,5 +254,5 @@ def test_what_runs_on_vms_has_new_types_in_annotations_only(on_vms: list[Path]) 
 
 def test_every_package_of_module_utils_has_a_layer():
     (contract,) = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["importlinter"]["contracts"]
-    packages = {path.parts[2] for path in project_files() if path.match("plugins/module_utils/*/*.py")}
+    packages = {path.parent.name for path in ROOT.glob("plugins/module_utils/*/*.py")}
     assert packages == {name for layer in contract["layers"] for name in layer.split(" | ")}

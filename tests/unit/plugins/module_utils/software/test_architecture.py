@@ -61,6 +61,7 @@ def test_a_host_is_checked_for_what_it_would_get(built, is_installed, rejected):
     groups = {"zookeeper": ["zk-0"], "ndb_mgmd": ["mgm-0"], "driver_lambdafs": ["driver-0"]}
     role = on_server("driver_vm", "driver-0", groups, private_ip_address="10.0.0.3", group_names=[], **given)
     links = [] if is_installed else list(role.plan("driver_vm")["links"].values())
+    role.variables.pop("_driver_vm_plan", None)  # the role would reuse its inspection
     assert_names(role.plan("driver_vm", {"architecture": "aarch64", "unlinked": links})["problems"], *rejected)
 
 
