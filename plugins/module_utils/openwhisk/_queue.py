@@ -27,6 +27,8 @@ _SECOND_PASS = f"abns@queue:{PORT}"
 _WEB_ACTIONS = "/api/v1/web/whisk.system/default/"
 # After twice the action's timeout and a minute, the controller itself considers an invocation lost
 _LOST_AFTER_SECONDS = 70
+# Three consumers each block one. A JVM that sees one CPU starts two, and a result then holds its slot a second longer
+_KAFKA_THREADS = 4
 
 _LOCATION = f"""\
 location ^~ {_WEB_ACTIONS} {{
@@ -95,11 +97,12 @@ def queue_values(limits: Mapping[str, int], concurrency: int, replicas: int, tim
 
 
 def controller_options(timeout_ms: int) -> str:
-    """Make the controller wait until an invocation has ended. By default, it frees the slot after a minute."""
+    """Make the controller hold a slot for as long as its invocation runs. By default, it gives up after a minute."""
     wait = _wait_seconds(timeout_ms)
     return (
         f"-Dwhisk.controller.activation.max-wait-for-blocking-activation={wait}s "
-        f"-Dakka.http.server.request-timeout={wait + 5}s -Dakka.http.server.idle-timeout={wait + 10}s"
+        f"-Dakka.http.server.request-timeout={wait + 5}s -Dakka.http.server.idle-timeout={wait + 10}s "
+        f"-Ddispatchers.kafka-dispatcher.thread-pool-executor.core-pool-size-min={_KAFKA_THREADS}"
     )
 
 

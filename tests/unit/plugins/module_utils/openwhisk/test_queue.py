@@ -161,6 +161,11 @@ def test_no_proxy_gives_up_on_a_request_before_its_client_or_the_controller():
     assert len(waits) == 4 and waits == sorted(set(waits)) and waits[0] > 2 * 30 + 60
 
 
+def test_each_kafka_consumer_of_the_controller_has_a_thread():
+    (threads,) = re.findall(r"kafka-dispatcher\S+size-min=(\d+)", values_of()["controller"]["options"])
+    assert int(threads) > len(("completed", "health", "cacheInvalidation"))
+
+
 def test_own_controller_options_keep_the_wait_and_come_last():
     options = values_of({"controller": {"options": "-Dmine=1"}})["controller"]["options"]
     assert "max-wait-for-blocking-activation" in options and options.endswith(" -Dmine=1")
