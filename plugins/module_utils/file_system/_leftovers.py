@@ -14,7 +14,7 @@ from pathlib import Path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._home_ssh import is_pair
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import Edit, content_of, is_directory
 
-HADOOP_LOGS = r"SecurityAuth-[\w.-]+\.audit|(hadoop|fairscheduler-statedump)\.log"
+HADOOP_LOGS = r"SecurityAuth-[\w-]+\.audit|(hadoop|fairscheduler-statedump)\.log"
 """The files that Hadoop's log4j.properties creates."""
 _BENCHMARK_KEY_COMMENT = "benchmark utility"
 _NAMED_FILES = ("etc/profile.d/lambdafs.sh", "etc/chrony/sources.d/lambdafs.sources")
@@ -64,14 +64,14 @@ def _benchmark_key(directory: Path) -> Iterator[Edit]:
 
 
 def _logs(directory: Path) -> Iterator[Edit]:
-    """Hadoop's empty logs, and their directory if it holds nothing else."""
-    with suppress(FileNotFoundError, NotADirectoryError):
+    """Hadoop's empty logs, and their directory if it holds nothing else. A link may lead to other people's logs."""
+    if is_directory(directory.parent) and is_directory(directory):
         files = sorted(directory.iterdir())
         logs = [file for file in files if re.fullmatch(HADOOP_LOGS, file.name) and file.is_file()]
         empty = [file for file in logs if not file.lstat().st_size]
         yield from map(Edit, empty)
-        if empty == files and is_directory(directory):
-            is_alone = [*directory.parent.iterdir()] == [directory] and is_directory(directory.parent)
+        if empty == files:
+            is_alone = [*directory.parent.iterdir()] == [directory]
             yield from map(Edit, [directory, *([directory.parent] if is_alone else [])])
 
 

@@ -150,9 +150,15 @@ def test_an_empty_file_of_the_user_among_the_logs_stays(home):
 @pytest.mark.parametrize("name", [".hadoop", ".hadoop/logs"])
 def test_the_users_link_to_another_place_for_logs_stays(home, name):
     (home / ".hadoop/logs").mkdir(parents=True)
+    (home / ".hadoop/logs/hadoop.log").touch()
     (home / name).symlink_to((home / name).rename(home / "disk"))
-    run(home_leftovers(home, [], ""))
-    assert (home / name).is_symlink()
+    assert run(home_leftovers(home, [], "")) == 0
+
+
+def test_a_saved_copy_of_an_audit_log_stays(home):
+    (home / ".hadoop/logs").mkdir(parents=True)
+    (home / ".hadoop/logs/SecurityAuth-root.saved.audit").touch()
+    assert run(home_leftovers(home, [], "")) == 0
 
 
 @pytest.mark.parametrize("own", ["ssh-ed25519 AAAAours alice@laptop", 'from="10.*" ssh-ed25519 AAAAours lambdafs demo'])
