@@ -34,5 +34,5 @@ def select_keys(sources: Sequence[Mapping[str, str | None]]) -> dict[str, str]:
 
 
 def _generate(name: str) -> str:
-    password = "".join(secrets.choice(string.ascii_letters + string.digits) for _ in range(64))
+    password = "".join(secrets.choice(string.ascii_letters + string.digits) for _index in range(64))
     return password if name == "database" else f"{uuid.uuid4()}:{password}"
