@@ -12,3 +12,4 @@ minor_changes:
 bugfixes:
   - benchmark - a run is now invalid if a NameNode's pod stayed pending, or if a request of λFS got an error status.
   - experiment - the ``-paper`` experiments no longer ask for more NameNodes than their nodes hold.
+  - experiment - the first run after a restart of the invokers waits until they are healthy. It could fail with HTTP 503.

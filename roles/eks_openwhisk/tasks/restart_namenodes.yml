@@ -26,3 +26,8 @@
 
 - name: Register the NameNodes and stop the outdated ones
   ansible.builtin.import_tasks: namenodes.yml
+
+# main.yml cannot test the invokers that it restarts before it has reached the API
+- name: Wait until the restarted invokers run actions
+  ansible.builtin.include_tasks: test_action.yml
+  when: __eks_openwhisk_successor is defined

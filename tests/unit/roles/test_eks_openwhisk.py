@@ -167,3 +167,11 @@ def test_a_run_that_skips_the_release_reuses_the_inspected_service() -> None:
     service = {"status": {"loadBalancer": {"ingress": [{"hostname": "balancer"}]}}}
     found = role(__eks_openwhisk_has_cluster=True, __eks_openwhisk_cluster={"services": [service]})
     assert not all(map(found.value, wait["when"]))
+
+
+def test_a_restart_of_the_namenodes_waits_for_invokers_that_this_run_has_replaced() -> None:
+    tasks = ROOT / "roles/eks_openwhisk/tasks"
+    last = yaml.safe_load((tasks / "restart_namenodes.yml").read_text(encoding="utf-8"))[-1]
+    replaced = yaml.safe_load((tasks / "restart_pod.yml").read_text(encoding="utf-8"))[1]["block"][0]["register"]
+    assert last["ansible.builtin.include_tasks"] == "test_action.yml"
+    assert [role(**given).value(last["when"]) for given in ({}, {replaced: {}})] == [False, True]
