@@ -229,7 +229,7 @@ prices: $(VENV) ## regenerate the collection's list of AWS prices (FAMILIES='r7i
 	@PYTHONPATH=collections python -m tools.prices $(FAMILIES)
 
 .PHONY: pictures
-pictures: venv ## regenerate the pictures of the README and docs from the lab (needs Chromium)
+pictures: venv ## regenerate the manual's pictures from the lab (needs Chromium)
 	$(call heading,pictures)
 	@python -m tools.pictures
 

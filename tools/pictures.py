@@ -1,4 +1,4 @@
-"""Regenerates the pictures of the README and docs in the lab: `make pictures`.
+"""Regenerates the manual's pictures in the lab: `make pictures`.
 
 Runs the demo, which changes nothing if it ran before, and an experiment. The status page is rendered by Chromium, which
 is found on PATH; CHROMIUM names another.
