@@ -20,7 +20,13 @@ from tests.unit.static_hosts import play, write_inventory
 from tests.unit.test_guards import no_units, plays_of
 
 # Only λFS's driver includes them, and each section has one task
-_ON_ONE_HOST = {"drivers": {"Check the OpenWhisk API", "Wait until the API serves the new certificate"}}
+_ON_ONE_HOST = {
+    "drivers": {
+        "Check the OpenWhisk API",
+        "Check that OpenWhisk runs actions",
+        "Wait until the API serves the new certificate",
+    }
+}
 
 
 def stops_other_hosts(one):
