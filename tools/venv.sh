@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Creates .venv and installs exactly what the given lock file lists.
-# PYTHON names the interpreter; without it the first Python 3.11 or newer is used.
+# PYTHON names the interpreter. The default is the distribution's Python, or else the first 3.11 or newer on PATH.
 set -euo pipefail
 
 lock=$1
@@ -11,9 +11,17 @@ usable() {
   "$1" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null
 }
 
+has_venv() {
+  "$1" -c 'import ensurepip' 2>/dev/null
+}
+
 find_python() {
-  local candidate
-  for candidate in ${PYTHON:-python3 python3.14 python3.13 python3.12 python3.11}; do
+  local candidate candidates=(python3 python3.14 python3.13 python3.12 python3.11)
+  # A distribution's Python is optimized, unlike a default build from source. Only root can install its venv package
+  if [ "$(id -u)" -eq 0 ] || has_venv /usr/bin/python3; then
+    candidates=(/usr/bin/python3 "${candidates[@]}")
+  fi
+  for candidate in ${PYTHON:-${candidates[@]}}; do
     if usable "$candidate"; then
       echo "$candidate"
       return
@@ -34,7 +42,7 @@ if [ -z "$python" ]; then
     "install one, or name it: make venv PYTHON=/path/to/python" >&2
   exit 1
 fi
-if ! "$python" -c 'import ensurepip' 2>/dev/null; then
+if ! has_venv "$python"; then
   tools/system_packages.sh <("$python" -c 'import sys; print("python%d.%d-venv" % sys.version_info[:2])')
 fi
 if tools/venv_moved.sh || ! usable "$venv/bin/python" || ! "$venv/bin/python" -m pip --version >/dev/null 2>&1; then

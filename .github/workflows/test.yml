@@ -67,6 +67,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix: ${{ fromJSON(needs.prepare.outputs.matrix) }}
+    env:
+      PYTHON: python3 # that of setup-python, not the distribution's
     steps:
       - uses: actions/checkout@v5
         with:
@@ -91,7 +93,7 @@ jobs:
         run: |
           sudo git config --system --add safe.directory "$GITHUB_WORKSPACE"
           sudo install -D --target-directory ~root/.cache/lambdafs-lab build/ndb/*
-          sudo --set-home env "PATH=$PATH" make shard SHARDS="$SHARD"
+          sudo --set-home env "PATH=$PATH" "PYTHON=$PYTHON" make shard SHARDS="$SHARD"
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
