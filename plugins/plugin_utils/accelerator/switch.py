@@ -19,7 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.plugin_utils.accelerator._scop
 __all__ = ["Accelerator", "Unavailable"]
 
 # Imported by name, after the version check: they import private parts of ansible-core
-_PATCHES = ("_templates", "_local_modules", "_packing", "_preloading")
+_PATCHES = ("_templates", "_variables", "_local_modules", "_packing", "_preloading")
 
 
 class Accelerator:
