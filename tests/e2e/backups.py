@@ -13,6 +13,7 @@ from tests.e2e.site import CLUSTER, Site
 BACKUP = "playbooks/backup.yml"
 RESTORE = "playbooks/restore.yml"
 CONFIRMED = ("-e", f"confirm_restore={CLUSTER}")
+QUICK = (*CONFIRMED, "-e", "backup_before_restore=false")
 DATA_NODES = ("ndb-datanode-type1-0", "ndb-datanode-type2-1")
 ZOOKEEPER = "lambdafs-zookeeper-0"
 TABLE = f"{DATABASE}.hdfs_path_memcached"
@@ -41,6 +42,12 @@ def rows(site: Site) -> int:
 def stored(site: Site, pattern: str = "2*") -> list[Path]:
     """The backups in the site's directory."""
     return sorted((site.state_root / "backups" / CLUSTER).glob(pattern))
+
+
+def in_s3(site: Site, prefix: str, playbook: str, *arguments: str) -> Result:
+    """Run as the owner of the bucket, on which the default policy grants nothing."""
+    owner = {"AWS_ACCESS_KEY_ID": site.environment["AWS_ACCESS_KEY_ID"]}
+    return site.play(playbook, "-e", f"backup_location=s3://backups/{prefix}", *arguments, environment=owner)
 
 
 def advised_command(result: Result, containing: str = "backup_name=before-restore-") -> str:

@@ -9,9 +9,10 @@ import pytest
 from tests.e2e.api_only import account, endpoint, environment
 from tests.e2e.backups import SMALL
 from tests.e2e.builds import write_bundle
+from tests.e2e.deadline import ADMINISTRATOR, create_policies
 from tests.e2e.eks_versions import PREVIOUS
 from tests.e2e.packaging import checkout, git_url, tarball
-from tests.e2e.site import COMPLETE, running_site
+from tests.e2e.site import COMPLETE, QUICK_CHECKPOINTS, SHORT_DRAIN, running_site
 
 __all__ = ["account", "checkout", "endpoint", "environment", "git_url", "tarball"]
 
@@ -49,10 +50,16 @@ def databases(deployed):
 
 
 @pytest.fixture(scope="module")
+def complete(deployed):
+    """Every tier."""
+    return deployed(*COMPLETE, QUICK_CHECKPOINTS)
+
+
+@pytest.fixture(scope="module")
 def without_hopsfs(deployed):
     """λFS alone with one client, on a version of Kubernetes that can be upgraded."""
     tiers = ("lambdafs_zookeeper_count=1", "lambdafs_driver_hopsfs_count=0", "lambdafs_client_count=1")
-    return deployed(*COMPLETE, *tiers, f"lambdafs_eks_version={PREVIOUS}")
+    return deployed(*COMPLETE, *tiers, QUICK_CHECKPOINTS, f"lambdafs_eks_version={PREVIOUS}")
 
 
 @pytest.fixture(scope="session")
@@ -63,4 +70,18 @@ def measured(tmp_path_factory):
             "ansible-playbook site.yml -e lambdafs_single_zone=true -e lambdafs_software=~/baseline",
             *("-e", f"lambdafs_software={write_bundle(site.state_root / 'baseline')}"),
         ).succeeded()
+        yield site
+
+
+@pytest.fixture(scope="session")
+def switched(tmp_path_factory):
+    """An account whose operator may set a deadline. test_deadline.py deploys into it, and test_power.py continues."""
+    # They exist only in EC2's API: a container has no disk to mount, so the data stays on its root file system
+    volumes = (f"lambdafs_{tier}_data_volume_gib=8" for tier in ("zookeeper", "ndb_mgmd", "driver_lambdafs"))
+    settings = (*COMPLETE, "lambdafs_zookeeper_count=1", SHORT_DRAIN, *volumes)
+    with running_site("power", tmp_path_factory.mktemp("power"), *settings) as site:
+        generated = site.shell(
+            "ansible-playbook playbooks/iam_policy.yml -e lambdafs_stop_after=8h", environment=ADMINISTRATOR
+        )
+        create_policies(site.client("iam"), generated.succeeded().output)
         yield site

@@ -54,6 +54,11 @@ class Deadline:
             self.client.start_execution(stateMachineArn=machine, name=uuid.uuid4().hex, input=wait)["executionArn"]
         )
 
+    def expire(self) -> str:
+        """Replace the running execution with one that does not wait."""
+        self.client.stop_execution(executionArn=self.timer().arn)
+        return self.start()
+
     def outcome(self, arn: str, seconds: float = 300) -> Timer:
         """An execution, once it has ended."""
         return poll(lambda: read_timer(self.client, arn), lambda timer: timer.status != "RUNNING", seconds)

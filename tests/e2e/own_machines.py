@@ -145,6 +145,7 @@ def _move_in(machines: own_machines.Machines, checkout: Path, home: Path) -> Non
         "lambdafs_subnet": machines.lab.subnet,
         "driver_vm_announce_private_ip": True,
         "ndb_sql_port": SQL_PORT,
+        "ndb_mgmd_time_between_global_checkpoints": 200,  # NDB starts and stops sooner
         "ndb_common_archive": str(archive),
         "ndb_common_archive_checksum": Path(f"{archive}.sha256").read_text(encoding="ascii").strip(),
         "eks_openwhisk_chart_git": str(files.chart_repository),

@@ -44,6 +44,10 @@ COMPLETE = ("lambdafs_size=trial", "lambdafs_eks_core_count=1")
 """Settings of a small deployment that has every tier."""
 COMPLETE_DEPLOYMENTS = 4
 """The NameNode deployments of that size."""
+QUICK_CHECKPOINTS = "ndb_mgmd_time_between_global_checkpoints=200"
+"""NDB starts and stops sooner. A test that stops all of NDB and looks for lost writes needs the default."""
+SHORT_DRAIN = "lambdafs_instance_timeout=200"
+"""A stop waits a fifth of this for the last EKS node, which cannot be drained."""
 
 
 def program(name: str) -> str:

@@ -1,4 +1,4 @@
-"""Backups on a bad day, in S3, into other deployments, and from earlier releases.
+"""Backups on a bad day, in S3, and into other deployments.
 
 The tests of this module share one lab and run in the order in which they stand.
 """
@@ -15,20 +15,18 @@ from pathlib import Path
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._drill_marks import mark_of
 
-from tests.e2e import releases
-from tests.e2e.backups import BACKUP, CONFIRMED, DATA_NODES, RESTORE, SMALL, TABLE, insert, rows, stored
+from tests.e2e.backups import BACKUP, CONFIRMED, DATA_NODES, RESTORE, SMALL, TABLE, in_s3, insert, rows, stored
 from tests.e2e.database import DATABASE, password_file, sql
 from tests.e2e.faults import killed, outage, play_with_fault, unreachable
 from tests.e2e.lab_under_test import wait_for
-from tests.e2e.result import Result, Task
-from tests.e2e.site import CLUSTER, Site
+from tests.e2e.result import Task
+from tests.e2e.site import CLUSTER, QUICK_CHECKPOINTS, Site
 from tests.e2e.writers import Writer
 
 pytestmark = pytest.mark.e2e
 
 ROWS = 900
 INODES = f"{DATABASE}.hdfs_inodes"
-QUICK = (*CONFIRMED, "-e", "backup_before_restore=false")
 STORING = Task("Store each data node's part")
 LOST_SERVER = "lambdafs-zookeeper-0"
 
@@ -40,12 +38,6 @@ def site(deployed) -> Site:
     sql(site, f"TRUNCATE {TABLE}")
     insert(site, "first", ROWS)
     return site
-
-
-def in_s3(site: Site, prefix: str, playbook: str, *arguments: str) -> Result:
-    """Run as the owner of the bucket, on which the default policy grants nothing."""
-    owner = {"AWS_ACCESS_KEY_ID": site.environment["AWS_ACCESS_KEY_ID"]}
-    return site.play(playbook, "-e", f"backup_location=s3://backups/{prefix}", *arguments, environment=owner)
 
 
 def leftovers(site: Site) -> str:
@@ -148,20 +140,6 @@ def test_one_data_node_and_a_quorum_suffice(site: Site) -> None:
     assert rows(site) == ROWS
 
 
-@pytest.mark.parametrize("commit", ["991f2bb", "53cfbba"])
-def test_backups_of_earlier_releases_restore(site: Site, tmp_path: Path, commit: str) -> None:
-    released = releases.checked_out(site, commit, tmp_path / "released")
-    directory = ("-e", f"backup_location={tmp_path}/backups")
-    released.play(BACKUP, *directory).succeeded()
-    in_s3(released, commit, BACKUP).succeeded()
-    insert(site, "second", 7)
-    site.shell("ansible-playbook playbooks/restore.yml -e confirm_restore=lambdafs", *QUICK, *directory).succeeded()
-    assert rows(site) == ROWS
-    insert(site, "third", 7)
-    in_s3(site, commit, RESTORE, *QUICK).succeeded()
-    assert rows(site) == ROWS
-
-
 def inodes(site: Site) -> list[list[object]]:
     return sql(site, f"SELECT id, name, client_name FROM {INODES} ORDER BY id")  # noqa: S608
 
@@ -188,12 +166,13 @@ def test_with_s3_the_data_nodes_transfer_the_rows(site: Site) -> None:
     assert peers_of_rows(site) == addresses
     assert {s3.head_object(Bucket="backups", Key=key)["ServerSideEncryption"] for key in keys} == {"AES256"}
     assert not any("X-Amz-Signature" in output for output in outputs)
+    in_s3(site, "of/mine", RESTORE, "--tags", "drill").succeeded()
 
 
 @pytest.fixture(scope="module")
 def grown(site: Site) -> Site:
-    quickly = "ndb_mgmd_time_between_global_checkpoints=200"  # moving a table to new nodes waits for several
-    return replace(site, settings=(*site.settings, "lambdafs_ndb_datanode_count=4", quickly))
+    # Moving a table to new nodes waits for several checkpoints
+    return replace(site, settings=(*site.settings, "lambdafs_ndb_datanode_count=4", QUICK_CHECKPOINTS))
 
 
 def test_an_interrupted_scale_out_under_load_loses_no_acknowledged_row(grown: Site, tmp_path: Path) -> None:
@@ -217,13 +196,6 @@ def test_fewer_data_nodes_and_other_replicas_are_rejected(site: Site, grown: Sit
     grown.play("site.yml", "-e", "lambdafs_ndb_replicas=4").rejected("replicas")
 
 
-def test_a_backup_restores_after_the_cluster_grew(site: Site, grown: Site, files: list[list[object]]) -> None:
-    sql(site, f"DELETE FROM {INODES} WHERE id < 200")  # noqa: S608
-    in_s3(grown, "of/mine", RESTORE, "--tags", "drill").succeeded()
-    in_s3(grown, "of/mine", RESTORE, *QUICK).succeeded()
-    assert (rows(site), inodes(site)) == (ROWS, files)
-
-
 def test_a_new_control_node_restores_into_a_new_deployment(site: Site, files: list[list[object]]) -> None:
     password = password_file(site).read_bytes()
     passphrase = (site.state / "backup_passphrase").read_text(encoding="ascii").strip()
@@ -232,7 +204,7 @@ def test_a_new_control_node_restores_into_a_new_deployment(site: Site, files: li
     site.environment["LAMBDAFS_BACKUP_PASSPHRASE"] = passphrase
     in_s3(site, "of/mine", RESTORE, "--tags", "state").succeeded()
     assert password_file(site).read_bytes() == password
-    site.settings += ("lambdafs_zookeeper_count=1",)
+    site.settings += ("lambdafs_zookeeper_count=1", QUICK_CHECKPOINTS)
     site.play("site.yml").succeeded()
     site.lab("calls", "--reset")
     assert "X-Amz-Signature" not in in_s3(site, "of/mine", RESTORE, *CONFIRMED, "-vvv").succeeded().output

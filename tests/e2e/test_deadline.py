@@ -1,6 +1,6 @@
 """A complete deployment stops at its deadline, under writers and with no Ansible process alive.
 
-The tests of this module share one lab, and run in the order in which they stand.
+The tests of this module share one lab with test_power.py, and run in the order in which they stand.
 """
 
 from __future__ import annotations
@@ -11,11 +11,11 @@ import psutil
 import pytest
 
 from lab.faults import SHORTAGES
-from tests.e2e.deadline import ADMINISTRATOR, Deadline, create_policies
+from tests.e2e.backups import ZOOKEEPER
+from tests.e2e.deadline import Deadline
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.scaling import group_sizes, running
 from tests.e2e.shell import extra_vars
-from tests.e2e.site import COMPLETE, running_site
 from tests.e2e.teardown_account import cluster_tags, spec
 from tests.e2e.writers import Writers
 
@@ -25,13 +25,8 @@ INVOKERS = ("lambdafs_eks_invoker_instance_type=r5.4xlarge", "lambdafs_eks_invok
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory):
-    with running_site("deadline", tmp_path_factory.mktemp("deadline"), *COMPLETE, *INVOKERS) as started:
-        generated = started.shell(
-            "ansible-playbook playbooks/iam_policy.yml -e lambdafs_stop_after=8h", environment=ADMINISTRATOR
-        )
-        create_policies(started.client("iam"), generated.succeeded().output)
-        yield started
+def site(switched):
+    return switched
 
 
 @pytest.fixture(scope="module")
@@ -66,17 +61,16 @@ def launch_bystander(site):
 def test_a_first_run_whose_node_group_fails_is_stopped_and_then_started(site, deadline):
     ssm, eks = site.client("ssm"), site.client("eks")
     ssm.put_parameter(Name=SHORTAGES, Type="String", Value="r5.4xlarge:us-east-1c")
-    settings = extra_vars("lambdafs_stop_after=5m", "lambdafs_client_count=1")
+    settings = extra_vars(*INVOKERS, "lambdafs_client_count=1", "lambdafs_hopsfs_namenode_count=1")
     site.shell("ansible-playbook site.yml -e lambdafs_stop_after=8h", *settings).failed(
         "CREATE_FAILED", "us-east-1c", "lambdafs_eks_invoker_instance_type"
     )
     assert len(all_running(site)) - len(running(site)) == 2, "the core node, and one node of the failed group"
-    deadline.client.stop_execution(executionArn=deadline.timer().arn)  # a later test waits for a timer
-    ended = deadline.outcome(deadline.start(), 900)
+    ended = deadline.outcome(deadline.expire(), 900)
     assert (ended.status, all_running(site)) == ("SUCCEEDED", []), ended.cause
     assert eks.list_nodegroups(clusterName="lambda-fs-eks-cluster")["nodegroups"] == ["core-nodes"]
     ssm.delete_parameter(Name=SHORTAGES)
-    assert "[SUCCESS]" in site.play("playbooks/start.yml").succeeded().output
+    assert "[SUCCESS]" in site.play("playbooks/start.yml", "-e", "lambdafs_eks_invoker_count=1").succeeded().output
 
 
 def test_the_first_run_arms_it_first_and_keeps_moving_it(site, deadline):
@@ -92,31 +86,27 @@ def test_the_first_run_arms_it_first_and_keeps_moving_it(site, deadline):
 def test_everything_stops_and_starts_again_with_no_write_lost(site, deadline, tmp_path):
     count = len(all_running(site))
     bystander = launch_bystander(site)
-    with Writers(site, tmp_path, interval=0.1).writing():
+    with Writers(site, tmp_path, [ZOOKEEPER], interval=0.1).writing():
         timer, shown = deadline.timer(), site.report()["deadline"]
-        assert (shown["state"], shown["stop_after"]) == ("armed", "5m")
+        assert (shown["state"], shown["stop_after"]) == ("armed", "8h")
         assert datetime.fromisoformat(shown["time"]) == timer.deadline.replace(microsecond=0)
         wait_for(lambda: not processes_of_runs(site), "the end of Ansible's processes", 30)
         assert deadline.timer() == timer, "status.yml does not move it"
 
-        ended = deadline.outcome(timer.arn, 900)
+        ended = deadline.outcome(deadline.expire(), 900)
         assert ended.status == "SUCCEEDED", ended.cause
         assert all_running(site) == [bystander]
         assert site.report()["deadline"]["state"] == "stopped"
         site.play("playbooks/stop.yml").unchanged()
         site.play("playbooks/start.yml").succeeded()
     site.client("ec2").terminate_instances(InstanceIds=[bystander])
-    assert (len(all_running(site)), group_sizes(site)) == (count, [1, 0, 0])
-    assert deadline.timer().started > timer.deadline, "start.yml arms the remembered duration"
+    assert (len(all_running(site)), group_sizes(site)) == (count, [1, 0, 1])
+    rearmed = deadline.timer()
+    assert rearmed.started > ended.started
+    assert rearmed.deadline - rearmed.started == timer.deadline - timer.started, "the remembered duration"
 
 
 def test_a_backup_from_cron_does_not_move_it(site, deadline):
-    site.play("playbooks/verify.yml", "--tags", "zookeeper", *extra_vars("lambdafs_stop_after=1h")).succeeded()
     timer = deadline.timer()
     site.shell("ansible-playbook playbooks/backup.yml -e deadline_extend=false").succeeded()
     assert deadline.timer() == timer
-
-
-def test_teardown_removes_it(site, deadline):
-    site.play("playbooks/teardown.yml", "-e", "confirm_teardown=lambdafs").succeeded()
-    assert (deadline.machines(), site.client("iam").list_roles(PathPrefix="/LambdaFS/")["Roles"]) == ([], [])

@@ -44,8 +44,7 @@ def test_a_failed_step_keeps_only_its_tier_running(run, policies, deadline, acco
     for component in ("NDB_MGM_VM", "PrimaryLambdaFSClientVM", "ZooKeeperVM"):
         launch(account, component)
     run().rejected("r5d.large", "lambdafs_stop_after")
-    deadline.client.stop_execution(executionArn=deadline.timer().arn)
-    ended = deadline.outcome(deadline.start())
+    ended = deadline.outcome(deadline.expire())
     assert ended.status == "FAILED"
     assert {step: one["Error"] for step, one in json.loads(ended.cause).items()} == {"NDB": "InstanceStore"}
     assert set(running(account).values()) == {"NDB_DataNodeVM", "NDB_MGM_VM"}

@@ -8,7 +8,6 @@ import re
 import shlex
 import shutil
 import subprocess
-import tarfile
 from contextlib import contextmanager
 
 import pytest
@@ -17,26 +16,24 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import po
 from lab.kubernetes import node_logs
 from tests.e2e.backups import DATA_NODES
 from tests.e2e.database import MANAGER
+from tests.e2e.diagnostics import PASSPHRASE, bundle, output, ssh
 from tests.e2e.drivers import DRIVER, on_driver
 from tests.e2e.experiments import SHORT_BENCHMARK
 from tests.e2e.faults import unreachable
 from tests.e2e.journals import failing
 from tests.e2e.openwhisk import Platform
 from tests.e2e.shell import extra_vars
-from tests.e2e.site import COMPLETE
 from tests.e2e.writers import ENSEMBLE
 
 pytestmark = pytest.mark.e2e
 
 ACTION_PODS = "--selector=user-action-pod=true"
-PASSPHRASE = "correct horse, battery"  # noqa: S105
 
 
 @pytest.fixture(scope="module")
-def site(deployed):
-    site = deployed(*COMPLETE)
-    site.play("playbooks/scale.yml", "-e", "lambdafs_client_count=0 lambdafs_hopsfs_namenode_count=1").succeeded()
-    return site
+def site(complete):
+    complete.play("playbooks/scale.yml", "-e", "lambdafs_client_count=0 lambdafs_hopsfs_namenode_count=1").succeeded()
+    return complete
 
 
 @pytest.fixture(scope="module")
@@ -44,33 +41,10 @@ def platform(site):
     return Platform(site)
 
 
-def output(site, *command, **variables):
-    done = subprocess.run(command, env=site.environment | variables, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stderr
-    return done.stdout
-
-
-def ssh(site, host, command, **variables):
-    return output(site, "ssh", "-F", site.state / "ssh_config", "-o", "BatchMode=yes", host, command, **variables)
-
-
 def hopsfs_namenode(site):
     """It is the only host without a name."""
     (host,) = re.findall(r"^Host (i-\w+)$", (site.state / "ssh_config").read_text(encoding="utf-8"), re.MULTILINE)
     return host
-
-
-def bundle(site, *arguments):
-    """The files of a new bundle, what it lists as missing, and the output of the run."""
-    shutil.rmtree(site.state / "support", ignore_errors=True)
-    variables = {"LAMBDAFS_BACKUP_PASSPHRASE": PASSPHRASE}
-    result = site.shell("ansible-playbook playbooks/support_bundle.yml", *arguments, environment=variables).unchanged()
-    (path,) = (site.state / "support").iterdir()
-    assert path.name in result.output and path.stat().st_mode & 0o077 == 0
-    with tarfile.open(path) as tar:
-        files = {entry.name.partition("/")[2]: tar.extractfile(entry).read().decode() for entry in tar}
-    missing = {line.partition(": ")[0] for line in json.loads(files["summary.json"])["missing"]}
-    return files, missing, result.output
 
 
 def secrets_of(site, platform):
@@ -276,18 +250,3 @@ def test_the_bundle_of_a_broken_deployment_is_bounded_and_lists_what_it_lacks(si
     assert missing == {f"vms/{ENSEMBLE[0]}", f"vms/{ENSEMBLE[2]}", "kubernetes"}, files["summary.json"]
     assert sum(len(text.encode()) for text in files.values()) <= 2**20
     assert f"vms/{ENSEMBLE[1]}/journal/zookeeper.log" in json.loads(files["summary.json"])["truncated"]
-
-
-def test_the_bundle_of_a_stopped_deployment_lists_its_vms(site):
-    site.play("playbooks/stop.yml").succeeded()
-    files, missing, _output = bundle(site)
-    assert {f"vms/{host}" for host in (*ENSEMBLE, *DATA_NODES, MANAGER, DRIVER)} <= missing
-    assert "owdev-controller" in files["kubernetes/openwhisk/pods.yml"]
-
-
-def test_ssh_reaches_old_and_new_vms_after_a_start(site):
-    earlier = hopsfs_namenode(site)
-    result = site.play("playbooks/start.yml").succeeded()
-    assert f"{site.state / 'ssh_config'} {DRIVER}" in result.text
-    assert hopsfs_namenode(site) != earlier
-    assert {ssh(site, host, "whoami") for host in (MANAGER, hopsfs_namenode(site))} == {"ubuntu\n"}

@@ -11,7 +11,7 @@ import re
 import pytest
 
 from tests.e2e.backups import follow_advice
-from tests.e2e.drivers import HOPSFS_DRIVER, driver_properties, on_driver
+from tests.e2e.drivers import DRIVER, HOPSFS_DRIVER, driver_properties, on_driver
 from tests.e2e.experiments import EXPERIMENT, FEW_FILES, ONE_SHORT_RUN, has_figure, results, save_experiment, table
 from tests.e2e.faults import outage, play_with_fault, unreachable
 from tests.e2e.journals import failing
@@ -31,6 +31,7 @@ operations:
   random_workload: {workload_threads: 2, workload_duration_ms: 12000, workload_kill_interval: 6}
 """
 SHORT_WRITE = f"operations: [write]\n{ONE_SHORT_RUN}{FEW_FILES}"
+MEASURING = Task("Wait for the leader to finish")
 
 
 @pytest.fixture(scope="module")
@@ -122,11 +123,16 @@ def test_an_interrupted_experiment_is_resumed_and_plotted(site):
 def test_a_failed_experiment_of_hopsfs_alone_reports_its_vms_and_the_printed_command_finishes_it(site):
     runs = "operations: [write]\naxis: {threads: 3}\n" + ONE_SHORT_RUN.replace("threads: 2, ", "")
     wanted = save_experiment(site, "baseline", f"systems: [hopsfs]\nclients: 1\n{runs}{FEW_FILES}")
-    lost_driver = Task("Apply the new group sizes")
-    failed = play_with_fault(site, lost_driver, lambda _pid: unreachable(site, HOPSFS_DRIVER), EXPERIMENT, *wanted)
-    report = failed.failed(HOPSFS_DRIVER).cost_report
+
+    def report_after_the_loss_of_the_driver(task, *arguments):
+        lost = play_with_fault(site, task, lambda _pid: unreachable(site, HOPSFS_DRIVER), EXPERIMENT, *arguments)
+        return lost.failed(HOPSFS_DRIVER).cost_report
+
+    report = report_after_the_loss_of_the_driver(Task("Apply the new group sizes"), *wanted)
     assert group_sizes(site) == [0, 1, 1]
     assert re.search(r"HopsFS clients +\$\d", report), report
+    assert report_after_the_loss_of_the_driver(MEASURING, *wanted, "-e", "lambdafs_ssh_timeout=30")
+    assert group_sizes(site) == [0, 0, 0], "a run that fails while it measures removes its VMs"
     (command,) = [line for line in report.splitlines() if EXPERIMENT in line]
     follow_advice(site, command).succeeded()
     (row,) = table(site, "baseline")
@@ -135,31 +141,20 @@ def test_a_failed_experiment_of_hopsfs_alone_reports_its_vms_and_the_printed_com
     assert group_sizes(site) == [0, 0, 0]
 
 
-def test_an_experiment_removes_its_vms_if_its_driver_stays_away_and_survives_an_outage(site):
-    wanted = save_experiment(site, "outage", f"systems: [hopsfs]\nclients: 1\n{SHORT_WRITE}")
-    wait, impatient = Task("Wait for the leader to finish"), ("-e", "lambdafs_ssh_timeout=30")
-    lost = play_with_fault(site, wait, lambda _pid: unreachable(site, HOPSFS_DRIVER), EXPERIMENT, *wanted, *impatient)
-    assert lost.failed(HOPSFS_DRIVER).cost_report
-    assert group_sizes(site) == [0, 0, 0]
-    resumed = play_with_fault(site, wait, lambda _pid: outage(site, HOPSFS_DRIVER), EXPERIMENT, *wanted).succeeded()
-    assert not resumed.of_task(Task("Retry the benchmark"))
-    assert len(table(site, "outage")) == 1
-    assert group_sizes(site) == [0, 0, 0]
-
-
 @pytest.mark.parametrize(
-    ("system", "content", "values"),
+    ("system", "driver", "content", "values"),
     [
-        ("lambdafs", "namenode_deployments: [2]\noperations: {mkdir: {spread: same}}", ["2"]),
-        ("hopsfs_cache", "axis: {hopsfs_namenodes: [1, 2]}\noperations: [reads_v2]", ["1", "2"]),
+        ("lambdafs", DRIVER, "namenode_deployments: [2]\noperations: {mkdir: {spread: same}}", ["2"]),
+        ("hopsfs_cache", HOPSFS_DRIVER, "axis: {hopsfs_namenodes: [1, 2]}\noperations: [reads_v2]", ["1", "2"]),
     ],
     ids=["lambdafs", "hopsfs_cache"],
 )
-def test_an_experiment_varies_the_number_of_namenodes(site, platform, system, content, values):
+def test_an_experiment_varies_the_namenodes_and_survives_an_outage(site, platform, system, driver, content, values):
     wanted = save_experiment(
         site, "namenodes-" + system, f"systems: {system}\nclients: 0\n{content}\n{ONE_SHORT_RUN}{FEW_FILES}"
     )
-    site.play(EXPERIMENT, *wanted).succeeded()
+    result = play_with_fault(site, MEASURING, lambda _pid: outage(site, driver), EXPERIMENT, *wanted).succeeded()
+    assert not result.of_task(Task("Retry the benchmark"))
     rows = table(site, "namenodes-" + system)
     assert [row["axis_value"] for row in rows if float(row["throughput_ops_per_s"]) > 0] == values
     assert (set(platform.actions()), group_sizes(site)) == (action_names(COMPLETE_DEPLOYMENTS), [0, 0, 0])

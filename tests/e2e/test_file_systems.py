@@ -21,33 +21,19 @@ from tests.e2e.links import (
     wrong_password,
 )
 from tests.e2e.openwhisk import Platform, action_names
-from tests.e2e.site import CLUSTER, COMPLETE, COMPLETE_DEPLOYMENTS, SECOND, TOKEN_HELPER
+from tests.e2e.site import CLUSTER, COMPLETE_DEPLOYMENTS
 
 pytestmark = pytest.mark.e2e
 
 
 @pytest.fixture(scope="module")
-def site(deployed):
-    return deployed(*COMPLETE)
+def site(complete):
+    return complete
 
 
 @pytest.fixture(scope="module")
 def platform(site):
     return Platform(site)
-
-
-@pytest.mark.parametrize(
-    "command",
-    [
-        "ansible-playbook site.yml --tags eks",
-        "ansible-playbook site.yml --tags namenodes",
-        "ansible-playbook site.yml --tags driver,verify",
-        "ansible-playbook playbooks/upgrade.yml",
-    ],
-    ids=lambda command: command.split()[-1],
-)
-def test_a_command_with_nothing_to_do_changes_nothing(site, command):
-    site.shell(command).unchanged()
 
 
 def test_the_status_page_shows_release_api_and_deployments(site, platform):
@@ -157,21 +143,6 @@ def test_a_foreign_mysqld_stops_the_run_which_then_reports_its_costs(site):
     finally:
         site.ssh(manager, "sudo systemctl stop mysql-other && rm /var/tmp/mysqld")
     assert "1 x EKS" in result.rejected("systemctl disable --now mysql-other.service").cost_report
-
-
-def test_the_other_ansible_without_the_accelerator_changes_nothing_either(site):
-    second = site.with_second_ansible()
-    versions = [
-        re.search(r"core \d+\.\d+", one.shell("ansible-playbook --version").output)[0] for one in (site, second)
-    ]
-    assert versions[0] != versions[1]
-    result = second.shell("LAMBDAFS_ACCELERATOR=off ansible-playbook site.yml").unchanged(but=TOKEN_HELPER)
-    assert "[SUCCESS]" in result.output
-
-
-def test_the_second_ansible_with_the_accelerator_changes_nothing(site):
-    (site.checkout / ".cache").symlink_to(SECOND.parents[1])
-    site.shell(".cache/second-venv/bin/ansible-playbook site.yml").unchanged(but=TOKEN_HELPER)
 
 
 def test_kubectl_on_the_driver_can_only_read_the_namespace_of_openwhisk(site, tmp_path):

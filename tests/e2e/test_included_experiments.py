@@ -19,7 +19,6 @@ from tests.e2e.experiments import (
     table,
 )
 from tests.e2e.scaling import group_sizes
-from tests.e2e.site import COMPLETE
 
 pytestmark = pytest.mark.e2e
 
@@ -33,8 +32,8 @@ SHORTER_KILL_INTERVALS = [0, 6]
 
 
 @pytest.fixture(scope="module")
-def site(deployed):
-    return deployed(*COMPLETE)
+def site(complete):
+    return complete
 
 
 def scale_down(site, name):

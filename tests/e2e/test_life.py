@@ -18,6 +18,7 @@ from ansible_collections.lambdafs.cluster.plugins.action.validate_settings impor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import session
 
 from lab import podman
+from tests.e2e.addons import addon_states
 from tests.e2e.backups import CONFIRMED, DATA_NODES, rows, stored
 from tests.e2e.database import MANAGER, password_file
 from tests.e2e.deadline import ADMINISTRATOR, Deadline, create_policies
@@ -30,7 +31,7 @@ from tests.e2e.resource_counts import account_summary
 from tests.e2e.result import Task
 from tests.e2e.scaling import CLIENTS, running
 from tests.e2e.shell import extra_vars
-from tests.e2e.site import COMPLETE_DEPLOYMENTS, SECOND, program, running_site
+from tests.e2e.site import COMPLETE_DEPLOYMENTS, SECOND, SHORT_DRAIN, program, running_site
 from tests.e2e.writers import ENSEMBLE, Writers
 
 pytestmark = pytest.mark.e2e
@@ -39,8 +40,6 @@ UNITS = dict.fromkeys(ENSEMBLE, "zookeeper") | dict.fromkeys(DATA_NODES, "ndb-da
 VMS = {*UNITS, DRIVER, HOPSFS_DRIVER}
 MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 65, 339, 74
 """Of a run that has nothing to do, without the requests that move the deadline every minute."""
-SHORT_DRAIN = "lambdafs_instance_timeout=200"
-"""stop.yml waits a fifth of this for the last EKS node, which cannot be drained."""
 SETTINGS = "group_vars/all/settings.yml"
 COMPOSED = ("instance_id", "lambdafs_cluster", "lambdafs_component", "lambdafs_index", "private_ip_address")
 
@@ -121,6 +120,7 @@ def test_site_ends_with_a_file_system_that_responds(site, platform, first_run):
     ), "data nodes start while ZooKeeper is configured"
     assert site.ssh(site.instance(MANAGER), "sudo sh -c umask").strip() == "0077", "as on a hardened image"
     assert formats(site, DRIVER, HOPSFS_DRIVER) == 1
+    assert addon_states(site) == {"ACTIVE"}, "they are never degraded in a first run"
     assert set(platform.actions()) == action_names(COMPLETE_DEPLOYMENTS)
     assert platform.revisions() == [(1, "superseded"), (2, "deployed")]
     assert platform.kubectl("get", "jobs")["items"] == [], "the database of OpenWhisk is created once"

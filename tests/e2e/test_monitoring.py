@@ -17,7 +17,7 @@ import pytest
 from tests.e2e.backups import SMALLEST
 from tests.e2e.database import MANAGER
 from tests.e2e.lab_under_test import wait_for
-from tests.e2e.site import Site
+from tests.e2e.site import QUICK_CHECKPOINTS, Site
 
 pytestmark = pytest.mark.e2e
 
@@ -33,7 +33,7 @@ SETTINGS = (
 @pytest.fixture(scope="module")
 def site(deployed) -> Site:
     """A deployment that is not monitored yet."""
-    site = deployed(*SMALLEST)
+    site = deployed(*SMALLEST, QUICK_CHECKPOINTS)
     return replace(site, settings=(*site.settings, *SETTINGS))
 
 

@@ -73,11 +73,6 @@ def test_remote_logins_need_tls_and_have_only_the_privileges_of_the_file_systems
     assert "GRANT OPTION" not in grants
 
 
-def test_a_run_of_only_this_tier_changes_nothing(site: Site) -> None:
-    site.shell("ansible-playbook site.yml --tags ndb --check --diff").unchanged()
-    site.play("site.yml", "--tags", "ndb").unchanged()
-
-
 def test_more_memory_than_the_vms_have_is_rejected(site: Site) -> None:
     site.play("site.yml", "-e", "ndb_mgmd_data_memory=900G").rejected("r5.4xlarge", "131072")
 

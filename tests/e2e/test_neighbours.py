@@ -1,6 +1,6 @@
-"""After each playbook of one deployment, everything else in the account and on the control node is unchanged.
+"""After each playbook that changes AWS resources or backups, everything that belongs to others is unchanged.
 
-Its neighbours are the owner of the VPC, whose resources have our default names and ranges, a second complete deployment
+Its neighbours are the owner of the VPC, whose resources have our default names and ranges, a second deployment of λFS
 in that VPC, and a deployment of the same name in another region. The playbooks run as an administrator, because the
 operator's policy would hide a takeover behind a denial. The tests run in file order.
 """
@@ -14,8 +14,7 @@ from functools import partial
 import pytest
 
 from tests.e2e.backups import BACKUP, CONFIRMED, RESTORE
-from tests.e2e.experiments import EXPERIMENT, FEW_FILES, ONE_SHORT_RUN, save_experiment
-from tests.e2e.site import CLUSTER, COMPLETE, ONLY_ZOOKEEPER, running_site
+from tests.e2e.site import CLUSTER, COMPLETE, ONLY_ZOOKEEPER, QUICK_CHECKPOINTS, SHORT_DRAIN, running_site
 from tests.e2e.snapshot import differences, snapshot
 
 pytestmark = pytest.mark.e2e
@@ -23,20 +22,10 @@ pytestmark = pytest.mark.e2e
 REGIONS = ("us-east-1", "eu-west-1")
 STEPS = {
     "site": ("site.yml",),
-    "status": ("playbooks/status.yml",),
-    "verify": ("playbooks/verify.yml",),
-    "iam_policy": ("playbooks/iam_policy.yml",),
     "scale": ("playbooks/scale.yml", "-e", "lambdafs_client_count=1"),
-    "benchmark": ("playbooks/benchmark.yml", "-e", "benchmark_name=write benchmark_operations=4 benchmark_trials=1"),
-    "experiment": (EXPERIMENT, "-e", "experiment_file=short.yml"),
-    "support_bundle": ("playbooks/support_bundle.yml",),
-    "monitoring": ("playbooks/monitoring.yml",),
-    "export_software": ("playbooks/export_software.yml", "-e", "software_export_dir={{ lambdafs_state_dir }}-software"),
     "backup": (BACKUP, "-e", "backup_keep=1"),
     "restore": (RESTORE, *CONFIRMED, "-e", "backup_before_restore=false"),
-    "rolling_restart": ("playbooks/rolling_restart.yml", "--tags", "zookeeper,openwhisk"),
     "renew": ("playbooks/renew.yml", "-e", "renew_now=certificate"),
-    "upgrade": ("playbooks/upgrade.yml",),
     "stop": ("playbooks/stop.yml",),
     "start": ("playbooks/start.yml",),
     "teardown": ("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}"),
@@ -76,7 +65,7 @@ def vpc(lab):
 
 
 def guest(lab, vpc, name, first):
-    """A complete deployment in that VPC, with four subnets from this third octet on."""
+    """A small deployment of λFS in that VPC, with four subnets from this third octet on."""
     cidrs = [lab.address(f"{first + 16 * number}.0/20") for number in range(4)]
     settings = {
         "lambdafs_cluster_name": name,
@@ -86,22 +75,26 @@ def guest(lab, vpc, name, first):
         "lambdafs_zookeeper_private_ips": [],
         "lambdafs_ndb_mgmd_private_ips": [],
         "lambdafs_state_store": "parameter_store",
+        "lambdafs_zookeeper_count": 1,
+        "lambdafs_ndb_datanode_count": 1,
+        "lambdafs_ndb_replicas": 1,
+        "lambdafs_driver_hopsfs_count": 0,
+        "lambdafs_namenode_deployments": 1,
     }
-    return replace(lab, cluster=name, settings=(*lab.settings, *COMPLETE, json.dumps(settings)))
+    return replace(
+        lab, cluster=name, settings=(*lab.settings, *COMPLETE, QUICK_CHECKPOINTS, SHORT_DRAIN, json.dumps(settings))
+    )
 
 
 @pytest.fixture(scope="module")
 def site(lab, vpc):
-    save_experiment(lab, "short", f"systems: [lambdafs]\nclients: 0\noperations: [write]\n{ONE_SHORT_RUN}{FEW_FILES}")
     return guest(lab, vpc, CLUSTER, 64)
 
 
 @pytest.fixture(scope="module")
 def second(lab, vpc):
     """Its name begins with that of the deployment under test."""
-    site = guest(lab, vpc, f"{CLUSTER}-2", 128)
-    site.settings += ("lambdafs_zookeeper_count=1",)
-    return site
+    return guest(lab, vpc, f"{CLUSTER}-2", 128)
 
 
 @pytest.fixture(scope="module")

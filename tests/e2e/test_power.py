@@ -1,6 +1,6 @@
 """A whole deployment that is switched off and on again, and gets another certificate, key and chart: it loses nothing.
 
-The tests of this module share one lab and build on each other, in the order in which they stand.
+The tests of this module continue with the deployment of test_deadline.py. They build on each other, in file order.
 """
 
 from __future__ import annotations
@@ -8,14 +8,16 @@ from __future__ import annotations
 import re
 import shutil
 import subprocess
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
 from lab import podman
 from tests.e2e import faults, releases
+from tests.e2e.addons import addon_states
+from tests.e2e.backups import DATA_NODES
 from tests.e2e.database import MANAGER
+from tests.e2e.diagnostics import bundle, ssh
 from tests.e2e.drivers import DRIVER
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.openwhisk import Platform
@@ -23,7 +25,7 @@ from tests.e2e.polling import polling
 from tests.e2e.result import Task
 from tests.e2e.scaling import CLIENTS, identities, running
 from tests.e2e.shell import extra_vars
-from tests.e2e.site import CHECKOUT, Site, running_site
+from tests.e2e.site import CHECKOUT, Site
 from tests.e2e.writers import Writers
 
 pytestmark = pytest.mark.e2e
@@ -34,24 +36,14 @@ STOP = "playbooks/stop.yml"
 UPGRADE = "playbooks/upgrade.yml"
 ZOOKEEPER = "lambdafs-zookeeper-0"
 GROUP = "lambda_fs_clients_ags"
-SETTINGS = (
-    "lambdafs_size=trial",
-    "lambdafs_zookeeper_count=1",
-    "lambdafs_driver_hopsfs_count=0",
-    "lambdafs_eks_core_count=1",
-    "lambdafs_ndb_datanode_instance_type=m5d.large",  # has an instance store
-    # They exist only in EC2's API: a container has no disk to mount, so the data stays on its root file system
-    *(f"lambdafs_{tier}_data_volume_gib=8" for tier in ("zookeeper", "ndb_mgmd", "driver_lambdafs")),
-)
+WITH_INSTANCE_STORE = "m5d.large"
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    """A deployment with a client, which came by a count that later runs do not give."""
-    directory = tmp_path_factory.mktemp("power")
-    with running_site("power", directory, *SETTINGS) as made:
-        made.play("site.yml", "-e", "lambdafs_client_count=1").succeeded()
-        yield made
+def site(switched: Site) -> Site:
+    """A deployment with a client and a NameNode of HopsFS, which came by counts that later runs do not give."""
+    switched.settings += ("lambdafs_stop_after=never",)  # a deadline excludes instance stores
+    return switched
 
 
 def stopped(site: Site) -> set[str]:
@@ -63,7 +55,7 @@ def stopped(site: Site) -> set[str]:
 
 
 def data_volumes(site: Site) -> dict[str, str]:
-    """The data volumes that SETTINGS asks for, by the ID of their VM."""
+    """The data volumes that the settings ask for, by the ID of their VM."""
     found = site.client("ec2").describe_volumes(Filters=[{"Name": "attachment.device", "Values": ["/dev/sdf"]}])
     return {one["Attachments"][0]["InstanceId"]: one["VolumeId"] for one in found["Volumes"] if one["Size"] == 8}
 
@@ -84,17 +76,6 @@ def nodes(site: Site) -> list[int]:
     return [group["scalingConfig"]["desiredSize"] for group in groups]
 
 
-def addon_states(site: Site) -> set[str]:
-    eks = site.client("eks")
-    (cluster,) = eks.list_clusters()["clusters"]
-    names = ("coredns", "aws-ebs-csi-driver")
-    return {eks.describe_addon(clusterName=cluster, addonName=name)["addon"]["status"] for name in names}
-
-
-def test_addons_that_need_nodes_are_never_degraded_in_a_first_run(site: Site) -> None:
-    assert addon_states(site) == {"ACTIVE"}
-
-
 def test_a_node_group_that_was_scaled_to_zero_is_reported_and_started(site: Site) -> None:
     eks = site.client("eks")
     (cluster,) = eks.list_clusters()["clusters"]
@@ -103,6 +84,15 @@ def test_a_node_group_that_was_scaled_to_zero_is_reported_and_started(site: Site
     site.play("site.yml", "--tags", "eks").failed("invoker-nodes", "start.yml")
     site.play(START, "--tags", "eks,openwhisk").succeeded()
     assert nodes(site) == [1, 1]
+
+
+def give_the_data_nodes_an_instance_store(site: Site) -> None:
+    """They are stopped. Later stops have to inspect them."""
+    ec2, filters = site.client("ec2"), [{"Name": "tag:Component", "Values": ["NDB_DataNodeVM"]}]
+    for reservation in ec2.describe_instances(Filters=filters)["Reservations"]:
+        for one in reservation["Instances"]:
+            ec2.modify_instance_attribute(InstanceId=one["InstanceId"], InstanceType={"Value": WITH_INSTANCE_STORE})
+    site.settings += (f"lambdafs_ndb_datanode_instance_type={WITH_INSTANCE_STORE}",)
 
 
 def test_stop_and_start_keep_every_row_and_znode(site: Site, tmp_path: Path) -> None:
@@ -126,15 +116,21 @@ def test_stop_and_start_keep_every_row_and_znode(site: Site, tmp_path: Path) -> 
         site.play("playbooks/verify.yml").failed(START)
         assert "FAILED" not in site.play("playbooks/status.yml").succeeded().text
         assert site.report()["openwhisk"]["stopped"]
+        files, missing, _output = bundle(site)
+        assert {f"vms/{host}" for host in (ZOOKEEPER, *DATA_NODES, MANAGER, DRIVER)} <= missing
+        assert "owdev-controller" in files["kubernetes/openwhisk/pods.yml"]
+        give_the_data_nodes_an_instance_store(site)
         assert site.play_until_task(START, 1, 0, task=Task("Wait until the VM answers over SSH"))
         started = site.play(START).succeeded()
         assert "\nok: " in started.of_task(Task("Wait until the core nodes are ready"))
         assert addon_states(site) == {"DEGRADED"}, "the status lags, and the run has not waited for it"
     assert (client_group(site), nodes(site)) == sizes
     assert data_volumes(site) == volumes
-    # All but the client, which its scaling group has replaced
+    # All but the client and the NameNode, which their scaling groups have replaced
     after = identities(running(site))
-    assert (len(after), len(after & before)) == (len(before), len(before) - 1)
+    assert (len(after), len(after & before)) == (len(before), len(before) - 2)
+    assert f"{site.state / 'ssh_config'} {DRIVER}" in started.text
+    assert {ssh(site, host, "whoami") for host in (MANAGER, *after - before)} == {"ubuntu\n"}
 
 
 def test_vms_with_edited_tags_are_stopped_or_named(site: Site) -> None:

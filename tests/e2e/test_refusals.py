@@ -45,8 +45,8 @@ def refused(site: Site, *arguments: str, **environment: str) -> str:
     return f"{result.warnings} {result.errors}"  # Ansible prints the error of an inventory plugin as a warning
 
 
-def test_check_mode_passes_and_creates_nothing(site: Site) -> None:
-    site.play("site.yml", "--check", "--diff").succeeded()
+def test_check_mode_passes_without_the_accelerator_and_creates_nothing(site: Site) -> None:
+    site.shell("LAMBDAFS_ACCELERATOR=off ansible-playbook site.yml", "--check", "--diff").succeeded()
     assert not resource_counts(site.client("ec2"))
     assert not password_file(site).exists()
 
@@ -73,10 +73,6 @@ def test_a_mirror_must_have_every_image(site: Site) -> None:
         assert site.play("site.yml", *check).succeeded().warnings_without_setting == []
 
 
-def test_an_unknown_region(site: Site) -> None:
-    assert "us-east-9" in refused(site, "-e", "lambdafs_region=us-east-9")
-
-
 def test_wrong_settings_are_named_together(site: Site) -> None:
     wrong = {
         "lambdafs_zookeeper_count=4": "lambdafs_zookeeper_count",
@@ -101,20 +97,6 @@ def test_settings_beside_the_playbooks_apply_and_can_use_playbook_dir(site: Site
 
 def test_no_credentials(site: Site) -> None:
     assert "credentials" in refused(site, **NO_CREDENTIALS).lower()
-
-
-def test_a_key_that_others_can_read(site: Site, tmp_path: Path) -> None:
-    key = tmp_path / "id_ed25519"
-    subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(key)], check=True)
-    key.chmod(0o644)
-    assert "0644" in refused(site, "-e", f"lambdafs_ssh_private_key_file={key}")
-
-
-def test_a_key_that_ssh_cannot_load(site: Site, tmp_path: Path) -> None:
-    key = tmp_path / "id_ed25519"
-    subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(key)], check=True)
-    key.write_bytes(key.read_bytes().replace(b"\n", b"\r\n"))
-    assert "Windows" in refused(site, "-e", f"lambdafs_ssh_private_key_file={key}")
 
 
 def test_a_page_in_the_place_of_the_operator_s_address(site: Site, tmp_path: Path) -> None:

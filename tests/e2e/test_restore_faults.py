@@ -25,7 +25,7 @@ from tests.e2e.backups import (
 from tests.e2e.database import MANAGER, sql
 from tests.e2e.faults import Fault, killed, play_with_fault, small_disk, unreachable
 from tests.e2e.result import Result, Task
-from tests.e2e.site import Site
+from tests.e2e.site import QUICK_CHECKPOINTS, Site
 
 pytestmark = pytest.mark.e2e
 
@@ -39,7 +39,7 @@ KILLED = ""
 @pytest.fixture(scope="module")
 def site(deployed) -> Site:
     """A backup of 500 rows, and a database of 901."""
-    site = deployed(*SMALLEST)
+    site = deployed(*SMALLEST, QUICK_CHECKPOINTS)
     insert(site, "saved", 500)
     site.play(BACKUP).succeeded()
     insert(site, "later", LIVE_ROWS - 500)

@@ -28,7 +28,7 @@ from tests.e2e.scaling import (
     started,
 )
 from tests.e2e.shell import extra_vars
-from tests.e2e.site import CLUSTER, COMPLETE
+from tests.e2e.site import CLUSTER, SHORT_DRAIN
 
 pytestmark = pytest.mark.e2e
 
@@ -41,10 +41,9 @@ SHORT = extra_vars(
 
 
 @pytest.fixture(scope="module")
-def site(deployed):
-    site = deployed(*COMPLETE)
-    on_driver(site, "hdfs dfs -mkdir /kept")
-    return site
+def site(complete):
+    on_driver(complete, "hdfs dfs -mkdir /kept")
+    return complete
 
 
 def test_clients_come_and_nothing_else_changes(site):
@@ -85,7 +84,7 @@ def test_clients_go_and_namenodes_of_hopsfs_serve_what_lambdafs_wrote(site):
 
 def test_a_stop_that_is_killed_after_the_namenodes_fails_verify_until_they_are_started(site):
     before_the_vms = Task("List the VMs and wait for any that are stopping")
-    assert site.play_until_task("playbooks/stop.yml", 1, 0, task=before_the_vms)
+    assert site.play_until_task("playbooks/stop.yml", 1, 0, "-e", SHORT_DRAIN, task=before_the_vms)
     refused = site.play("playbooks/verify.yml").rejected("start.yml")
     site.shell(advice(refused, "")).succeeded()
     assert "/kept" in on_driver(site, "hdfs dfs -ls /", HOPSFS_DRIVER)

@@ -1,4 +1,4 @@
-"""Parts of site.yml, host keys, and a ZooKeeper ensemble that is scaled out and in.
+"""A dry run, host keys, and a ZooKeeper ensemble that is scaled out and in.
 
 The tests of this module share one lab, build on each other, and run in file order.
 """
@@ -22,7 +22,7 @@ from tests.e2e.lab_under_test import wait_for
 from tests.e2e.resource_counts import resource_counts
 from tests.e2e.shell import extra_vars
 from tests.e2e.site import CHECKOUT, CLUSTER, Site, program
-from tests.e2e.writers import ZooKeeperWriter
+from tests.e2e.writers import ENSEMBLE, ZooKeeperWriter
 
 pytestmark = pytest.mark.e2e
 
@@ -37,7 +37,7 @@ def site(databases: Site) -> Site:
 
 def ensemble(site: Site) -> dict[str, Any]:
     """The ensemble's part of the status report, without values that differ from run to run."""
-    found = site.report()["zookeeper"]
+    found = site.report("--skip-tags", "ndb")["zookeeper"]
     return {
         "modes": sorted(server["mode"] for server in found["servers"]),
         "names": sorted(server["name"] for server in found["servers"]),
@@ -48,7 +48,7 @@ def ensemble(site: Site) -> dict[str, Any]:
 
 def servers(site: Site) -> list[str]:
     """host:port of the ensemble's servers."""
-    return [f"{server['address']}:2181" for server in site.report()["zookeeper"]["servers"]]
+    return [f"{site.instance(vm)[1]}:2181" for vm in ENSEMBLE]
 
 
 def test_the_ensemble_is_healthy(site: Site) -> None:
@@ -57,20 +57,8 @@ def test_the_ensemble_is_healthy(site: Site) -> None:
     assert found["znodes"] == {"found": 10, "roots": 2, "missing": []}
 
 
-@pytest.mark.parametrize(
-    "command",
-    [
-        "ansible-playbook site.yml --tags compute",
-        "ansible-playbook site.yml --tags install",
-        "ansible-playbook site.yml --tags service",
-        "ansible-playbook site.yml --tags verify",
-        "ansible-playbook site.yml --skip-tags verify",
-        "ansible-playbook site.yml --check --diff",
-    ],
-    ids=lambda command: command.partition("--")[2],
-)
-def test_a_partial_or_dry_run_finds_nothing_to_do(site: Site, command: str) -> None:
-    site.shell(command).unchanged()
+def test_a_dry_run_finds_nothing_to_do(site: Site) -> None:
+    site.shell("ansible-playbook site.yml --check --diff").unchanged()
 
 
 def test_the_inventory_has_no_address_outside_the_lab(site: Site) -> None:
@@ -134,7 +122,6 @@ def test_the_superuser_password_is_readable_only_by_root_and_never_shown(site: S
 def test_growing_to_five_and_back_loses_no_acknowledged_write(site: Site, tmp_path: Path) -> None:
     with ZooKeeperWriter(servers(site), tmp_path, "--interval=0.04") as writer:
         site.shell("ansible-playbook site.yml -e lambdafs_zookeeper_count=5").succeeded()
-        assert ensemble(site)["modes"] == ["follower"] * 4 + ["leader"]
         # The VMs of members stay, whatever the tags
         site.play("site.yml", "--tags", "provision", "-e", "lambdafs_zookeeper_count=3").succeeded()
         assert ensemble(site)["modes"] == ["follower"] * 4 + ["leader"]

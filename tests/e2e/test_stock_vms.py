@@ -15,7 +15,7 @@ from tests.e2e.drivers import DRIVER, HOPSFS_DRIVER
 from tests.e2e.lab_under_test import known_hosts_of
 from tests.e2e.resource_counts import resource_counts
 from tests.e2e.result import Task
-from tests.e2e.site import TOKEN_HELPER, running_site
+from tests.e2e.site import QUICK_CHECKPOINTS, SECOND, TOKEN_HELPER, running_site
 from tests.web import serving
 
 pytestmark = pytest.mark.e2e
@@ -36,6 +36,7 @@ SMALLEST = (
     "lambdafs_namenode_deployments=1",
     "lambdafs_client_count=1",
     "lambdafs_connection=bastion",
+    QUICK_CHECKPOINTS,
 )
 
 
@@ -147,11 +148,13 @@ def test_the_first_ansible_with_the_bundle_at_a_url_changes_nothing(other_region
     assert "[SUCCESS]" in result.output
 
 
-def test_the_second_ansible_with_the_bundle_in_another_directory_changes_nothing(other_region, bundle):
+def test_the_second_ansible_with_the_accelerator_and_a_moved_bundle_changes_nothing(other_region, bundle):
+    sites = other_region, other_region.with_second_ansible()
+    assert len({re.search(r"core \d+\.\d+", one.shell("ansible-playbook --version").output)[0] for one in sites}) == 2
+    (other_region.checkout / ".cache").symlink_to(SECOND.parents[1])
     moved = f"lambdafs_software='{bundle.with_name(WITH_SPACE)}'"
-    other_region.with_second_ansible().play(
-        "site.yml", "-e", moved, environment={"LAMBDAFS_ACCELERATOR": "off"}
-    ).unchanged(but=NEW_LOCATIONS)
+    result = other_region.shell(".cache/second-venv/bin/ansible-playbook site.yml", "-e", moved)
+    assert result.unchanged(but=NEW_LOCATIONS).warnings_without_setting == []
 
 
 def test_an_expired_repository_key_does_not_stop_a_run_that_installs_nothing(other_region):

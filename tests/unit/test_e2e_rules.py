@@ -144,7 +144,7 @@ def test_the_shard_names_of_the_last_release_still_select_tests():
         molecule-driver-vm molecule-eks-openwhisk molecule-ndb molecule-zookeeper ndb ndb-site neighbours no-vms
         openwhisk openwhisk-recovery own-machines power published-images real-nodes rejections restore roles-second
         rolling scaling sequences software static takeover-53cfbba takeover-8a8a99d takeover-950276c2 takeover-991f2bb
-        takeover-d2420cae trials-clients trials-long trials-namenodes trials-operations
+        takeover-11e569bb takeover-d2420cae trials-clients trials-long trials-namenodes trials-operations
         trials-short tutorial units zookeeper-site
     """
     assert set(released.split()) - {name for shard in SHARDS for name in (shard.name, *shard.groups)} == set()

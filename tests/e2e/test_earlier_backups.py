@@ -1,0 +1,37 @@
+"""The backups of the formats 1 and 2 restore, from a directory and from S3."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tests.e2e import releases
+from tests.e2e.backups import BACKUP, QUICK, RESTORE, SMALLEST, in_s3, insert, rows
+from tests.e2e.site import QUICK_CHECKPOINTS, Site
+
+pytestmark = pytest.mark.e2e
+
+ROWS = 900
+
+
+@pytest.fixture(scope="module")
+def site(deployed) -> Site:
+    site = deployed(*SMALLEST, QUICK_CHECKPOINTS)
+    site.client("s3").create_bucket(Bucket="backups")
+    insert(site, "first", ROWS)
+    return site
+
+
+@pytest.mark.parametrize("commit", ["991f2bb", "53cfbba"])
+def test_backups_of_earlier_releases_restore(site: Site, tmp_path: Path, commit: str) -> None:
+    released = releases.checked_out(site, commit, tmp_path / "released")
+    directory = ("-e", f"backup_location={tmp_path}/backups")
+    released.play(BACKUP, *directory).succeeded()
+    in_s3(released, commit, BACKUP).succeeded()
+    insert(site, "second", 7)
+    site.shell("ansible-playbook playbooks/restore.yml -e confirm_restore=lambdafs", *QUICK, *directory).succeeded()
+    assert rows(site) == ROWS
+    insert(site, "third", 7)
+    in_s3(site, commit, RESTORE, *QUICK).succeeded()
+    assert rows(site) == ROWS
