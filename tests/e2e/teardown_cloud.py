@@ -23,6 +23,8 @@ from lab.moto_fixes.eks_roles import listed
 from lab.permissions import PolicyEnforcer
 
 TICK_SECONDS = 0.2
+BOOT_TAG = "BootSeconds"
+"""An instance with this tag stays pending for that long."""
 
 
 class QuietHandler(WSGIRequestHandler):
@@ -36,7 +38,9 @@ def settle() -> None:
     """Finish all pending state transitions."""
     for instance in list(instances.all_instances()):
         if instance.state == "pending":
-            instances.finish_start(instance, [])
+            seconds = sum(int(tag["value"]) for tag in instance.get_tags() if tag["key"] == BOOT_TAG)
+            if (utcnow() - instance.launch_time).total_seconds() >= seconds:
+                instances.finish_start(instance, [])
         elif instance.state == "stopping":
             instances.finish_stop(instance)
         elif instance.state == "shutting-down":

@@ -22,6 +22,7 @@ from tests.e2e.api_only import CLUSTER, await_settled, changed, play
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.policies import DEFAULTS, RELEASES, attached, generated_policy, released_policy
 from tests.e2e.teardown_account import Account, cluster_tags, spec
+from tests.e2e.teardown_cloud import BOOT_TAG
 
 ADMINISTRATOR = "testing-key-id"
 IAM = "arn:aws:iam::123456789012"
@@ -198,6 +199,24 @@ def test_an_instance_starts_right_after_a_type_change(
     assert changed(result) == 1
     await_settled(account)
     assert described() == ("running", "t3.large")
+
+
+def test_a_start_is_retried_while_another_instance_is_pending(environment: dict[str, str], account: Account) -> None:
+    ec2 = account.ec2
+    launched = ec2.run_instances(ImageId=ec2.describe_images()["Images"][0]["ImageId"], MinCount=2, MaxCount=2)
+    resized, other = ids = [one["InstanceId"] for one in launched["Instances"]]
+    await_settled(account)
+    ec2.stop_instances(InstanceIds=ids)
+    ec2.get_waiter("instance_stopped").wait(InstanceIds=ids, WaiterConfig={"Delay": 1})
+    ec2.modify_instance_attribute(InstanceId=resized, InstanceType={"Value": "t3.large"})
+    ec2.create_tags(Resources=[other], Tags=[{"Key": BOOT_TAG, "Value": "15"}])
+
+    given = f"tasks_file=instances.yml instance_id={resized} other_id={other} new_type=t3.large"
+    result = play(environment, "-e", given, playbook="tests/e2e/type_change.yml")
+
+    assert result.returncode == 0, result.stdout + result.stderr
+    assert changed(result) == 1
+    await_settled(account)
 
 
 @pytest.mark.parametrize("stale_listings", [0, 1])

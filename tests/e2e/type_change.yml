@@ -20,7 +20,7 @@
         _aws_compute_components: [ZooKeeperVM]
         __aws_compute_security_group_id: unused
         _aws_compute_plan:
-          start: ["{{ instance_id }}"]
+          start: "{{ [instance_id] + ([other_id] if other_id is defined else []) }}"
           resize: []
           retag: []
           stale: []

@@ -1,6 +1,6 @@
 ---
-# __aws_compute_request has the name of the task and its arguments. StartInstances fails with the message below until a
-# new instance type has propagated, so it is retried for two minutes
+# __aws_compute_request has the name of the task and its arguments. StartInstances fails with the first message below until a
+# new instance type has propagated. While instances of an earlier attempt are pending, the module fails without a reason
 - name: "{{ __aws_compute_request.name }}"
   amazon.aws.ec2_instance:
     region: "{{ lambdafs_region }}"
@@ -12,9 +12,12 @@
     aws_config:
       retries: {max_attempts: 2} # botocore retries a capacity shortage for each instance
   register: __aws_compute_switched
-  until: "'LaunchPlan instance type does not match' not in __aws_compute_switched.msg | default('')"
+  until: >-
+    __aws_compute_switched.msg | default('')
+    is not search('LaunchPlan instance type does not match|^Unable to start instances: *$')
   retries: 24
   delay: 5
+  changed_when: __aws_compute_switched is changed or __aws_compute_switched.attempts | default(1) > 1
   failed_when: __aws_compute_switched is failed and 'InsufficientInstanceCapacity' not in __aws_compute_switched | string
   when: __aws_compute_request.ids | length > 0
 
