@@ -91,6 +91,7 @@ def test_a_dry_run_in_an_empty_account_creates_nothing(empty_site):
     assert result.changed["localhost"] > 0
     assert result.warnings_without_setting == []
     assert (account_summary(site), Deadline(site.client("stepfunctions")).machines()) == (before, [])
+    assert not password_file(site).exists()
 
 
 @pytest.fixture(scope="module")

@@ -16,7 +16,6 @@ import pytest
 
 from tests.container_registry import FORM, Registry, serving
 from tests.e2e.backups import follow_advice
-from tests.e2e.database import password_file
 from tests.e2e.resource_counts import resource_counts
 from tests.e2e.result import Task
 from tests.e2e.shell import extra_vars
@@ -43,12 +42,6 @@ def refused(site: Site, *arguments: str, **environment: str) -> str:
     assert not resource_counts(site.client("ec2"))
     assert "confirm_teardown" not in result.text
     return f"{result.warnings} {result.errors}"  # Ansible prints the error of an inventory plugin as a warning
-
-
-def test_check_mode_passes_without_the_accelerator_and_creates_nothing(site: Site) -> None:
-    site.shell("LAMBDAFS_ACCELERATOR=off ansible-playbook site.yml", "--check", "--diff").succeeded()
-    assert not resource_counts(site.client("ec2"))
-    assert not password_file(site).exists()
 
 
 def test_a_check_of_the_papers_scale_prints_quota_and_cost(site: Site) -> None:
@@ -97,6 +90,13 @@ def test_settings_beside_the_playbooks_apply_and_can_use_playbook_dir(site: Site
 
 def test_no_credentials(site: Site) -> None:
     assert "credentials" in refused(site, **NO_CREDENTIALS).lower()
+
+
+def test_the_accelerator_is_turned_off_for_one_run(site: Site) -> None:
+    wrong = ("-v", "-e", "lambdafs_zookeeper_count=4")
+    on, off = site.play("site.yml", *wrong), site.shell("LAMBDAFS_ACCELERATOR=off ansible-playbook site.yml", *wrong)
+    assert ["lambdafs.cluster accelerator" in result.output for result in (on, off)] == [True, False]
+    assert on.rejected("lambdafs_zookeeper_count").errors == off.rejected().errors
 
 
 def test_a_page_in_the_place_of_the_operator_s_address(site: Site, tmp_path: Path) -> None:
