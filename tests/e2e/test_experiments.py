@@ -28,7 +28,7 @@ repetitions: 1
 warmups: 0
 axis: {cache_entries: 1234}
 operations:
-  random_workload: {workload_threads: 2, workload_duration_ms: 12000, workload_kill_interval: 6}
+  random_workload: {workload_threads: 2, workload_duration_ms: 30000, workload_kill_interval: 15}
 """
 SHORT_WRITE = f"operations: [write]\n{ONE_SHORT_RUN}{FEW_FILES}"
 MEASURING = Task("Wait for the leader to finish")
@@ -60,7 +60,7 @@ def test_an_experiment_changes_a_setting_kills_namenodes_and_restores_the_deploy
     assert manifest["outcome"]["properties"][capacity] == "1234"
     (kill,) = manifest["outcome"]["kills"]  # the second would be due at the end
     assert kill["left_second"] > kill["second"]
-    assert len(manifest["outcome"]["live_namenodes"]) == 12
+    assert len(manifest["outcome"]["live_namenodes"]) == 30
     timeline = table(site, "faults", "timeline.csv")
     first_kill = [second["killed_namenodes"] for second in timeline].index("1")
     assert sum(float(second["throughput_ops_per_s"]) for second in timeline[first_kill + 1 :]) > 0
