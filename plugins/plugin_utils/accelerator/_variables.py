@@ -19,9 +19,12 @@ def patch() -> Patch:
     checked(lazy._LazyValue, "value")
 
     def layers(mapping: Mapping[str, Any]) -> Iterable[Mapping[str, Any]]:
-        if type(mapping) is _Variables:  # of an enclosing context
+        if isinstance(mapping, _Variables):  # of an enclosing context
             return (mapping,)
-        return (_Variables(mapping),) if type(mapping) is dict and mapping else flatten(mapping)
+        # Ansible's lazy dictionary is a subclass
+        if type(mapping) is dict and mapping:  # pylint: disable=unidiomatic-typecheck
+            return (_Variables(mapping),)
+        return flatten(mapping)  # type: ignore[no-any-return] # ansible-core has no types
 
     return Patch([Replacement(bits, "_flatten_and_lazify_vars", layers)])
 
