@@ -78,8 +78,9 @@ def switched(tmp_path_factory):
     """An account whose operator may set a deadline. test_deadline.py deploys into it, and test_power.py continues."""
     # They exist only in EC2's API: a container has no disk to mount, so the data stays on its root file system
     volumes = (f"lambdafs_{tier}_data_volume_gib=8" for tier in ("zookeeper", "ndb_mgmd", "driver_lambdafs"))
-    settings = (*COMPLETE, "lambdafs_zookeeper_count=1", SHORT_DRAIN, *volumes)
-    with running_site("power", tmp_path_factory.mktemp("power"), *settings) as site:
+    root = tmp_path_factory.mktemp("power")
+    settings = (*COMPLETE, "lambdafs_zookeeper_count=1", SHORT_DRAIN, *volumes, f"backup_location={root}/backups")
+    with running_site("power", root, *settings) as site:
         generated = site.shell(
             "ansible-playbook playbooks/iam_policy.yml -e lambdafs_stop_after=8h", environment=ADMINISTRATOR
         )
