@@ -13,7 +13,6 @@ from tests.e2e.site import CLUSTER, Site
 BACKUP = "playbooks/backup.yml"
 RESTORE = "playbooks/restore.yml"
 CONFIRMED = ("-e", f"confirm_restore={CLUSTER}")
-QUICK = (*CONFIRMED, "-e", "backup_before_restore=false")
 DATA_NODES = ("ndb-datanode-type1-0", "ndb-datanode-type2-1")
 ZOOKEEPER = "lambdafs-zookeeper-0"
 TABLE = f"{DATABASE}.hdfs_path_memcached"

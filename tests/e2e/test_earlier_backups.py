@@ -7,12 +7,13 @@ from pathlib import Path
 import pytest
 
 from tests.e2e import releases
-from tests.e2e.backups import BACKUP, QUICK, RESTORE, SMALLEST, in_s3, insert, rows
+from tests.e2e.backups import BACKUP, CONFIRMED, RESTORE, SMALLEST, in_s3, insert, rows
 from tests.e2e.site import QUICK_CHECKPOINTS, Site
 
 pytestmark = pytest.mark.e2e
 
 ROWS = 900
+QUICK = (*CONFIRMED, "-e", "backup_before_restore=false")
 
 
 @pytest.fixture(scope="module")
