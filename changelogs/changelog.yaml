@@ -1435,9 +1435,8 @@ releases:
         - Own machines - the inventory goes into ``inventory/own/``, where it shares
           no settings with AWS and needs no ``export``.
         - The roles of ZooKeeper, NDB and the drivers check their settings and inspect
-          a host in one task.
-          An invalid setting of such a role
-          is reported for each host that has it.
+          a host in one task. An invalid setting of such a role is reported for each
+          host that has it.
         - With ``deadline_extend=false``, a run does not move the deadline of ``lambdafs_stop_after``.
           Use it in cron jobs.
         - benchmark - a run checks that it can store its results before it starts.
@@ -1467,11 +1466,10 @@ releases:
           fit a data node's device or the free space of its file system, and names
           one that fits. A node that has data and does not grow is never rejected.
         - transient_unit - add the option ``properties``.
-      release_summary: This release fits machines that you share with others, and lets
-        ``teardown.yml`` remove a deployment from them.
-        It corrects the
-        throughput, latency and CPU use that experiments report, also for stored results,
-        and keeps secrets out of AWX's inventory and the hosts' journals. It is tested
+      release_summary: This release fits machines that you share with others, and
+        lets ``teardown.yml`` remove a deployment from them. It corrects the throughput,
+        latency and CPU use that experiments report, also for stored results, and
+        keeps secrets out of AWX's inventory and the hosts' journals. It is tested
         against an emulated AWS and on containers, and has not run on real AWS. Read
         the porting guide before the next ``site.yml``.
       security_fixes:
@@ -1507,3 +1505,150 @@ releases:
       - plans.yml
       - summary.yml
     release_date: '2027-01-03'
+  0.8.0:
+    changes:
+      bugfixes:
+        - A data node that is sized for more memory than its host or instance type
+          has is rejected before the installation.
+        - A directory setting may name a link to a directory. Preflight rejects a
+          link without a target.
+        - A failed or interrupted installation of Java no longer leaves the host's
+          ``java`` alternative in manual mode. If 0.7.0 has, run ``update-alternatives
+          --auto java`` there, unless that would select another Java.
+        - A host of your own with a missing or outdated Python is reported with the
+          version that it needs. A new host needs 3.10.
+        - A mistake in a setting that only the servers' files need, such as ``zookeeper_heap_mb``
+          or ``ndb_datanode_filesystem``, no longer blocks ``status.yml``, ``backup.yml``,
+          ``restore.yml`` and ``stop.yml``.
+        - After a teardown and a new ``site.yml``, ``restore.yml`` no longer selects
+          a backup of the new, empty file system over an earlier one with data, and
+          retention keeps the earlier one. Select it with ``backup_name``.
+        - An NDB archive may be a ``.tar.xz``, and the URL of any archive may have
+          a query. Hosts get the decompressor that they need.
+        - An expired key of MySQL's repository no longer fails a run that installs
+          nothing. Preflight reports it before it creates VMs that need it.
+        - Backups and restores no longer delete your own files in ``BACKUP/restore``
+          on the data nodes.
+        - Backups, drills and restores no longer drop or skip a database of yours
+          that is named like another with the prefix ``drill_``. If a drill of 0.7.0
+          or older was interrupted, and no backup has run since, drop its databases
+          yourself.
+        - Benchmarks and the teardown no longer delete your files in ``/var/tmp/lambdafs-benchmark``.
+          A benchmark asks you to move them first.
+        - Downloads and repository checks on a host use the proxy in its APT configuration
+          or ``/etc/environment``. APT gets the latter also where sudo does not pass
+          it on.
+        - NDB can be upgraded from 9.7 to 26.7 and later.
+        - On your own machines, playbooks test sudo first. They name a forgotten ``-K``,
+          a wrong password, and the remedy for sudo-rs (Ubuntu 26.04) with Ansible
+          12 to 14, and ``status.yml`` no longer lists healthy servers as unreachable
+          for these.
+        - Preflight rejects EKS nodes and AMI types other than x86-64 Linux, and archives
+          that are built for another processor than their host's.
+        - Preflight rejects a first installation of OpenWhisk if no Kubernetes node
+          reports an address in ``lambdafs_subnet``, as with k3s without ``--node-ip``.
+          An installed OpenWhisk gets a warning.
+        - Preflight reports what keeps APT from installing, in APT's own words. A
+          failing source that no package needs is only a warning.
+        - Retention no longer deletes a backup to whose directory you have added files,
+          and a backup that you have replaced with a symbolic link no longer makes
+          later backups fail.
+        - Starting several instances right after a change of instance type no longer
+          fails with an empty "Unable to start instances".
+        - The check of a data node's disk names the setting of its volume, counts
+          a larger volume in check mode, and rejects a root volume that is too small
+          before the VMs are launched.
+        - The documented commands that export a software bundle from the AMIs also
+          work in a checkout with ``inventory/own/hosts.yml``.
+        - The log keeper and the removal of OpenWhisk no longer delete your own ``*.log``
+          files next to the NameNodes' logs on the nodes.
+        - The port test no longer stalls and then passes on a host with ``ansible_connection=local``,
+          because the accelerator does not wait for a module's background process.
+          A test whose listener has expired now fails.
+        - With ``lambdafs_tags`` unset, an experiment keeps the deployment's tags
+          when it scales the Auto Scaling groups.
+        - "benchmark - a run is now invalid if a NameNode's pod stayed pending, or\
+          \ if a request of \u03BBFS got an error status."
+        - driver_vm - with ``ansible_become_user`` in the inventory, ``authorized_keys``
+          became root's, and SSH failed. A replaced file now keeps its owner. If you
+          are locked out, run ``chown -R USER ~USER/.ssh`` from the console or as
+          another user.
+        - eks_openwhisk - a first installation on your own cluster is rejected if
+          it would replace one of your Secrets.
+        - experiment - the ``-paper`` experiments no longer ask for more NameNodes
+          than their nodes hold.
+        - experiment - the first run after a restart of the invokers waits until they
+          are healthy. It could fail with HTTP 503.
+        - experiment_report - it fails instead of replacing a ``results.csv``, ``manifest.json``
+          or figure that is not part of an earlier report.
+        - gp3 volumes may have 80,000 IOPS and 2,000 MiB/s. Values above AWS's known
+          limits for volumes and node groups are now a warning.
+        - ndb_sql - a first run no longer deletes a hidden namesake of ``ndb_sql_data_dir``,
+          such as ``/scratch/.sql`` beside ``/scratch/sql``.
+        - teardown - it keeps the state directory and OpenWhisk of a live deployment
+          when it is run against replaced machines, or against others with the same
+          addresses and host keys.
+        - teardown - it keeps the state directory while a recorded host or OpenWhisk
+          remains. ``confirm_lost_hosts`` declares hosts gone; do not delete ``hosts.json``.
+        - teardown - on your own machines, it deleted backups in ``/var/lib/lambdafs``
+          and reported that they stay. It now deletes only what the deployment has
+          recorded on the host. Do not tear down with 0.7.0 or older, and if you have,
+          check that your backups exist.
+        - teardown - with ``driver_vm_ssh_key`` set to your login key, it deleted
+          ``authorized_keys``. Only lines that the deployment has added are removed
+          or rewritten. If you are locked out, add your key again from the console
+          or as another user.
+        - teardown - your files in the deployment's directories, such as results or
+          a dump, and archives that you unpacked, stay and are named. If an earlier
+          teardown deleted some, restore them from your own copy.
+      major_changes:
+        - "eks_openwhisk - \u03BBFS now scales out by default, and stays within the\
+          \ invoker nodes under any load, because a queue in front of OpenWhisk limits\
+          \ the NameNodes of each deployment. The next ``site.yml`` restarts OpenWhisk's\
+          \ controllers, nginx and the NameNodes."
+      minor_changes:
+        - A driver downloads ``kubectl`` for the version that the cluster runs.
+        - The default of ``lambdafs_eks_version`` is ``auto``. A new cluster gets
+          the newest version of EKS, and an existing one keeps its own.
+        - The manual has an index, ``docs/README.md``, and a page that leads to a
+          software bundle step by step.
+        - The settings reference marks each setting that is only for AWS, and ``ansible-doc
+          -l`` each internal module.
+        - '``make venv`` prefers the distribution''s Python, unless ``PYTHON`` is
+          set.'
+        - '``stop.yml`` and ``status.yml`` name the surcharge for extended support
+          of EKS from 90 days before it is due.'
+        - accelerator - runs take less CPU time on the control node, because a template
+          prepares only the variables that it reads.
+        - eks_openwhisk - added ``eks_openwhisk_namenode_limit`` and ``eks_openwhisk_namenode_write_limit``.
+          ``status.yml`` shows each deployment's NameNodes against its limit.
+        - experiment - the ``autoscaling`` experiments vary ``eks_openwhisk_namenode_limit``,
+          as the paper's figure 14 does.
+      release_summary: "This release fixes losses of data and access in 0.7.0. On\
+        \ your own machines, ``teardown.yml`` could delete backups, your other files\
+        \ and ``authorized_keys``, so upgrade before you run it. With ``ansible_become_user``\
+        \ in the inventory, ``site.yml`` could lock you out. With ``-v``, playbooks\
+        \ printed secrets, so rotate those in output that you have kept or shared.\
+        \ The entries for teardown and driver_vm under Bugfixes say how to recover.\
+        \ \u03BBFS now scales out by default. The release is tested against an emulated\
+        \ AWS and on containers, and has not run on real AWS."
+      security_fixes:
+        - A failed download on a host names its setting instead of its URL, which
+          may hold credentials or come from Ansible Vault.
+        - With ``-v``, 0.7.0 printed values from Ansible Vault and secret parts of
+          settings, such as ``zookeeper_archive``, ``zookeeper_extra_settings`` and
+          ``driver_vm_environment``, in the plans of ZooKeeper, NDB and the drivers.
+          If you have kept or shared such output, including that of AWX jobs, rotate
+          those secrets.
+    fragments:
+      - 00-teardown.yml
+      - dates-and-limits.yml
+      - deletions-by-name.yml
+      - own-hosts-access.yml
+      - plans-and-backups.yml
+      - proxies-and-links.yml
+      - queue.yml
+      - speed.yml
+      - start.yml
+      - structure.yml
+    release_date: '2027-01-04'
