@@ -127,10 +127,12 @@ def test_deployments_with_live_namenodes_are_pruned(site, platform):
     assert namenodes(platform) == set()
 
 
-def test_a_new_pool_size_restarts_the_controller_too(site, platform):
+def test_a_smaller_pool_restarts_the_controller_and_the_queue_too(site, platform):
+    """It holds fewer NameNodes, which lowers the limits of the queue in nginx's pod."""
     before = pod_ids(platform)
-    site.play(*OPENWHISK, "-e", "eks_openwhisk_pool_memory_mb=40512").succeeded()
-    assert restarted_since(platform, before) == {"owdev-controller", "owdev-invoker"}
+    site.settings += ("eks_openwhisk_pool_memory_mb=40512",)  # other limits would update the actions in later tests
+    site.play(*OPENWHISK).succeeded()
+    assert restarted_since(platform, before) == {"owdev-controller", "owdev-invoker", "owdev-nginx"}
 
 
 def switch_scheduler(platform, enabled):
