@@ -26,11 +26,13 @@ def test_a_confined_mysqld_initializes_its_data_directory(tmp_path):
         confined.write_text(f'#!/bin/sh\nexec {command} "$@"\n', encoding="utf-8")
         confined.chmod(0o755)
         variables = {
-            "ndb_sql_data_dir": str(root / "new/data"),
             "ndb_common_user": "nobody",
-            "ndb_common_group": "nogroup",
             "_ndb_sql_plan": {
-                "server": {"paths": {"mysqld": str(confined)}, "base_dir": str(programs)},
+                "server": {
+                    "paths": {"mysqld": str(confined)},
+                    "base_dir": str(programs),
+                    "sql_data_dir": str(root / "new/data"),
+                },
                 "staging": str(root / "new/.data"),
                 "owner": {"owner": "nobody", "group": "nogroup"},
             },
