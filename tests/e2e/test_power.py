@@ -47,11 +47,14 @@ def site(switched: Site) -> Site:
 
 
 def stopped(site: Site) -> set[str]:
-    """Components of the VMs that are stopped."""
+    """Components of the VMs that are stopped, without EKS nodes.
+
+    The deadline stops a node that cannot be drained, and EKS terminates it only when its lifecycle hook times out.
+    """
     states = [{"Name": "instance-state-name", "Values": ["stopped"]}]
     found = site.client("ec2").describe_instances(Filters=states)["Reservations"]
-    tags = [tag for one in found for instance in one["Instances"] for tag in instance["Tags"]]
-    return {tag["Value"] for tag in tags if tag["Key"] == "Component"}
+    vms = [{tag["Key"]: tag["Value"] for tag in instance["Tags"]} for one in found for instance in one["Instances"]]
+    return {tags["Component"] for tags in vms if "eks:nodegroup-name" not in tags}
 
 
 def data_volumes(site: Site) -> dict[str, str]:
