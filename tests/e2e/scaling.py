@@ -1,4 +1,4 @@
-"""Helpers for scaling tests: a site's running VMs, and how their peers see them."""
+"""Helpers for scaling tests: a site's VMs, and how their peers see them."""
 
 from __future__ import annotations
 
@@ -17,14 +17,18 @@ NAMENODES = "HopsFSNameNodeVM"
 NAMENODE_PORT = 8020
 
 
-def running(site: Site, **tags: str) -> list[dict[str, Any]]:
-    """The running VMs of the deployment that have these tags; EKS nodes are not among them."""
-    wanted = {"Cluster": CLUSTER, **tags}
-    filters = [{"Name": f"tag:{name}", "Values": [value]} for name, value in wanted.items()]
-    filters.append({"Name": "instance-state-name", "Values": ["running"]})
+def vms_in_state(site: Site, state: str, **tags: str) -> list[dict[str, Any]]:
+    """The account's VMs in this state that have these tags; EKS nodes are not among them."""
+    filters = [{"Name": f"tag:{name}", "Values": [value]} for name, value in tags.items()]
+    filters.append({"Name": "instance-state-name", "Values": [state]})
     found = site.client("ec2").describe_instances(Filters=filters)["Reservations"]
     instances = [one for reservation in found for one in reservation["Instances"]]
     return [one for one in instances if "eks:nodegroup-name" not in {tag["Key"] for tag in one["Tags"]}]
+
+
+def running(site: Site, **tags: str) -> list[dict[str, Any]]:
+    """The running VMs of the deployment that have these tags."""
+    return vms_in_state(site, "running", **{"Cluster": CLUSTER, **tags})
 
 
 def identities(instances: list[dict[str, Any]]) -> set[str]:

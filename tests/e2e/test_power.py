@@ -23,7 +23,7 @@ from tests.e2e.lab_under_test import wait_for
 from tests.e2e.openwhisk import Platform
 from tests.e2e.polling import polling
 from tests.e2e.result import Task
-from tests.e2e.scaling import CLIENTS, identities, running
+from tests.e2e.scaling import CLIENTS, identities, running, vms_in_state
 from tests.e2e.shell import extra_vars
 from tests.e2e.site import CHECKOUT, Site
 from tests.e2e.writers import Writers
@@ -51,10 +51,7 @@ def stopped(site: Site) -> set[str]:
 
     The deadline stops a node that cannot be drained, and EKS terminates it only when its lifecycle hook times out.
     """
-    states = [{"Name": "instance-state-name", "Values": ["stopped"]}]
-    found = site.client("ec2").describe_instances(Filters=states)["Reservations"]
-    vms = [{tag["Key"]: tag["Value"] for tag in instance["Tags"]} for one in found for instance in one["Instances"]]
-    return {tags["Component"] for tags in vms if "eks:nodegroup-name" not in tags}
+    return {tag["Value"] for vm in vms_in_state(site, "stopped") for tag in vm["Tags"] if tag["Key"] == "Component"}
 
 
 def data_volumes(site: Site) -> dict[str, str]:
