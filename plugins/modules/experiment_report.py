@@ -14,6 +14,7 @@ description:
   - C(ratios.txt) and C(ratios.csv) compare each system or build with its baseline, and with the λFS paper.
   - For runs of the Spotify workload, it also writes C(latency) and C(timeline), each as CSV, SVG and PNG.
   - C(panels/) has each panel of the figures as a PDF of one column's width, and C(*-caption.txt) their captions.
+  - Without O(prices), an experiment has those of its last report.
   - The same results produce identical files. It replaces only the files of an earlier report.
   - Without matplotlib, it writes the table and the manifest, and reports what to install.
 author:

@@ -4,7 +4,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from statistics import fmean
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import TIERS
@@ -19,7 +21,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import saturation_notes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import UNLABELED
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS, ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
 
 SYSTEM_NAMES = {"lambdafs": "λFS", "hopsfs": "HopsFS", "hopsfs_cache": "HopsFS+Cache"}
@@ -36,8 +38,39 @@ _CREATING = ("write", "random_workload")
 
 def plain_series_name(row: Row, *, with_experiment: bool, among: Sequence[Row]) -> str:
     """The name of a row's series `among` all rows."""
+    if row.name:
+        return row.name
     parts = (SYSTEM_NAMES[row.system], row.experiment if with_experiment else "", build_name(row, among))
     return ", ".join(filter(None, (*parts, mode_name(row, among), *_setting_names(row, among))))
+
+
+def renamed(rows: Sequence[Row], names: Mapping[str, str]) -> list[Row]:
+    """The rows with new names for some series. `names` has them by the usual names, in which λ may be spelled out.
+
+    Raises:
+        ExperimentError: a series does not exist, or its new name is empty or not unique.
+    """
+    several = len({row.experiment for row in rows}) > 1
+    series = {row.series(): row for row in rows}
+    usual = {key: plain_series_name(row, with_experiment=several, among=rows) for key, row in series.items()}
+    given = dict.fromkeys(usual.values(), "")
+    for old, new in names.items():
+        matches = [old] if old in given else [name for name in given if _as_typed(name) == _as_typed(old)]
+        if len(matches) != 1:
+            raise ExperimentError(
+                [f"No series is called {old!r}, expected {' or '.join(map(repr, given))}: correct it"]
+            )
+        given[matches[0]] = " ".join(new.split())
+        if not given[matches[0]]:
+            raise ExperimentError([f"The new name of {old!r} is empty, expected some text: correct it"])
+    counts = Counter(new or old for old, new in given.items())
+    if repeated := [name for name, count in counts.items() if count > 1]:
+        raise ExperimentError([f"Several series would be called {repeated[0]!r}, expected one: choose another name"])
+    return [replace(row, name=given[usual[row.series()]]) for row in rows]
+
+
+def _as_typed(name: str) -> str:
+    return "".join(name.casefold().replace("λ", "lambda").split())
 
 
 def caveats_of(rows: Sequence[Row]) -> str:

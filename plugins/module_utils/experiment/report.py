@@ -8,12 +8,13 @@ import csv
 import io
 import json
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields, replace
 from pathlib import Path
 from statistics import fmean, harmonic_mean
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils._repeated_keys import repeated_key_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import NDB_GROUPS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import aws_planned_costs
@@ -43,6 +44,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup
     setup_of,
     write_percent,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._stored_report import stored_prices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import TUNING
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS, ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements
@@ -58,6 +60,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.result
 
 # What serves a file system; drivers and clients are its load
 SERVERS: Mapping[str, Sequence[str]] = {LAMBDAFS: ("zookeeper", *NDB_GROUPS), HOPSFS: (*NDB_GROUPS, "namenode_hopsfs")}
+# Every release has stored these
+_DEFINITION_KEYS = ("name", "systems", "clients", "repetitions", "operations", "deployment")
 
 
 @dataclass(frozen=True)
@@ -74,7 +78,7 @@ class Row:
     `cold_starts` and `evictions` are λFS's, during the measurement. A `cpu` column is that of a tier's busiest member.
     `settings` are the run's tuning, and `discarded_runs` the invalid runs of its series at its point.
     `scaled_out` is whether a deployment of λFS had several NameNodes; `namenode_vcpus` is the total at the peak.
-    `setup` is not a column.
+    `setup`, the run's `directory` and the `name` that the user gave its series are not columns.
     """
 
     experiment: str
@@ -132,6 +136,8 @@ class Row:
     namenode_limit: int | None = None
     namenode_write_limit: int | None = None
     setup: Setup = field(default_factory=Setup, compare=False)
+    directory: Path = field(default_factory=Path, compare=False)
+    name: str = field(default="", compare=False)
 
     def series(self) -> tuple[str, ...]:
         """What the runs of one line in a figure share: experiment, system, build, OpenWhisk's mode and settings."""
@@ -149,13 +155,16 @@ def read_definition(folder: Path) -> dict[str, Any]:
         text = file.read_text(encoding="utf-8-sig")
         found: dict[str, Any] = json.loads(text)
     except OSError as error:
+        advice = file_advice(error, "name the directory of an experiment, which has that file and runs/")
         raise ExperimentError(
-            [f"{file} cannot be read ({error.strerror}), expected the file that playbooks/experiment.yml writes"]
+            [f"{file} cannot be read ({error.strerror}), expected the definition of an experiment: {advice}"]
         ) from error
     except ValueError as error:
         raise ExperimentError([f"{file} is not JSON in UTF-8: {error}: correct it"]) from error
     if repeated := repeated_key_problems(text, str(file)):
         raise ExperimentError(repeated)
+    if missing := [key for key in _DEFINITION_KEYS if not isinstance(found, dict) or key not in found]:
+        raise ExperimentError([f"{file} lacks {', '.join(missing)}, expected all keys of an experiment: restore them"])
     return found
 
 
@@ -248,6 +257,7 @@ def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row
         servers_usd_per_hour=hourly,
         usd_per_million_ops=per_million(hourly),
         run=result.folder.name,
+        directory=result.folder,
         warmup_trials=result.warmup_trials,
         successful_ops=outcome["operations"].get("successful"),
         failed_ops=outcome["operations"].get("failed"),
@@ -358,7 +368,7 @@ def hourly_cost(system: str, manifest: Mapping[str, Any], prices: Prices | None)
 def table_of(rows: Iterable[Row]) -> str:
     """The rows as CSV, with their names first."""
     text = io.StringIO()
-    columns = [column.name for column in fields(Row) if column.name != "setup"]
+    columns = [column.name for column in fields(Row) if column.compare]
     writer = csv.DictWriter(text, columns, extrasaction="ignore", lineterminator="\n")
     writer.writeheader()
     writer.writerows(map(vars, rows))
@@ -406,22 +416,36 @@ def _earlier_systems(systems: Sequence[str], results: Iterable[Result]) -> list[
     return [*(system for system in systems if system != HOPSFS), *hopsfs]
 
 
+def _unused_name(directory: Path, used: Collection[str]) -> str:
+    """The shortest end of a directory's path that is not the name of another experiment."""
+    ends = ("/".join(directory.parts[-length:]) for length in range(1, len(directory.parts)))
+    return next((end for end in ends if end not in used), str(directory))
+
+
 def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[list[Row], dict[str, Any]]:
     """The rows of several experiments, and the manifest of their figure.
+
+    Without `prices`, an experiment has those of its last report, so that the same results give the same table.
 
     Raises:
         ExperimentError: an experiment has no result yet, or no stored definition; or see size_of.
     """
     rows: list[Row] = []
     experiments = []
-    for directory in folders:
+    drawn: set[str] = set()
+    for directory in dict.fromkeys(folders):
         definition, results = read_definition(directory), read_results(directory)
         if has_earlier_format(directory) and HOPSFS in definition["systems"]:
             definition["systems"] = _earlier_systems(definition["systems"], results)
-        own = rows_of(definition, results, prices)
+        # The first directory's report may have drawn the others too, but not a copy of itself
+        reports = [directory] if definition["name"] in drawn else [folders[0], directory]
+        own_prices = prices or stored_prices(definition["name"], *reports)
+        own = rows_of(definition, results, own_prices)
         # A copy must not be averaged with its original
         if {(row.experiment, row.system) for row in rows} & {(row.experiment, row.system) for row in own}:
-            own = [replace(row, experiment=directory.name) for row in own]
+            name = _unused_name(directory, {row.experiment for row in rows})
+            own = [replace(row, experiment=name) for row in own]
+        drawn.add(definition["name"])
         if not own:
             problems = [problem for result in results for problem in result.problems]
             last = f" (last failure: {problems[-1]})" if problems else ""
@@ -438,6 +462,7 @@ def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[li
             {
                 "folder": directory.name,
                 "definition": definition,
+                "prices": own_prices,
                 "runs_with_result": len(own),
                 "runs_without_result": sum(key_of(run["labels"]) not in done for run in all_measurements(definition)),
                 "runs_that_failed": [result.folder.name for result in results if result.problems],
@@ -447,4 +472,5 @@ def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[li
             }
         )
     size_of(rows)
-    return rows, {"format": 1, "experiments": experiments, "prices": prices or "those that come with the collection"}
+    shown = experiments[0]["prices"] if experiments else prices
+    return rows, {"format": 1, "experiments": experiments, "prices": shown or "those that come with the collection"}

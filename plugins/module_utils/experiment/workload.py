@@ -59,13 +59,8 @@ def workload_runs(folders: Iterable[Path], rows: Iterable[Row]) -> list[Workload
     wanted = [row for row in rows if row.operation == "random_workload"]
     if not wanted:
         return []
-    results = {
-        (name, result.folder.name): result
-        for directory in folders
-        for result in read_results(directory)
-        for name in (result.manifest.get("labels", {}).get("experiment"), directory.name)
-    }
-    found = ((row, results[row.experiment, row.run]) for row in wanted)
+    results = {result.folder: result for directory in folders for result in read_results(directory)}
+    found = ((row, results[row.directory]) for row in wanted)
     return [WorkloadRun(row, workload_latencies(result.folder), _timeline(row, result)) for row, result in found]
 
 

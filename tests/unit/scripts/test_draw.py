@@ -1,0 +1,162 @@
+"""scripts/draw.py, run as a program without AWS, an inventory or a state directory."""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.action import experiment_report
+
+from tests.repository import ROOT, load_program
+from tests.unit.plugins.action.test_experiment import run
+from tests.unit.plugins.module_utils.experiment.test_report import ONE_RUN, PRICES, measured
+from tests.unit.stored_experiments import column, measure, without_figures
+
+TABLES = ("results.csv", "ratios.txt", "ratios.csv")
+draw = load_program("scripts/draw.py")
+
+
+def shell(command: str, directory: Path, home: Path, **environment: str) -> subprocess.CompletedProcess[str]:
+    path = f"{Path(sys.executable).parent}{os.pathsep}{os.defpath}"
+    return subprocess.run(
+        ["bash", "-c", command],
+        cwd=directory,
+        env={"HOME": str(home), "PATH": path, **environment},
+        capture_output=True,
+        encoding="utf-8",
+        check=False,
+    )
+
+
+def reported(directory: Path, *others: Path, prices: dict = PRICES) -> dict[str, bytes]:
+    """The tables that the experiment writes."""
+    run(experiment_report, {"folders": [*map(str, (directory, *others))], "path": str(directory), "prices": prices})
+    return tables(directory)
+
+
+def tables(directory: Path) -> dict[str, bytes]:
+    return {name: (directory / name).read_bytes() for name in TABLES}
+
+
+@pytest.fixture
+def main(monkeypatch):
+    """Run the command in this process, and without figures, which take seconds."""
+    without_figures(monkeypatch)
+    monkeypatch.setattr(sys, "path", list(sys.path))
+    return lambda *arguments: draw.main([*map(str, arguments)])
+
+
+@pytest.mark.slow
+def test_the_documented_commands_draw_the_results(tmp_path):
+    for name, builds in {"compare": ("baseline", "modified"), "again": ("baseline",)}.items():
+        for build in builds:
+            measure(tmp_path / "results" / name, f"systems: lambdafs\n{ONE_RUN}", build)
+    (tmp_path / "scripts").symlink_to(ROOT / "scripts")
+    commands = re.findall(r"^python scripts/.*", (ROOT / "docs/results.md").read_text(encoding="utf-8"), re.MULTILINE)
+    done = shell(" && ".join(commands), tmp_path, tmp_path)
+    assert done.returncode == 0, done.stderr
+    assert (tmp_path / "results/compare/ratios.txt").read_text(encoding="utf-8") in done.stdout
+    assert (tmp_path / "results/compare/figure.png").read_bytes().startswith(b"\x89PNG")
+    figure = (tmp_path / "paper/figure.svg").read_text(encoding="utf-8")
+    assert ("λFS with batching" in figure, "λFS, baseline" in figure, "modified" in figure) == (True, True, False)
+    assert column(tmp_path / "both", "experiment") == ["compare", "compare", "again"]
+
+
+@pytest.mark.slow
+def test_the_installed_collection_draws_in_any_directory_and_locale(tmp_path):
+    installed = tmp_path / "ansible_collections/lambdafs/cluster"
+    for name in ("meta", "plugins", "roles", "scripts"):
+        shutil.copytree(ROOT / name, installed / name)
+    measured(tmp_path / "my results" / "one", ONE_RUN)
+    done = shell(
+        f"python {installed}/scripts/draw.py .", tmp_path / "my results/one", tmp_path, PYTHONIOENCODING="ascii"
+    )
+    assert (done.returncode, "against HopsFS" in done.stdout) == (0, True), done.stderr
+    assert (tmp_path / "my results/one/figure.png").exists()
+
+
+def test_a_python_without_ansible_is_named(tmp_path):
+    done = shell("python -S scripts/draw.py .", ROOT, tmp_path)
+    assert (done.returncode, "pip install ansible" in done.stderr, "Traceback" in done.stderr) == (1, True, False)
+
+
+def test_a_renamed_copy_has_the_tables_and_prices_of_the_experiment(tmp_path, main, monkeypatch, capsys):
+    expected = reported(measured(tmp_path / "one", ONE_RUN))
+    copy = (tmp_path / "one").rename(tmp_path / "a copy, {{ renamed }}")
+    monkeypatch.setenv("HOME", str(tmp_path))
+    for output in ("~/out", copy, copy):
+        assert main(f"~/{copy.name}/", f"--output={output}") is None
+        assert tables(Path(output).expanduser()) == expected
+    assert column(copy, "servers_usd_per_hour") == ["2.6", "2.0"]
+    assert expected["ratios.txt"].decode() in capsys.readouterr().out
+
+
+def test_each_experiment_has_its_own_prices_unless_the_first_has_drawn_it(tmp_path, main):
+    one, two = measured(tmp_path / "one", ONE_RUN), measured(tmp_path / "two", ONE_RUN)
+    reported(one)
+    reported(two, prices={**PRICES, "instances": {"m5.large": 1}})
+    for _again in range(2):
+        assert main(one, two) is None
+        assert column(one, "servers_usd_per_hour") == ["2.6", "2.0", "5.1", "4.0"]
+    expected = reported(one, two)
+    assert (main(one, two), tables(one)) == (None, expected)
+
+
+def test_an_interrupted_experiment_is_drawn(tmp_path, main):
+    directory = measured(tmp_path / "one", "clients: [0, 1]\nrepetitions: 1\noperations: write\n")
+    (directory / "runs/run-003/manifest.json").unlink()
+    assert main(directory) is None
+    assert column(directory, "run") == ["run-000", "run-001", "run-002"]
+
+
+def test_copies_with_the_same_name_are_not_averaged_and_a_directory_counts_once(tmp_path, main):
+    text = "clients: 0\nrepetitions: 1\nsystems: lambdafs\noperations: random_workload\n"
+    monday, friday = (measured(tmp_path / day / "one", text) for day in ("monday", "friday"))
+    assert main(monday, friday, friday / "runs/..") is None
+    assert column(monday, "experiment") == ["one", "friday/one"]
+
+
+def test_a_series_is_renamed_by_its_name_as_typed(tmp_path, main):
+    directory = measure(tmp_path / "one", ONE_RUN)
+    assert main("--rename", "lambdafs", " $ours$ ", directory, "--rename", "HopsFS", "λFS") is None
+    assert (directory / "ratios.txt").read_text(encoding="utf-8").startswith("$ours$ against λFS, by")
+
+
+@pytest.mark.parametrize(
+    ("arguments", "expected"),
+    [
+        (["one", "--rename", "Hops", "x"], "'λFS' or 'HopsFS'"),
+        (["one", "--rename", "HopsFS", "λFS"], "Several series"),
+        (["one", "--rename", "HopsFS", " "], "empty"),
+        (["."], "name the directory of an experiment"),
+        (["one/experiment.json"], "name the directory of an experiment"),
+        (["other"], "lacks name, systems"),
+        (["one", "--output", "other"], "results.csv but no report"),
+        (["one", "--output", "other/results.csv"], "--output"),
+    ],
+)
+def test_a_mistake_is_named_and_nothing_is_written(tmp_path, main, monkeypatch, arguments, expected):
+    measure(tmp_path / "one", ONE_RUN)
+    (tmp_path / "other").mkdir()
+    for name in ("experiment.json", "results.csv"):
+        (tmp_path / "other" / name).write_text("[]", encoding="utf-8")
+    before = set(tmp_path.rglob("*"))
+    monkeypatch.chdir(tmp_path)
+    assert expected in main(*arguments)
+    assert set(tmp_path.rglob("*")) == before
+
+
+@pytest.mark.slow
+def test_without_matplotlib_it_writes_the_tables_keeps_the_panels_and_fails(tmp_path):
+    directory = measured(tmp_path / "one", ONE_RUN)
+    expected, panels = reported(directory), set(directory.glob("panels/*"))
+    (directory / "ratios.txt").unlink()
+    (tmp_path / "matplotlib.py").write_text("raise ImportError", encoding="utf-8")
+    done = shell(f"python scripts/draw.py {directory}", ROOT, tmp_path, PYTHONPATH=str(tmp_path))
+    assert (done.returncode, "requirements-figures.txt" in done.stderr) == (1, True)
+    assert (tables(directory), set(directory.glob("panels/*"))) == (expected, panels)
