@@ -85,6 +85,8 @@ def main(arguments: Sequence[str]) -> str | None:
     print(report.ratios)
     for run in report.invalid_runs:
         print(f"Invalid: {run}")
+    if report.notice:
+        print(report.notice)
     print(f"{report.runs} runs are in {output}: {', '.join(str(file.relative_to(output)) for file in report.files)}")
     return figure_problem() or None
 

@@ -14,6 +14,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import fi
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import UNTHROTTLED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import build_warnings, register_builds
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import peak_inodes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._notices import moved_notices, stored_notices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import (
     COMMON,
@@ -70,6 +71,9 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             definition |= register_builds(stored.get("builds", {}), given["builds"], given["build_label"].strip())
             earlier = has_earlier_format(directory) or has_earlier_mix(stored, definition)
             results = [] if earlier else read_results(directory)
+            notices, earlier_tables = stored_notices(definition, stored, results, directory)
+            if earlier:
+                notices += moved_notices(read_results(directory), earlier_folder(directory))
         except OSError as error:
             advice = file_advice(error, "correct experiment_file")
             msg = f"{error.filename} cannot be read ({error.strerror}), expected the file of an experiment: {advice}"
@@ -100,6 +104,8 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "folder": str(directory),
             "earlier_format": earlier,
             "earlier_folder": str(earlier_folder(directory)),
+            "earlier_tables": earlier_tables,
+            "notices": notices,
             "plan": plan,
             "estimate": remaining | {"client_usd": client_usd, "inodes": peak_inodes(definition, plan)},
             "paths": {system: paths_of(definition, system, results) for system in definition["systems"]},

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._report_files import draw_report
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
@@ -38,6 +39,8 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             return result | {"failed": True, "msg": "\n".join(error.problems)}
         if not self._task.check_mode:
             report.write()
+        if report.notice:
+            Display().warning(report.notice)
         result |= {
             "changed": bool(report.before or report.outdated),
             "files": [str(file) for file in report.files],

@@ -92,6 +92,18 @@ earlier_folder:
   returned: success
   type: str
   version_added: 0.6.0
+earlier_tables:
+  description: >-
+    Where to keep the stored definition and its report, because some of its valid runs no longer match. Empty if all do.
+  returned: success
+  type: str
+  version_added: 0.9.0
+notices:
+  description: Messages that name the valid runs which no longer match, and the points that a baseline lacks.
+  returned: success
+  type: list
+  elements: str
+  version_added: 0.9.0
 plan:
   description: >-
     C(systems), with the remaining runs of each point, and the counts C(total), C(done), C(left),

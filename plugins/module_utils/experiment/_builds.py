@@ -16,6 +16,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import key_of
 
 UNKNOWN = "unknown"
+# The label of the build that others are compared with
+BASELINE = "baseline"
 _ID_LENGTH = 12
 _MAX_LABEL_LENGTH = 60
 

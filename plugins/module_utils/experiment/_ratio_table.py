@@ -72,10 +72,17 @@ _COLUMNS = (
 )
 
 
-def ratio_tables(rows: Sequence[Row], discarded: Mapping[str, int] | None = None) -> dict[str, str]:
-    """The table by its format, txt and csv. `discarded` has each system's invalid runs, also of points without rows."""
+def ratio_tables(
+    rows: Sequence[Row], discarded: Mapping[str, int] | None = None, omissions: Sequence[str] = ()
+) -> dict[str, str]:
+    """The table by its format, txt and csv.
+
+    Args:
+        discarded: each system's invalid runs, also of points without rows.
+        omissions: notes about valid runs that are not among the rows.
+    """
     comparisons = comparisons_of(rows)
-    lines = _lines(comparisons, rows, discarded or {})
+    lines = [*_lines(comparisons, rows, discarded or {}), *(line for one in omissions for line in ("", *_wrapped(one)))]
     return {"txt": "".join(f"{line}\n" for line in lines), "csv": _csv(comparisons, rows)}
 
 

@@ -19,6 +19,7 @@ else:
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import HOPSFS_CACHE, LIMIT, TOTAL_LIMIT
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import BASELINE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import (
     LATENCY,
     THROUGHPUT,
@@ -97,7 +98,7 @@ def _pairs(series: Sequence[Runs]) -> Iterator[tuple[Runs, Runs]]:
             candidates = [one for one in series if one[0].system == system]
             if system == other:
                 candidates = [one for one in candidates if one[0].experiment == own.experiment] or candidates
-            baseline = min(candidates, key=lambda one: one[0].build_label != "baseline", default=runs)
+            baseline = min(candidates, key=lambda one: one[0].build_label != BASELINE, default=runs)
             if baseline is not runs:
                 yield runs, baseline
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -14,15 +14,19 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import renamed
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._notices import left_out_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio_table import ratio_tables
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._stored_report import (
     MANIFEST,
     TABLE,
+    keep_report,
     stored_manifest,
+    stored_panels,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_problem, files_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of, table_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import EARLIER
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.workload import workload_runs, workload_tables
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.workload_figure import workload_images
 
@@ -35,6 +39,8 @@ class Report:
         files: the content of each file.
         before: the previous content of those that change.
         outdated: the panels of the previous report that no longer have data.
+        kept: the files that preserve the previous report, if it has runs that this one lacks.
+        notice: says where those runs remain; empty if there are none.
         runs: the number of runs in the tables.
         ratios: the table of ratios as text.
         invalid_runs: each invalid run with its first problem.
@@ -43,12 +49,16 @@ class Report:
     files: Mapping[Path, bytes]
     before: Mapping[Path, bytes]
     outdated: Sequence[Path]
+    kept: Mapping[Path, bytes]
+    notice: str
     runs: int
     ratios: str
     invalid_runs: list[str]
 
     def write(self) -> None:
         """Bring the directory up to date."""
+        for file, content in self.kept.items():
+            _replace(file, content)
         for file in self.outdated:
             file.unlink()
         for file in reversed(list(self.before)):  # the manifest first, which shows whose the others are
@@ -79,7 +89,8 @@ def draw_report(
 def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names: Mapping[str, str]) -> Report:
     rows, manifest = report_of(directories, prices)
     rows = renamed(rows, names)
-    ratios = ratio_tables(rows, sum((Counter(one["discarded"]) for one in manifest["experiments"]), Counter()))
+    discarded = sum((Counter(one["discarded"]) for one in manifest["experiments"]), Counter())
+    ratios = ratio_tables(rows, discarded, list(_left_out_notes(manifest)))
     figures = files_of(rows)
     if runs := workload_runs(directories, rows):
         figures |= {f"{name}.csv": table.encode() for name, table in workload_tables(runs).items()}
@@ -100,9 +111,19 @@ def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names:
         problem = f"{path} has {', '.join(foreign)} but no report's {MANIFEST}, expected to replace only a report"
         raise ExperimentError([f"{problem}: move these files away, and run again"])
     # A panel that no longer has data must not be mistaken for a current one
-    dropped = {*previous.get("panels", ())} - {*panels}
-    outdated = [file for file in path.glob("panels/*.pdf") if f"panels/{file.name}" in dropped]
-    return Report(files, before, outdated, len(rows), ratios["txt"], _invalid_runs(manifest))
+    outdated = [file for file in stored_panels(path) if f"panels/{file.name}" not in panels]
+    earlier, kept = keep_report(path, contents[TABLE])
+    notice = f"The previous tables in {path} had runs that the new ones lack: they stay in {earlier}" if earlier else ""
+    return Report(files, before, outdated, kept, notice, len(rows), ratios["txt"], _invalid_runs(manifest))
+
+
+def _left_out_notes(manifest: Mapping[str, Any]) -> Iterator[str]:
+    for experiment in manifest["experiments"]:
+        if reasons := experiment["runs_left_out"].values():
+            yield (
+                f"Valid runs of {experiment['definition']['name']} that are not in these tables:"
+                f" {left_out_text(reasons)}. Earlier tables are in {EARLIER}/."
+            )
 
 
 def _invalid_runs(manifest: Mapping[str, Any]) -> list[str]:

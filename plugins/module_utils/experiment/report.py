@@ -33,6 +33,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN, build_caveat, build_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._latency import latency_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._matching import (
+    left_out,
+    matches_of,
+    valid_measurements,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._namenode_prices import (
     namenode_price,
     vm_size,
@@ -50,12 +55,13 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import (
     DEFINITION,
+    EARLIER,
     SEED,
     Result,
     has_earlier_format,
+    is_kept_report,
     key_of,
     read_results,
-    successes,
 )
 
 # What serves a file system; drivers and clients are its load
@@ -176,17 +182,12 @@ def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Pr
         results: of all runs.
         prices: as for aws_costs.
     """
-    results = list(results)
-    discarded = Counter(_key_of_point(result.manifest["labels"]) for result in _discarded(definition, results))
-    builds: dict[str, list[Result]] = {}
-    for result in successes(results).values():
-        labels = result.manifest.get("labels") or {}
-        if "build" not in labels or labels["build"] in definition.get("builds", {}):
-            builds.setdefault(_key_across_series(labels), []).append(result)
+    matches = list(matches_of(definition, list(results)))
+    discarded = Counter(_key_of_point(result.manifest["labels"]) for match in matches for result in match.invalid)
     rows = []
-    for run in all_measurements(definition):
-        for result in builds.get(_key_across_series(run["labels"]), []):
-            if row := row_of(run, result, prices):
+    for match in matches:
+        for result in match.valid:
+            if row := row_of(match.run, result, prices):
                 build, label = build_of(definition, result.manifest)
                 caveat = build_caveat(definition.get("builds", {}), build)
                 row = replace(row, build=build, build_label=label, build_caveat=caveat)
@@ -195,19 +196,9 @@ def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Pr
     return rows
 
 
-def _key_across_series(labels: Mapping[str, Any]) -> str:
-    return key_of({**labels, "build": "", SCHEDULER: None, TUNING: None})
-
-
 def _key_of_point(labels: Mapping[str, Any]) -> str:
     """The same for the repetitions of a series at one point."""
     return key_of({**labels, "repetition": None})
-
-
-def _discarded(definition: Mapping[str, Any], results: Iterable[Result]) -> list[Result]:
-    """The invalid runs of any series, without warm-ups and preparations."""
-    wanted = {_key_across_series(run["labels"]) for run in all_measurements(definition)}
-    return [one for one in results if one.problems and _key_across_series(one.manifest.get("labels") or {}) in wanted]
 
 
 def _throughput(trials: Sequence[Trial]) -> tuple[float, float]:
@@ -418,7 +409,9 @@ def _earlier_systems(systems: Sequence[str], results: Iterable[Result]) -> list[
 
 def _unused_name(directory: Path, used: Collection[str]) -> str:
     """The shortest end of a directory's path that is not the name of another experiment."""
-    ends = ("/".join(directory.parts[-length:]) for length in range(1, len(directory.parts)))
+    ends = (
+        "/".join(directory.parts[-length:]) for length in range(1 + is_kept_report(directory), len(directory.parts))
+    )
     return next((end for end in ends if end not in used), str(directory))
 
 
@@ -446,6 +439,14 @@ def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[li
             name = _unused_name(directory, {row.experiment for row in rows})
             own = [replace(row, experiment=name) for row in own]
         drawn.add(definition["name"])
+        reasons = left_out(definition, results)
+        if not own and reasons:
+            raise ExperimentError(
+                [
+                    f"None of the {len(reasons)} valid runs in {directory} matches its {DEFINITION}, expected some: run"
+                    f" the experiment first, or draw a directory in {directory / EARLIER}"
+                ]
+            )
         if not own:
             problems = [problem for result in results for problem in result.problems]
             last = f" (last failure: {problems[-1]})" if problems else ""
@@ -458,6 +459,8 @@ def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[li
         ignored: dict[str, Any] = {} if TUNING in definition["deployment"] else {TUNING: {}}
         done = {key_of({**result.manifest["labels"], **ignored}) for result in results if result.folder.name in wanted}
         versions = {key_of(result.manifest.get("versions", {})) for result in results if result.folder.name in wanted}
+        unused = (one.folder.name for one in valid_measurements(results) if one.folder.name not in wanted)
+        invalid = (result for match in matches_of(definition, results) for result in match.invalid)
         experiments.append(
             {
                 "folder": directory.name,
@@ -466,7 +469,8 @@ def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[li
                 "runs_with_result": len(own),
                 "runs_without_result": sum(key_of(run["labels"]) not in done for run in all_measurements(definition)),
                 "runs_that_failed": [result.folder.name for result in results if result.problems],
-                "discarded": dict(Counter(one.manifest["labels"]["system"] for one in _discarded(definition, results))),
+                "runs_left_out": dict.fromkeys(unused, "without a throughput") | reasons,
+                "discarded": dict(Counter(one.manifest["labels"]["system"] for one in invalid)),
                 "problems": {result.folder.name: result.problems for result in results if result.problems},
                 "versions": [json.loads(version) for version in sorted(versions)],
             }

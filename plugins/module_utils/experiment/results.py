@@ -35,6 +35,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file i
 
 RUNS = "runs"
 DEFINITION = "experiment.json"
+# It has a numbered directory for each report that a later one could not contain
+EARLIER = "earlier"
 BEGIN_FORMAT, END_FORMAT = "%Y-%m-%dT%H%M%SZ", "%Y-%m-%dT%H:%M:%SZ"
 NEEDED = (
     "labels",
@@ -179,6 +181,11 @@ def _with_tuning(manifest: Mapping[str, Any], axis: str) -> Mapping[str, Any]:
     return {**manifest, "labels": {**labels, TUNING: stored_tuning(manifest, PLATFORMS[labels["system"]], axis)}}
 
 
+def is_kept_report(folder: Path) -> bool:
+    """Whether it is an earlier report of an experiment, whose runs are in that experiment's directory."""
+    return folder.parent.name == EARLIER and not (folder / RUNS).exists()
+
+
 def read_results(folder: Path) -> list[Result]:
     """All runs of an experiment that have ended, in the order of time.
 
@@ -188,7 +195,8 @@ def read_results(folder: Path) -> list[Result]:
     found = []
     earlier = has_earlier_format(folder)
     axis = next(iter(_stored_definition(folder).get("axis") or {}), "")
-    for file in sorted((folder / RUNS).glob("*/manifest.json")):
+    runs = (folder.parent.parent if is_kept_report(folder) else folder) / RUNS
+    for file in sorted(runs.glob("*/manifest.json")):
         try:
             manifest = json.loads(file.read_text(encoding="utf-8"))
         except ValueError:

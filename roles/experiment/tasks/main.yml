@@ -116,6 +116,10 @@
     msg: "{{ __experiment.figure_problem }}"
   when: __experiment.figure_problem | length > 0
 
+- name: Compare the experiment with its stored results
+  ansible.builtin.include_tasks: stored.yml
+  when: __experiment.notices | length > 0
+
 - name: Keep the results of an earlier version in the directory NAME-earlier
   ansible.builtin.command:
     argv:
