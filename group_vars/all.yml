@@ -357,6 +357,10 @@
 
 ### Auto Scaling groups
 
+## Whether new clients and HopsFS NameNodes are Spot Instances, which cost less, and which EC2 can terminate at
+## any time. Running ones are kept until aws_scaling_refresh replaces them. Only for AWS.
+# lambdafs_spot: false
+
 ## Number of λFS clients, the desired capacity of their Auto Scaling group. If empty, the group keeps its current
 ## size, which is 0 for a new group. Only for AWS.
 # lambdafs_client_count: ""

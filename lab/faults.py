@@ -7,6 +7,10 @@ from moto.ssm.models import ssm_backends
 
 SHORTAGES = "/lab/shortages"
 """Each TYPE:ZONE for which EC2 has no capacity."""
+SPOT_SHORTAGES = "/lab/spot-shortages"
+"""Each TYPE:ZONE for which EC2 has no Spot capacity."""
+QUOTAS = "/lab/quotas"
+"""Each CODE:VALUE of an EC2 quota that differs from the lab's."""
 LISTING_DELAY = "/lab/listing-delay"
 """The seconds until EC2 finds a new instance by its ID. Filters take twice as long."""
 STALE_LISTINGS = "/lab/stale-listings"

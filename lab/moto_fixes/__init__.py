@@ -26,6 +26,7 @@ _AREAS = (
     "quotas",
     "rule_descriptions",
     "server_certificates",
+    "spot",
     "step_functions",
     "tags",
     "volumes",

@@ -8,6 +8,8 @@ from __future__ import annotations
 import uuid
 from dataclasses import dataclass, field
 from datetime import datetime
+from math import inf
+from time import monotonic
 from typing import Any
 
 from moto.autoscaling.exceptions import AutoscalingClientError
@@ -21,9 +23,9 @@ from moto.autoscaling.models import (
 from moto.autoscaling.responses import AutoScalingResponse
 from moto.core.responses import ActionResult, EmptyResult
 from moto.core.utils import utcnow
+from moto.ec2.exceptions import EC2ClientError
 
 from lab.errors import LabError
-from lab.moto_fixes.capacity import InsufficientCapacity
 from lab.moto_fixes.patching import replace
 
 RESPONSE_METHODS = (
@@ -32,6 +34,8 @@ RESPONSE_METHODS = (
     "disable_metrics_collection",
     "start_instance_refresh",
 )
+RETRY_SECONDS = 5
+"""The pause after a failed launch. On AWS it starts at about a minute."""
 _IN_USE = (
     "You cannot delete an AutoScalingGroup while there are instances "
     "or pending Spot instance request(s) still in the group."
@@ -90,17 +94,33 @@ class Refresh:
 
 def _launch(self: Any, count_needed: int, propagated_tags: dict[str, str]) -> None:
     """Replaces FakeAutoScalingGroup.replace_autoscaling_group_instances. A launch that fails becomes an activity."""
-    self.lab_failures = []
+    self.lab_retry_at = None
     try:
         _launch_members(self, count_needed, propagated_tags)
-    except InsufficientCapacity as error:
-        message = f"{error.message} Launching EC2 instance failed."
-        self.lab_failures = [{"StatusCode": "Failed", "StatusMessage": message, "StartTime": utcnow()}]
+    except EC2ClientError as error:
+        self.lab_retry_at = monotonic() + RETRY_SECONDS
+        record_launch(self.autoscaling_backend, self.name, error.message)
+    else:
+        if count_needed > 0:
+            record_launch(self.autoscaling_backend, self.name)
+
+
+def record_launch(backend: AutoScalingBackend, group: str, failure: str = "") -> None:
+    """Add the activity of a launch to a group, which may be that of an EKS node group."""
+    failed = {"StatusCode": "Failed", "StatusMessage": f"{failure} Launching EC2 instance failed."}
+    activity = {"StartTime": utcnow(), **(failed if failure else {"StatusCode": "Successful"})}
+    _activities(backend, group).insert(0, activity)
+
+
+def _activities(backend: AutoScalingBackend, group: str) -> list[dict[str, Any]]:
+    """A group's activities, the latest first."""
+    found: list[dict[str, Any]] = vars(backend).setdefault("lab_activities", {}).setdefault(group, [])
+    return found
 
 
 def _describe_activities(self: Any) -> ActionResult:
-    group = self.autoscaling_backend.autoscaling_groups.get(self._get_param("AutoScalingGroupName"))
-    return ActionResult({"Activities": getattr(group, "lab_failures", [])})
+    found = _activities(self.autoscaling_backend, self._get_param("AutoScalingGroupName"))
+    return ActionResult({"Activities": found[: self._get_int_param("MaxRecords", 100)]})
 
 
 def _launch_members(self: Any, count_needed: int, propagated_tags: dict[str, str]) -> None:
@@ -212,7 +232,8 @@ def settle() -> None:
     for account in list(autoscaling_backends.values()):
         for backend in list(account.values()):
             for group in backend.autoscaling_groups.values():
-                if vars(group).pop("lab_failures", None):
+                if monotonic() >= (vars(group).get("lab_retry_at") or inf):
+                    vars(group)["lab_retry_at"] = None
                     group.set_desired_capacity(group.desired_capacity)
             for refresh in _refreshes(backend):
                 if refresh.status == "InProgress":

@@ -7,9 +7,10 @@ from typing import Any
 from moto.ec2.exceptions import EC2ClientError
 from moto.ec2.models.instances import Instance, InstanceBackend, Reservation
 from moto.ec2.models.launch_templates import LaunchTemplate
+from moto.ec2.responses.launch_templates import LaunchTemplates
 from moto.ec2.utils import convert_tag_spec, parse_user_data
 
-from lab.moto_fixes import capacity
+from lab.moto_fixes import capacity, spot
 from lab.moto_fixes.images import check_root_volume
 from lab.moto_fixes.patching import replace
 
@@ -37,6 +38,8 @@ def from_template(template: dict[str, Any], request: dict[str, Any]) -> dict[str
         added["associate_public_ip"] = interface["AssociatePublicIpAddress"]
     if not request.get("subnet_id") and not request.get("nics") and interface.get("SubnetId"):
         added["subnet_id"] = interface["SubnetId"]
+    if not request.get("instance_market_options") and template.get("InstanceMarketOptions"):
+        added["instance_market_options"] = template["InstanceMarketOptions"]["MarketType"]
     volume_tags = convert_tag_spec(template.get("TagSpecifications") or []).get("volume", {})
     if volume_tags:
         tags = request.get("tags") or {}
@@ -68,6 +71,15 @@ def apply() -> None:
         parsed = {"UserData": parse_user_data(str(data["UserData"]))} if data.get("UserData") else {}
         return original_version(self, data | parsed, description)
 
+    def create_version_from_source(self: Any) -> Any:
+        """A version inherits the fields of its source version that the request omits."""
+        if source := self._get_param("SourceVersion"):
+            backend, name = self.ec2_backend, self._get_param("LaunchTemplateName")
+            template_id = backend.launch_template_name_to_ids.get(name) or self._get_param("LaunchTemplateId")
+            inherited = backend.get_launch_template(template_id).get_version(source).data
+            self.params["LaunchTemplateData"] = {**inherited, **self._get_param("LaunchTemplateData", {})}
+        return original_response(self)
+
     def run_instances(self: Any, image_id: str, *args: Any, **kwargs: Any) -> Reservation:
         key_name = kwargs.get("key_name")
         if kwargs.get("launch_template"):
@@ -82,7 +94,10 @@ def apply() -> None:
             check_root_volume(self.amis[image_id], kwargs.get("block_device_mappings") or [])
         interfaces: list[dict[str, Any]] = kwargs.get("nics") or [{}]
         if subnet := kwargs.get("subnet_id") or interfaces[0].get("SubnetId"):
-            capacity.require(kwargs.get("instance_type", ""), self.get_subnet(subnet).availability_zone)
+            zone = self.get_subnet(subnet).availability_zone
+            capacity.require(kwargs.get("instance_type", ""), zone)
+            if kwargs.get("instance_market_options"):
+                spot.require(self, kwargs["instance_type"], zone)
         before = set(self.reservations)
         try:
             return original_run(self, image_id, *args, **kwargs)
@@ -99,6 +114,7 @@ def apply() -> None:
         if own[0].get("Groups") and not self.security_groups:
             self.security_groups = list(self.nics[0].group_set)
 
+    original_response = replace(LaunchTemplates, "create_launch_template_version", create_version_from_source)
     replace(InstanceBackend, "run_instances", run_instances)
     replace(Instance, "prep_nics", prep_nics)
     replace(LaunchTemplate, "create_version", create_version)

@@ -7,32 +7,40 @@ from typing import Any
 
 from moto.servicequotas.models import ServiceQuotasBackend
 
+from lab import faults
 from lab.moto_fixes.patching import replace
 
+SPOT_VCPUS = "L-34B43A08"
 EC2_QUOTAS = {
     "L-1216C47A": (
         "Running On-Demand Standard (A, C, D, H, I, M, R, T, Z) instances",
         float(os.environ.get("LAMBDAFS_LAB_VCPU_QUOTA", "1152")),
     ),
+    SPOT_VCPUS: ("All Standard (A, C, D, H, I, M, R, T, Z) Spot Instance Requests", 1152.0),
     "L-0263D0A3": ("EC2-VPC Elastic IPs", 5.0),
 }
+
+
+def value(code: str) -> float:
+    """The current value of a quota that the lab knows."""
+    changed = dict(entry.split(":") for entry in faults.listed(faults.QUOTAS))
+    return float(changed.get(code, EC2_QUOTAS[code][1]))
 
 
 def ec2_quota(code: str, region: str) -> dict[str, Any] | None:
     """One quota as the Service Quotas API describes it, or None for a code that the lab does not know."""
     if code not in EC2_QUOTAS:
         return None
-    name, value = EC2_QUOTAS[code]
     return {
         "Adjustable": True,
         "GlobalQuota": False,
         "QuotaArn": f"arn:aws:servicequotas:{region}::ec2/{code}",
         "QuotaCode": code,
-        "QuotaName": name,
+        "QuotaName": EC2_QUOTAS[code][0],
         "ServiceCode": "ec2",
         "ServiceName": "Amazon Elastic Compute Cloud (Amazon EC2)",
         "Unit": "None",
-        "Value": value,
+        "Value": value(code),
     }
 
 

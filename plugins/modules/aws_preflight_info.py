@@ -84,6 +84,11 @@ options:
         type: str
         default: ''
         version_added: 0.8.0
+      spot:
+        description: Whether new instances are Spot Instances, which have their own vCPU quota and service-linked role.
+        type: bool
+        default: false
+        version_added: 0.9.0
   availability_zones:
     description: Availability Zones that must be available. If empty, any zones can be used.
     type: list
@@ -282,6 +287,7 @@ ARGUMENT_SPEC = {
             "memory_mib": {"type": "int", "default": 0},
             "managed": {"type": "bool", "default": False},
             "ami_type": {"type": "str", "default": ""},
+            "spot": {"type": "bool", "default": False},
         },
     },
     "availability_zones": {"type": "list", "elements": "str", "default": []},

@@ -19,6 +19,14 @@ options:
     type: list
     elements: str
     default: []
+  spot_instance_types:
+    description:
+      - Instance types to get the current Linux Spot prices for, each in the Availability Zone where it is highest.
+      - They are not cached, and are omitted with a warning if EC2 cannot be queried.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.9.0
   volume_types:
     description: EBS volume types to get prices for.
     type: list
@@ -53,6 +61,7 @@ prices:
   type: dict
   sample:
     instances: {r5.4xlarge: 1.008}
+    spot_instances: {r5.4xlarge: 0.35}
     volumes: {gp3: 0.08}
     nat_gateway: 0.045
 problem:
@@ -72,16 +81,19 @@ try:
 except ImportError:
     pass  # AnsibleAWSModule reports it
 
+from ansible.module_utils.common.warnings import warn
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import (
     ENDPOINT_REGION,
     OTHER_QUERIES,
+    SPOT,
     PriceQuery,
     instance_query,
     is_answered,
     query_prices,
+    query_spot_prices,
     volume_query,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.response_cache import load, store
@@ -93,6 +105,7 @@ def main() -> None:
     module = AnsibleAWSModule(
         argument_spec={
             "instance_types": {"type": "list", "elements": "str", "default": []},
+            "spot_instance_types": {"type": "list", "elements": "str", "default": []},
             "volume_types": {"type": "list", "elements": "str", "default": ["gp3"]},
             "path": {"type": "path"},
         },
@@ -107,6 +120,11 @@ def main() -> None:
         prices, problem = prices_of(module, queries), ""
     except (BotoCoreError, ClientError) as error:
         prices, problem = {}, " ".join(str(error).split())
+    if spot_types := module.params["spot_instance_types"]:
+        try:
+            prices[SPOT] = query_spot_prices(module.client("ec2"), spot_types)
+        except (BotoCoreError, ClientError) as error:
+            warn(f"Could not query the Spot prices ({error}), so On-Demand prices are used")
     module.exit_json(changed=False, prices=prices, problem=problem)
 
 

@@ -96,6 +96,51 @@ def test_a_launch_a_start_and_a_group_name_the_zone_and_the_setting(run, client,
     assert "datanode" not in result.failed(ZONES[0], "lambdafs_ndb_mgmd_instance_type").errors
 
 
+def markets(account):
+    """The InstanceLifecycle of each running client."""
+    clients = [one for one, name in running(account).items() if name == "LambdaFSClientVM"]
+    found = account.ec2.describe_instances(InstanceIds=clients)["Reservations"] if clients else []
+    return [one.get("InstanceLifecycle", "on-demand") for reservation in found for one in reservation["Instances"]]
+
+
+def test_a_spot_shortage_names_the_way_back_to_on_demand(run, client, account):
+    settings = (*ONE_VM, IN_ZONES, f"lambdafs_client_instance_type={SCARCE}")
+    spot = (*settings, "lambdafs_spot=true")
+    with fault(client, faults.QUOTAS, "L-34B43A08:16"):
+        run(*spot, "lambdafs_client_count=2", **PROVISION).rejected("L-34B43A08", "lambdafs_spot")
+        run(*spot, "lambdafs_client_count=1", **PROVISION).succeeded()
+    assert markets(account) == ["spot"]
+    run(*spot, **PROVISION).unchanged()
+    with fault(client, faults.SPOT_SHORTAGES, *(f"{SCARCE}:{zone}" for zone in ZONES)):
+        run(*spot, "lambdafs_client_count=2", **PROVISION).failed("no Spot capacity", "lambdafs_spot")
+        back = run(*settings, "lambdafs_spot=false", "lambdafs_client_count=2", **PROVISION).succeeded()
+    assert "aws_scaling_refresh" in back.warnings
+    assert sorted(markets(account)) == ["on-demand", "spot"]
+    run(*settings, '{"aws_scaling_refresh": ["client_lambdafs"]}', **PROVISION).succeeded()
+    assert markets(account) == ["on-demand"] * 2
+
+
+def test_spot_instances_keep_no_other_vm_running(run, policies, deadline, account):
+    settings = (*ONE_VM, "lambdafs_driver_lambdafs_count=1", "lambdafs_spot=true", SET)
+    run(*settings, "lambdafs_client_count=2", **PROVISION).succeeded()
+    run(*settings, playbook="playbooks/stop.yml").succeeded()
+    assert running(account) == {}
+    run(*settings, **PROVISION).succeeded()
+    assert markets(account) == ["spot"] * 2
+    detached = next(one for one, name in running(account).items() if name == "LambdaFSClientVM")
+    account.autoscaling.detach_instances(
+        InstanceIds=[detached],
+        AutoScalingGroupName=f"{CLUSTER}-lambda_fs_clients_ags",
+        ShouldDecrementDesiredCapacity=True,
+    )
+    run(SET).succeeded()
+    assert deadline.outcome(deadline.start()).status == "FAILED"
+    assert list(running(account)) == [detached]
+    run(*settings, playbook="playbooks/stop.yml").failed(detached, "Spot")
+    run(f"confirm_teardown={CLUSTER}", playbook="playbooks/teardown.yml").succeeded()
+    assert running(account) == {}
+
+
 def test_a_failed_node_group_is_replaced_and_its_bill_can_be_stopped(run, policies, deadline, client, account):
     settings = (IN_ZONES, SHORT_DRAIN, f"lambdafs_eks_invoker_instance_type={SCARCE}", "lambdafs_eks_invoker_count=2")
     eks, named = client("eks"), {"clusterName": EKS_CLUSTER, "nodegroupName": "invoker-nodes"}

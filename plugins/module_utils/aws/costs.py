@@ -9,8 +9,9 @@ from datetime import UTC, datetime
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
+from ansible_collections.lambdafs.cluster.plugins.module_utils._spot import is_spot
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import OTHER_TITLE, SCALED, TITLES, title_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices, price_of, shipped_prices
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import SPOT, Prices, price_of, shipped_prices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import surcharge_note
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import recorded_disk_size
 
@@ -27,6 +28,8 @@ NODE_TAG = "eks:nodegroup-name"
 NODE_VOLUME = "gp3"
 FREE_IOPS = 3000
 SERVICES = ("nat_gateway", "eks_cluster", "load_balancer", "eks_extended_support")
+_SPOT_PRICES = "the current Spot prices of the most expensive Availability Zone"
+_SPOT_LIMITS = "On-Demand prices as the upper limit for Spot Instances"
 LABELS: Mapping[str, str] = {
     "nat_gateway": "NAT gateway",
     "load_balancer": "load balancer",
@@ -48,7 +51,8 @@ class Charge:
     @property
     def label(self) -> str:
         """The display name."""
-        return f"{self.name} volumes" if self.kind == "volumes" else self.name or LABELS[self.kind]
+        suffix = {"volumes": " volumes", SPOT: " (Spot)"}.get(self.kind, "")
+        return f"{self.name}{suffix}" if self.name else LABELS[self.kind]
 
     @property
     def outlasts_stop(self) -> bool:
@@ -78,16 +82,18 @@ def aws_planned_costs(tiers: Iterable[Mapping[str, Any]], region: str, prices: P
     """Return the hourly cost of the requested instances and services.
 
     Args:
-        tiers: dicts with `name`, and any of `count` (of VMs, 1 by default), `instance_type`, `volume_gib` and
-            `public_address` of each VM, `nat_gateways`, `eks_clusters`, `eks_extended_supports` and `load_balancers`.
+        tiers: dicts with `name`, and any of `count` (of VMs, 1 by default), `instance_type`, `spot`, `volume_gib`
+            and `public_address` of each VM, `nat_gateways`, `eks_clusters`, `eks_extended_supports` and
+            `load_balancers`.
         region: the AWS region.
         prices: as for aws_costs.
     """
     charges = []
     for tier in tiers:
         name, count = tier["name"], int(tier.get("count", 1))
+        market = SPOT if tier.get("spot") else "instances"
         charges += [
-            Charge(name, "instances", count if tier.get("instance_type") else 0, tier.get("instance_type", "")),
+            Charge(name, market, count if tier.get("instance_type") else 0, tier.get("instance_type", "")),
             Charge(name, "volumes", count * int(tier.get("volume_gib", 0)), NODE_VOLUME),
             Charge(name, "public_address", count * int(tier.get("public_address", 0))),
             *(Charge(name, kind, int(tier.get(f"{kind}s", 0))) for kind in SERVICES),
@@ -103,10 +109,14 @@ def costs_of(charges: Iterable[Charge], region: str, prices: Prices | None) -> d
     tiers: dict[str, float] = {}
     unknown: dict[str, None] = {}
     stopped = 0.0
+    spot_notes: dict[str, None] = {}
     for charge in charges:
         if not charge.amount:
             continue
         price = price_of(known, charge.kind, charge.name)
+        if charge.kind == SPOT:
+            spot_notes[_SPOT_PRICES if price else _SPOT_LIMITS] = None
+            price = price or price_of(known, "instances", charge.name)
         if price is None:
             unknown[f"{charge.label} of {charge.tier}"] = None
             tiers.setdefault(charge.tier, 0.0)
@@ -114,6 +124,7 @@ def costs_of(charges: Iterable[Charge], region: str, prices: Prices | None) -> d
             hourly = price / HOURS_OF_A_MONTH if charge.kind == "volumes" else price
             tiers[charge.tier] = tiers.get(charge.tier, 0.0) + charge.amount * hourly
             stopped += charge.amount * hourly if charge.outlasts_stop else 0.0
+    source = "AWS's price list" if requested.keys() - {SPOT} else f"the collection's price list of {shipped['date']}"
     return {
         "region": region,
         "currency": "USD",
@@ -121,7 +132,7 @@ def costs_of(charges: Iterable[Charge], region: str, prices: Prices | None) -> d
         "stopped_per_month": round(stopped * HOURS_OF_A_MONTH, 2),
         "tiers": [{"name": name, "per_hour": round(cost, 4)} for name, cost in tiers.items()],
         "unknown": list(unknown),
-        "source": "AWS's price list" if requested else f"the collection's price list of {shipped['date']}",
+        "source": ", and ".join([source, *spot_notes]),
     }
 
 
@@ -153,7 +164,7 @@ def vm_charges(vm: Resource, kept: set[str]) -> list[Charge]:
         return []
     address = vm.get("public_ip_address", "")
     return [
-        Charge(title_of(vm["tags"]), "instances", 1, vm["instance_type"]),
+        Charge(title_of(vm["tags"]), SPOT if is_spot(vm) else "instances", 1, vm["instance_type"]),
         Charge(title_of(vm["tags"]), "public_address", int(bool(address) and address not in kept)),
     ]
 

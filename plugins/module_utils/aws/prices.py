@@ -3,7 +3,8 @@
 
 The prices of a region are a dict in US dollars. `instances` are per hour, by type, or by family for its size `large`.
 `volumes` are per GiB-month, by type. `nat_gateway`, `load_balancer`, `public_address` and `eks_cluster` are per hour,
-and so is `eks_extended_support`, which is added to `eks_cluster`.
+and so is `eks_extended_support`, which is added to `eks_cluster`. `spot_instances` are per hour, by type, and come
+only from EC2.
 """
 
 from __future__ import annotations
@@ -13,6 +14,7 @@ import re
 from collections.abc import Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -25,6 +27,7 @@ PRICE_FILE = Path(__file__).resolve().parents[3] / "roles" / "aws_prices" / "fil
 # Only a few regions have a Price List endpoint, and each returns the prices of all regions
 ENDPOINT_REGION = "us-east-1"
 THREADS = 8
+SPOT = "spot_instances"
 # Sizes below large, as parts of it; an xlarge is twice a large, a 4xlarge eight times. Bare metal has its own prices
 PARTS_OF_LARGE: Mapping[str, float] = {"nano": 1 / 16, "micro": 1 / 8, "small": 1 / 4, "medium": 1 / 2, "large": 1}
 MULTIPLE = re.compile(r"([0-9]*)xlarge")
@@ -135,6 +138,21 @@ def query_price(client: Any, question: PriceQuery, region: str = "") -> dict[str
         if re.fullmatch(rf"(?:[A-Z0-9]+-)?{question.usage}", attributes.get("usagetype", "")):
             found.setdefault(attributes.get("regionCode", ""), set()).update(on_demand_prices(product))
     return {place: prices.pop() for place, prices in found.items() if len(prices) == 1}
+
+
+def query_spot_prices(ec2: Any, instance_types: Iterable[str]) -> dict[str, float]:
+    """Return the current Spot price of each type, in the Availability Zone where it is highest.
+
+    Raises botocore's ClientError or BotoCoreError if EC2 cannot be queried.
+    """
+    # EC2 returns the price that was in effect at the start time, for each zone
+    pages = ec2.get_paginator("describe_spot_price_history").paginate(
+        InstanceTypes=sorted(set(instance_types)), ProductDescriptions=["Linux/UNIX"], StartTime=datetime.now(UTC)
+    )
+    found: dict[str, float] = {}
+    for entry in (one for page in pages for one in page["SpotPriceHistory"]):
+        found[entry["InstanceType"]] = max(float(entry["SpotPrice"]), found.get(entry["InstanceType"], 0.0))
+    return found
 
 
 def on_demand_prices(product: Mapping[str, Any]) -> set[float]:

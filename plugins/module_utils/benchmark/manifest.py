@@ -30,9 +30,9 @@ def benchmark_manifest(facts: Mapping[str, Any], hostvars: Mapping[str, Mapping[
 
     Args:
         facts: what was run, when, with what settings, and how it ended; secrets are taken out. `tiers` maps the
-            name of a tier to its hosts, whose count and instance types are recorded. Of the deployment's EC2
-            `instances`, the Availability Zones are recorded.
-        hostvars: variables of every host: ec2_instance_type, ec2_image_id.
+            name of a tier to its hosts, whose count, instance types and number of `spot` Instances, if there are
+            any, are recorded. Of the deployment's EC2 `instances`, the Availability Zones are recorded.
+        hostvars: variables of every host: ec2_instance_type, ec2_image_id, ec2_instance_lifecycle.
     """
     tiers = {
         tier: {
@@ -42,6 +42,9 @@ def benchmark_manifest(facts: Mapping[str, Any], hostvars: Mapping[str, Mapping[
         }
         for tier, hosts in facts["tiers"].items()
     }
+    for tier, hosts in facts["tiers"].items():
+        if spot := sum(hostvars[host].get("ec2_instance_lifecycle") == "spot" for host in hosts):
+            tiers[tier]["spot"] = spot
     return {
         "format": 1,
         **without_secrets({key: value for key, value in facts.items() if key not in ("tiers", "instances")}),

@@ -62,7 +62,9 @@ def definition(target: Target, timeout: int) -> str:
     steps = {
         "Clients": _scale_groups(own) | _wait("clients", clients, pause),
         _FIRST_ATTEMPT: stop_nodes(_FIRST_ATTEMPT, "node", is_last=False),
-        "Drivers": _stop("drivers", tier(*components("driver")), pause),
+        # EC2 rejects a whole request if it names a Spot Instance, which a detached client may be
+        "Drivers": _stop("drivers", tier(*components("driver", scaled=False)), pause)
+        | _stop("detached clients", tier(*(one.component for one in SCALED)), pause),
         "NDB": _require_ebs("data nodes", tier(COMPONENTS["ndb_datanode"]))
         | _stop("SQL nodes", tier(COMPONENTS["ndb_sql"]), pause)
         | _stop("NDB nodes", tier(*components("ndb")), pause),

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from typing import Any
 
 from ansible.module_utils.common.dict_transformations import camel_dict_to_snake_dict
@@ -13,7 +13,14 @@ from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorH
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_shortage import reported_shortage
+from ansible_collections.lambdafs.cluster.plugins.module_utils._launch_failures import (
+    FAILED,
+    MAX_ACTIVITIES,
+    lasting_failure,
+    launch_problem,
+    status_message,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils._spot import MARKET
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     KINDS_BY_NAME,
     OWNER_SPEC,
@@ -32,12 +39,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.li
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import LISTING_TIMEOUT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
-from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import waited_for
+from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import launched_by, waited_for
 
 POLL_INTERVAL = 3.0
-MAX_ACTIVITIES = 20
-# Time for Auto Scaling to try another Availability Zone
-_SHORTAGE_GRACE = timedelta(seconds=30)
 GROUPS = "auto_scaling_groups"
 TEMPLATES = "launch_templates"
 PLACES = ("subnets", "security_groups")
@@ -114,8 +118,8 @@ def read_first_page(client: Any, operation: str, arguments: Mapping[str, Any]) -
 
 def last_failure(clients: Clients, name: str) -> str:
     """Return the status message of a group's latest failed activity, or an empty string."""
-    failed = [one for one in _activities(clients, name) if one["StatusCode"] in ("Failed", "Cancelled")]
-    return " ".join(failed[0].get("StatusMessage", "").split()) if failed else ""
+    failed = [one for one in _activities(clients, name) if one["StatusCode"] in FAILED]
+    return status_message(failed[0]) if failed else ""
 
 
 def _activities(clients: Clients, name: str) -> list[dict[str, Any]]:
@@ -124,13 +128,16 @@ def _activities(clients: Clients, name: str) -> list[dict[str, Any]]:
     return list(read_first_page(clients["autoscaling"], "describe_scaling_activities", arguments)["Activities"])
 
 
-def _check_capacity(clients: Clients, group: Resource, started: datetime) -> None:
-    """Raise AnsibleAWSError if a group lacks instances, and its latest launch has met a shortage during this wait."""
-    if datetime.now(UTC) - started < _SHORTAGE_GRACE or len(group.get("instances", [])) >= group["desired_capacity"]:
+def _check_launches(clients: Clients, group: Resource, started: datetime) -> None:
+    """Raise AnsibleAWSError if a group lacks instances that EC2 keeps refusing."""
+    if len(group.get("instances", [])) >= group["desired_capacity"]:
         return
-    for latest in _activities(clients, group["name"])[:1]:
-        problem = reported_shortage(latest.get("StatusMessage", ""), group["tags"])
-        if problem and latest["StartTime"] > started - _SHORTAGE_GRACE:
+    if text := lasting_failure(_activities(clients, group["name"]), started, datetime.now(UTC)):
+        template, _version = launched_by(group)
+        is_spot = bool(template) and MARKET in with_latest(clients, {"id": template})["latest"]
+        # A group that was just switched to On-Demand may not have tried again yet
+        if is_spot or "spot" not in text.lower():
+            problem = launch_problem(text, group["tags"], is_spot)
             raise AnsibleAWSError(message=f"{group['name']} lacks instances, and keeps trying: {problem}")
 
 
@@ -184,13 +191,13 @@ def wait(module: AnsibleAWSModule) -> dict[str, Any]:
     """
     params = module.params
     owner = Owner(params["cluster_name"], params["project"])
-    clients = connect(module, [GROUPS])
+    clients = connect(module, [GROUPS, TEMPLATES])
     started = datetime.now(UTC)
 
     def read() -> dict[str, dict[str, Any]]:
         found = {name: state_of(clients, owner, name) for name in params["groups"]}
         for state in found.values():
-            _check_capacity(clients, state["group"], started)
+            _check_launches(clients, state["group"], started)
         return found
 
     states = poll(

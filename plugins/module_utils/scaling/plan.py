@@ -10,6 +10,7 @@ import base64
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._spot import MARKET, SPOT_REQUEST, has_own_spot_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import root_volume
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import updated
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._operator_keys import marked_keys, user_data
@@ -43,6 +44,7 @@ def template_data(tier: Tier, network: Mapping[str, Any], tags: Mapping[str, str
     keys = user_data(network.get("operator_keys", ()))
     return {
         **({"user_data": base64.b64encode(keys.encode()).decode()} if keys else {}),
+        **(SPOT_REQUEST if tier.get("spot") else {}),
         "image_id": tier["image"]["id"],
         "instance_type": tier["instance_type"],
         "key_name": network["key_name"],
@@ -289,7 +291,7 @@ def scaling_plan(
         tiers: dicts with `name`, `component`, `setting` (what its settings begin with, after lambdafs_), `template`
             and `group` (their names), `count` (a number as text; empty to keep the group's), `max_count`,
             `instance_type`, `image` (dict with `id` and `root_device_name`), `root_volume_gib`, and optionally
-            `refresh` (whether its VMs are to be replaced).
+            `refresh` (whether its VMs are to be replaced) and `spot` (whether new VMs are Spot Instances).
         found: `launch_templates` (each with `latest`, the data of its latest version), `auto_scaling_groups`, and
             `taken` (`kind`, `name`, `tags` of foreign resources that have one of the names).
         network: `subnets` (ids), `security_group` (id), `key_name`, and optionally `operator_keys` and
@@ -297,7 +299,8 @@ def scaling_plan(
         tags: tags of everything of the deployment.
 
     Returns:
-        `templates` (`name`, `data`, `tags`: to create, or to get a version), `groups` (group_settings() dicts with
+        `templates` (`name`, `data`, `tags`, and `source_version` unless the version inherits from the latest: to
+        create, or to get a version), `groups` (group_settings() dicts with
         `tags`: to create or update), `retag` (`id`, `tags`), `changes` (a line for each change), `stale` (a line
         for each VM that an older template launched), `refresh` (tier to group of those), `present` (tier to group of
         the groups that exist), `wait` (names of the groups whose VMs will come or go), `members` (number of VMs in
@@ -419,12 +422,37 @@ def _plan_template(
         data["key_name"] = live.get("key_name", data["key_name"])
     elif "user_data" in data:
         texts.append("new VMs get the keys in lambdafs_operator_keys")
-    texts += differences({key: value for key, value in comparable(data).items() if key != "user_data"}, live)
+    texts += _plan_market(plan, entry, live)
+    compared = {key: value for key, value in comparable(data).items() if key not in ("user_data", MARKET)}
+    texts += differences(compared, live)
     if texts:
         plan["templates"].append(entry)
         plan["changes"] += [f"{tier['template']}: {text}" for text in texts]
         return None
     return template["id"], str(template["latest_version_number"])
+
+
+def _plan_market(plan: dict[str, Any], entry: dict[str, Any], live: Mapping[str, Any]) -> list[str]:
+    """Plan a template's switch between On-Demand and Spot Instances. Return a line if there is one."""
+    if MARKET in entry["data"]:
+        return [] if has_own_spot_options(live) else ["new VMs are Spot Instances"]
+    if MARKET not in live:
+        return []
+    by_hand = f"create a version of {entry['name']} without Spot options"
+    if not has_own_spot_options(live):
+        plan["skipped"].append(
+            f"{entry['name']} has Spot options that someone else has added, and keeps them although lambdafs_spot is "
+            f"false: for On-Demand Instances, {by_hand}"
+        )
+        return []
+    # A version cannot drop a field of its source version, so this one has no source
+    entry["source_version"] = ""
+    if added := sorted(key for key in live.keys() - entry["data"].keys() - {MARKET} if live[key]):
+        plan["problems"].append(
+            f"Found {', '.join(added)} in launch template {entry['name']}, expected only fields of the deployment, "
+            f"because lambdafs_spot=false would remove others: {by_hand} in the EC2 console, and run again."
+        )
+    return ["new VMs are On-Demand Instances"]
 
 
 def _merge_tags(data: dict[str, Any], live: Mapping[str, Mapping[str, str]], removed: Sequence[str]) -> list[str]:

@@ -3,6 +3,7 @@
   lambdafs.cluster.aws_prices_info:
     region: "{{ lambdafs_region }}"
     instance_types: "{{ aws_prices_instance_types }}"
+    spot_instance_types: "{{ _aws_prices_spot_types | default([]) }}"
     path: "{{ __lambdafs_state_dir }}/prices.json"
   register: __aws_prices_queried
   when: aws_prices_ask | bool

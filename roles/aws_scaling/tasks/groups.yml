@@ -37,8 +37,10 @@
   amazon.aws.ec2_launch_template:
     region: "{{ lambdafs_region }}"
     template_name: "{{ item.name }}"
+    source_version: "{{ item.source_version | default('latest') }}"
     image_id: "{{ item.data.image_id }}"
     instance_type: "{{ item.data.instance_type }}"
+    instance_market_options: "{{ item.data.instance_market_options | default(omit) }}"
     key_name: "{{ item.data.key_name }}"
     user_data: "{{ item.data.user_data | default(omit) }}"
     network_interfaces: "{{ item.data.network_interfaces }}"

@@ -12,6 +12,7 @@ __aws_scaling_tiers:
     instance_type: "{{ lambdafs_client_instance_type }}"
     image: "{{ preflight_images.client_lambdafs }}"
     refresh: "{{ 'client_lambdafs' in aws_scaling_refresh }}"
+    spot: "{{ lambdafs_spot | bool }}"
     root_volume_gib: "{{ lambdafs_client_root_volume_gib | int }}"
   - name: client_hopsfs
     component: HopsFSClientVM
@@ -23,6 +24,7 @@ __aws_scaling_tiers:
     instance_type: "{{ lambdafs_hopsfs_client_instance_type }}"
     image: "{{ preflight_images.client_hopsfs }}"
     refresh: "{{ 'client_hopsfs' in aws_scaling_refresh }}"
+    spot: "{{ lambdafs_spot | bool }}"
     root_volume_gib: "{{ lambdafs_hopsfs_client_root_volume_gib | int }}"
   - name: namenode_hopsfs
     component: HopsFSNameNodeVM
@@ -34,6 +36,7 @@ __aws_scaling_tiers:
     instance_type: "{{ lambdafs_hopsfs_namenode_instance_type }}"
     image: "{{ preflight_images.namenode_hopsfs }}"
     refresh: "{{ 'namenode_hopsfs' in aws_scaling_refresh }}"
+    spot: "{{ lambdafs_spot | bool }}"
     root_volume_gib: "{{ lambdafs_hopsfs_namenode_root_volume_gib | int }}"
 
 # In check mode, the ID of a resource that does not exist yet

@@ -98,7 +98,9 @@
 
 - name: Report the remaining runs, duration and cost
   ansible.builtin.debug:
-    msg: "{{ __experiment | lambdafs.cluster._experiment_forecast(__experiment_hourly if __lambdafs_on_aws else none) }}"
+    msg: >-
+      {{ __experiment | lambdafs.cluster._experiment_forecast(__experiment_hourly if __lambdafs_on_aws else none)
+         ~ __experiment_spot_note }}
 
 - name: Check that the account and NDB have room for the remaining runs
   ansible.builtin.include_tasks: check_capacity.yml

@@ -72,17 +72,20 @@ __experiment_clients:
     instance_type: "{{ lambdafs_client_instance_type }}"
     volume_gib: "{{ lambdafs_client_root_volume_gib }}"
     public_address: 1
+    spot: "{{ lambdafs_spot | bool }}"
   - name: hopsfs
     instance_type: "{{ lambdafs_hopsfs_client_instance_type }}"
     volume_gib: "{{ lambdafs_hopsfs_client_root_volume_gib }}"
     public_address: 1
+    spot: "{{ lambdafs_spot | bool }}"
   - name: hopsfs_namenode
     instance_type: "{{ lambdafs_hopsfs_namenode_instance_type }}"
     volume_gib: "{{ lambdafs_hopsfs_namenode_root_volume_gib }}"
     public_address: 1
-__experiment_client_prices: >-
-  {{ (__experiment_clients | lambdafs.cluster.aws_planned_costs(lambdafs_region, aws_prices_found)).tiers
-     | items2dict(key_name='name', value_name='per_hour') }}
+    spot: "{{ lambdafs_spot | bool }}"
+__experiment_client_costs: "{{ __experiment_clients | lambdafs.cluster.aws_planned_costs(lambdafs_region, aws_prices_found) }}"
+__experiment_client_prices: "{{ __experiment_client_costs.tiers | items2dict(key_name='name', value_name='per_hour') }}"
+__experiment_spot_note: "{{ ', based on ' ~ __experiment_client_costs.source if lambdafs_spot | bool else '' }}"
 __experiment_hourly: >-
   {{ (__experiment_listed.resources | lambdafs.cluster.aws_costs(lambdafs_region, aws_prices_found)).per_hour }}
 

@@ -61,6 +61,8 @@
     rolespec_validate: false
   vars:
     aws_prices_instance_types: "{{ __preflight_paid | selectattr('count', 'defined') | map(attribute='instance_type') }}"
+    _aws_prices_spot_types: >-
+      {{ __preflight_paid | selectattr('spot', 'defined') | selectattr('spot') | map(attribute='instance_type') }}
 
 - name: Print the estimated cost of the deployment
   ansible.builtin.debug:

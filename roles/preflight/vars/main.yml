@@ -28,6 +28,7 @@ __preflight_context:
   eks: "{{ lambdafs_eks | bool }}"
   eks_extended_support: "{{ _preflight_account.eks_extended_support | default(false) }}"
   nat_gateway: "{{ lambdafs_nat_gateway | bool }}"
+  spot: "{{ lambdafs_spot | bool }}"
   datanode_amis: "{{ __lambdafs_ndb_datanode_amis }}"
   datanode_memory_mib: "{{ ndb_mgmd_needed_memory_mb | default(0) }}"
   published_images: "{{ __preflight_published_images[lambdafs_region] | default({}) }}"

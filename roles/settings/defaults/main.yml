@@ -130,6 +130,8 @@ lambdafs_driver_hopsfs_root_volume_gib: 64
 lambdafs_driver_hopsfs_data_volume_gib: 0
 
 # Auto Scaling groups
+lambdafs_spot: false
+
 lambdafs_client_count: ""
 lambdafs_client_max_count: 8
 lambdafs_client_instance_type: >-

@@ -540,6 +540,13 @@ argument_specs:
         default: 0
         description:
           - Size in GiB of a separate data volume for the HopsFS client drivers; 0 for none. Only for AWS.
+      lambdafs_spot:
+        type: bool
+        default: false
+        description:
+          - Whether new clients and HopsFS NameNodes are Spot Instances, which cost less, and which EC2 can terminate at any
+            time. Running ones are kept until C(aws_scaling_refresh) replaces them.
+          - Only for AWS.
       lambdafs_client_count:
         type: str
         default: ""

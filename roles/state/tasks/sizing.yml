@@ -12,5 +12,5 @@
   vars:
     __state_sizing_names: >-
       {{ query('ansible.builtin.varnames',
-               '^lambdafs_(size|eks|single_zone|namenode_deployments|ndb_replicas)$',
+               '^lambdafs_(size|eks|single_zone|spot|namenode_deployments|ndb_replicas)$',
                '^lambdafs_.+_(count|instance_type|gib|iops|throughput)$') }}

@@ -41,3 +41,5 @@
     name: lambdafs.cluster.aws_prices
   vars:
     aws_prices_instance_types: "{{ __status_types }}"
+    _aws_prices_spot_types: >-
+      {{ __status_resources.instances | selectattr('instance_lifecycle', 'defined') | map(attribute='instance_type') }}

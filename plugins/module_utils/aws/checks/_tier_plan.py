@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL, SCALED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tier_settings import (
     Settings,
     number,
@@ -22,7 +22,7 @@ def tier_plan(settings: Settings, context: Mapping[str, Any]) -> dict[str, Any]:
 
     Args:
         settings: the tiers' lambdafs_* variables by name. Numbers may be strings.
-        context: the booleans `eks`, `eks_extended_support` and `nat_gateway`; `datanode_amis` and
+        context: the booleans `eks`, `eks_extended_support`, `nat_gateway` and `spot`; `datanode_amis` and
             `datanode_memory_mib`; the IDs of the `published_images` and the selected `images` by tier; and the
             inventory's `groups`.
     """
@@ -43,6 +43,7 @@ def _tiers(settings: Settings, context: Mapping[str, Any]) -> list[dict[str, Any
                 **part,
                 "instance_type": own["instance_type"],
                 "published_image_id": context["published_images"].get(part["name"], ""),
+                "spot": context["spot"] and tier in SCALED,
             }
             for part in parts
         ]
@@ -80,6 +81,7 @@ def _billed(settings: Settings, context: Mapping[str, Any]) -> list[dict[str, An
                 "instance_type": own["instance_type"],
                 "volume_gib": max(number(own["root_volume_gib"]), image_gib) + number(own.get("data_volume_gib")),
                 "public_address": 1,
+                "spot": context["spot"] and tier in SCALED,
             }
         )
     gateways = int(context["nat_gateway"])

@@ -49,6 +49,7 @@ class Tier:
     ``image_id`` is the AMI that the user specifies, or ``ubuntu``. Without one, the tier gets ``published_image_id`` if
     the account can access it, otherwise Ubuntu. ``memory_mib`` is the memory that its software is configured to use per
     VM, or 0 if it adapts to the VM. A tier is ``managed`` if EKS chooses the image, by its ``ami_type``.
+    The new VMs of a ``spot`` tier are Spot Instances.
     """
 
     name: str
@@ -59,6 +60,7 @@ class Tier:
     managed: bool = False
     published_image_id: str = ""
     ami_type: str = ""
+    spot: bool = False
 
     @property
     def named_images(self) -> list[str]:
@@ -381,18 +383,21 @@ def requested_standard_vcpus(tiers: Iterable[Tier], types: Iterable[Answer]) -> 
     return sum(tier.count * vcpus.get(tier.instance_type, 0) for tier in tiers if _is_standard(tier.instance_type))
 
 
-def standard_vcpus_running(instances: Iterable[Answer], cluster_name: str = "", eks_cluster: str = "") -> int:
+def standard_vcpus_running(
+    instances: Iterable[Answer], cluster_name: str = "", eks_cluster: str = "", spot: bool = False
+) -> int:
     """VCPUs that the quota counts already, without those of the cluster itself where one is named.
 
     Args:
         instances: instances of DescribeInstances that are pending or running.
         cluster_name: value of the ``Cluster`` tag of the requested VMs.
         eks_cluster: name of the EKS cluster of the requested nodes, which EKS tags them with.
+        spot: whether the quota is that of Spot Instances, and not of On-Demand Instances.
     """
     return sum(
         instance["CpuOptions"]["CoreCount"] * instance["CpuOptions"]["ThreadsPerCore"]
         for instance in instances
-        if instance.get("InstanceLifecycle") is None
+        if instance.get("InstanceLifecycle") == ("spot" if spot else None)
         and "CpuOptions" in instance
         and _is_standard(instance["InstanceType"])
         and not has_cluster_tag(instance, cluster_name)

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -29,6 +30,15 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._ebs_k
     key_warning,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._node_types import node_type_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._spot_checks import (
+    SPOT_ROLE,
+    SPOT_VCPU_QUOTA,
+    kept_instances,
+    kept_warning,
+    role_creation,
+    role_warning,
+    spot_vcpu_problem,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import (
     ELASTIC_IP_QUOTA,
     SCALING_SETTINGS,
@@ -175,7 +185,15 @@ def examine(account: Account, wanted: Wanted, offers: Mapping[str, Any] | None =
 
 def _report(account: Account, wanted: Wanted, account_id: str) -> Report:
     report = Report(account_id=account_id)
-    for step in (_examine_permissions, _examine_zones, _examine_vms, _examine_ebs_key, _examine_key_pair, _examine_eks):
+    for step in (
+        _examine_permissions,
+        _examine_zones,
+        _examine_vms,
+        _examine_spot_role,
+        _examine_ebs_key,
+        _examine_key_pair,
+        _examine_eks,
+    ):
         try:
             step(account, wanted, report)
         except AwsCallError as failure:
@@ -291,19 +309,9 @@ def _examine_vms(account: Account, wanted: Wanted, report: Report) -> None:
 
 def _examine_quotas(account: Account, wanted: Wanted, types: list[Answer], report: Report) -> None:
     """Resources that already run need no quota. An unreadable quota does not stop the run."""
-    vcpus = requested_standard_vcpus(wanted.tiers, types)
     try:
-        if vcpus:
-            instances = _instances(account)
-            report.note(wanted, "instances", instances)
-            running = [instance for instance in instances if instance["State"]["Name"] in LIVE]
-            others = standard_vcpus_running(running, wanted.cluster_name, wanted.eks_cluster)
-            report.grows = others + vcpus > standard_vcpus_running(running)
-            if report.grows:
-                quota = _quota(account, STANDARD_VCPU_QUOTA)
-                problem = vcpu_problem(quota, others, vcpus, account.region)
-                report.add(problem)
-                report.vcpu_quota = problem or f"vCPU quota: {vcpus} needed, {quota - others:g} available"
+        if requested_standard_vcpus(wanted.tiers, types):
+            _examine_vcpus(account, wanted, types, report)
         if wanted.elastic_ips:
             addresses = account.read("ec2", "describe_addresses", "Addresses")
             report.note(wanted, "elastic_ips", addresses)
@@ -314,6 +322,47 @@ def _examine_quotas(account: Account, wanted: Wanted, types: list[Answer], repor
                 )
     except AwsCallError as failure:
         report.warnings.append(f"the vCPU and Elastic IP quotas were not checked: {failure}")
+
+
+def _examine_vcpus(account: Account, wanted: Wanted, types: list[Answer], report: Report) -> None:
+    """On-Demand and Spot Instances have separate quotas. A VM that is kept after a switch counts against both."""
+    instances = _instances(account)
+    report.note(wanted, "instances", instances)
+    running = [instance for instance in instances if instance["State"]["Name"] in LIVE]
+    kept = []
+    for tier in wanted.tiers:
+        found = kept_instances(tier, running, wanted.cluster_name)
+        report.warn(kept_warning(tier, found))
+        kept += found
+    growing = {}
+    for spot in (False, True):
+        requested = requested_standard_vcpus([tier for tier in wanted.tiers if tier.spot == spot], types)
+        vcpus = requested + standard_vcpus_running(kept, spot=spot)
+        others = standard_vcpus_running(running, wanted.cluster_name, wanted.eks_cluster, spot)
+        if others + vcpus > standard_vcpus_running(running, spot=spot):
+            growing[spot] = others, vcpus
+    report.grows = bool(growing)
+    problems, lines = [], []
+    for spot, (others, vcpus) in growing.items():
+        quota = _quota(account, SPOT_VCPU_QUOTA if spot else STANDARD_VCPU_QUOTA)
+        if problem := (spot_vcpu_problem if spot else vcpu_problem)(quota, others, vcpus, account.region):
+            problems.append(problem)
+        lines.append(f"{'Spot ' * spot}vCPU quota: {vcpus} needed, {quota - others:g} available")
+    report.add(". ".join(problems))
+    report.vcpu_quota = ". ".join(problems) or "; ".join(lines)
+
+
+def _examine_spot_role(account: Account, wanted: Wanted, report: Report) -> None:
+    """Part of the permission check. EC2 creates the role with the first Spot request of an account."""
+    if not (wanted.policy and report.grows and any(tier.spot for tier in wanted.tiers)):
+        return
+    with suppress(AwsCallError):  # it is missing or unreadable
+        account.read("iam", "get_role", "Role", RoleName=SPOT_ROLE)
+        return
+    with suppress(AwsCallError):  # _examine_permissions has reported that the simulator is unavailable
+        simulator = Simulator(account)
+        if any(simulator.missing([role_creation(account.partition, report.account_id, account.region)])):
+            report.warn(role_warning(simulator.principal))
 
 
 def _examine_plan(account: Account, wanted: Wanted, types: list[Answer], report: Report) -> None:

@@ -8,6 +8,7 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._spot import is_spot
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL, COMPONENTS, FIXED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import Instance
 
@@ -17,6 +18,7 @@ UNKNOWN = "unknown"
 _RUNNING = ("pending", "running")
 _NAMES = {tier.component: re.compile(tier.vm_name.format(index=r"\d+", type=r"\d+")) for tier in FIXED}
 _PLAYBOOK_TAGS = {tier.component: tier.tag for tier in ALL}
+_DETACHED_SPOT = " is a Spot Instance outside its Auto Scaling group, and EC2 cannot stop it: terminate it"
 _DATA_NODE = COMPONENTS["ndb_datanode"]
 
 
@@ -34,7 +36,7 @@ def _is_in_group(instance: Instance) -> bool:
 
 
 def instances_of(instances: Sequence[Instance], components: Collection[str]) -> list[Instance]:
-    """The instances of these components that no group manages.
+    """The instances of these components that no group manages, without Spot Instances, which EC2 cannot stop.
 
     One of an unknown component may be a data node, so it is included only if it is known to have no instance store.
     """
@@ -42,7 +44,7 @@ def instances_of(instances: Sequence[Instance], components: Collection[str]) -> 
         one
         for one in instances
         if _component(one) in components
-        and not _is_in_group(one)
+        and not (_is_in_group(one) or is_spot(one))
         and (_component(one) != UNKNOWN or one.get("has_instance_store") is False)
     ]
 
@@ -68,7 +70,8 @@ def still_running(
         if one["state"] not in _RUNNING or not tags or "eks:nodegroup-name" in one["tags"]:
             continue
         if _PLAYBOOK_TAGS.get(_component(one)) in tags or (_component(one) == UNKNOWN and _is_in_group(one)):
-            found.append(_named(one["id"], one))
+            is_detached = is_spot(one) and not _is_in_group(one)
+            found.append(_named(one["id"], one) + (_DETACHED_SPOT if is_detached else ""))
         elif _component(one) == UNKNOWN:
             component = one["tags"].get("Component", "")
             found.append(

@@ -22,6 +22,7 @@ _TAGGED_WILDCARDS = """autoscaling:*AutoScalingGroup autoscaling:*MetricsCollect
     ec2:*SecurityGroup* ec2:*Subnet* ec2:*Volume eks:UpdateCluster* iam:*OpenIDConnectProvider*"""
 _TAGGING_WILDCARDS = "autoscaling:*Tags ec2:*Tags eks:*agResource elasticloadbalancing:*Tags iam:*agRole ssm:*Tags*"
 _ARN_WILDCARDS = "eks:*Access* eks:*Addon eks:*Nodegroup* iam:*ServerCertificate ssm:*Parameter*"
+_READING_WILDCARDS = "iam:GetOpenID* iam:ListOpenID*"
 _PARTITIONS = {"cn-": "aws-cn", "us-gov-": "aws-us-gov"}
 _S3 = re.compile(r"s3://(?P<bucket>[a-z0-9][a-z0-9.-]+)(?:/(?P<prefix>[^*?$]*))?")
 _ROLE_POLICIES = (
@@ -109,7 +110,7 @@ def _compact(statements: list[Statement]) -> list[Statement]:
 
     Unconditional statements on ARNs are merged; outside EC2, their actions apply only to their own resource types.
     Actions are abbreviated only where a tag or an ARN confines whatever else a wildcard matches, or if
-    they set and remove tags, and the wildcard adds no more than reading them.
+    they only read, or set and remove tags, and the wildcard adds no more than reading tags.
     """
     plain = [one for one in statements if "Condition" not in one and one["Resource"] != "*"]
     plain = [one for one in plain if not listed(one["Action"])[0].startswith("ec2:")]
@@ -118,7 +119,9 @@ def _compact(statements: list[Statement]) -> list[Statement]:
         *(resource for one in plain for resource in listed(one["Resource"])),
     )
     others = [
-        _abbreviated(one, _TAGGED_WILDCARDS) if _needs_tag(one) else one for one in statements if one not in plain
+        _abbreviated(one, _TAGGED_WILDCARDS) if _needs_tag(one) else _abbreviated(one, _READING_WILDCARDS, least=1)
+        for one in statements
+        if one not in plain
     ]
     return [_abbreviated(one, _TAGGING_WILDCARDS) for one in (*others, _abbreviated(merged, _ARN_WILDCARDS))]
 
@@ -127,11 +130,11 @@ def _needs_tag(statement: Statement) -> bool:
     return any(key.startswith("aws:ResourceTag/") for key in statement.get("Condition", {}).get("StringEquals", {}))
 
 
-def _abbreviated(statement: Statement, wildcards: str) -> Statement:
+def _abbreviated(statement: Statement, wildcards: str, least: int = 2) -> Statement:
     actions = set(listed(statement["Action"]))
     for wildcard in wildcards.split():
         matched = {action for action in actions if fnmatchcase(action, wildcard)}
-        if len(matched) > 1:
+        if len(matched) >= least:
             actions = (actions - matched) | {wildcard}
     return {**statement, "Action": _short(sorted(actions))}
 
@@ -277,7 +280,7 @@ def _identities(scope: Scope) -> list[Statement]:
             roles,
             when={"StringEquals": {"iam:PassedToService": ["ec2.amazonaws.com", "eks.amazonaws.com"]}},
         ),
-        _service_roles(scope, "autoscaling", "eks-nodegroup", "eks", "elasticloadbalancing"),
+        _service_roles(scope, "autoscaling", "eks-nodegroup", "eks", "elasticloadbalancing", "spot"),
         allow("iam:CreateOpenIDConnectProvider", providers),
         # IAM takes the tags of a request that creates a resource as that resource's tags
         allow(

@@ -7,6 +7,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
+from ansible.module_utils.common.dict_transformations import camel_dict_to_snake_dict
+from ansible_collections.lambdafs.cluster.plugins.module_utils._spot import has_own_spot_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import FIXED, SCALED, Tier
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._volume_plan import attached_volumes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import tier_instances
@@ -41,13 +43,16 @@ def live_sizing(
     for group in resources["eks_nodegroups"]:
         if group["nodegroup_name"] in _NODE_GROUPS:
             parts[_NODE_GROUPS[group["nodegroup_name"]]] = _node_group(group)
+    spot: Sizing = {}
     for group in resources["auto_scaling_groups"]:
         if group["tags"].get("Component") in _SCALING_GROUPS:
-            parts[_SCALING_GROUPS[group["tags"]["Component"]]] = _scaling_group(group, template_of(group))
+            template = template_of(group)
+            parts[_SCALING_GROUPS[group["tags"]["Component"]]] = _scaling_group(group, template)
+            spot |= {"lambdafs_spot": True} if has_own_spot_options(camel_dict_to_snake_dict(template)) else {}
     found = {f"lambdafs_{part}_{field}": value for part, fields in parts.items() for field, value in fields.items()}
     found = {name: value for name, value in found.items() if value is not None}
     size = max(_SIZES, key=lambda size: sum(str(value) == str(default(name, size)) for name, value in found.items()))
-    return found | {SIZE: size, "lambdafs_eks": bool(resources["eks_clusters"])}
+    return found | spot | {SIZE: size, "lambdafs_eks": bool(resources["eks_clusters"])}
 
 
 def _tier(tier: Tier, instances: Sequence[Resource], volumes: Sequence[Resource]) -> dict[str, Any]:

@@ -23,15 +23,19 @@ SIZE = "lambdafs_size"
 _PREFIX = "Sizing:"
 _EKS = "lambdafs_eks"
 _SINGLE_ZONE = "lambdafs_single_zone"
+_SPOT = "lambdafs_spot"
 _DEPLOYMENTS = "lambdafs_namenode_deployments"
 _NODE_GROUPS = ("eks_core", "eks_invoker")
 _VALUE = re.compile(r"[a-z0-9.-]+")
 _PERFORMANCE = ("root_volume_iops", "root_volume_throughput", "data_volume_iops", "data_volume_throughput")
+_SCALING_FIELDS = ("max_count", "instance_type", "root_volume_gib")
 _FIELDS = {
     "deployment": ("size", "eks", *_PERFORMANCE, "single_zone"),
     "metadata": ("namenode_deployments", "ndb_replicas"),
     **dict.fromkeys(TIERS, ("count", "instance_type", "root_volume_gib", "data_volume_gib")),
-    **dict.fromkeys(SCALING_GROUPS, ("max_count", "instance_type", "root_volume_gib")),
+    **dict.fromkeys(SCALING_GROUPS, _SCALING_FIELDS),
+    # One value for all Auto Scaling groups. It shares a tag, because a security group has at most 50
+    "client": (*_SCALING_FIELDS, "spot"),
     **dict.fromkeys(_NODE_GROUPS, ("count", "min_count", "max_count", "instance_type", "disk_gib")),
 }
 STAGES: Mapping[str, tuple[str, ...]] = {
@@ -44,7 +48,8 @@ STAGES: Mapping[str, tuple[str, ...]] = {
 
 
 def _setting(part: str, field: str) -> str:
-    return f"lambdafs_{field}" if part in ("deployment", "metadata") else f"lambdafs_{part}_{field}"
+    is_global = part in ("deployment", "metadata") or field == "spot"
+    return f"lambdafs_{field}" if is_global else f"lambdafs_{part}_{field}"
 
 
 def sizing_tags(tags: Mapping[str, str]) -> dict[str, str]:
@@ -96,7 +101,8 @@ def changed_tags(
         sizing |= {name: stored.get(name, value) for name, value in {SIZE: settings.get(SIZE), **pending}.items()}
     # A run that skips an existing EKS cluster does not remove it
     sizing[_EKS] = boolean(settings[_EKS]) or stored.get(_EKS, False)
-    sizing[_SINGLE_ZONE] = boolean(settings.get(_SINGLE_ZONE, False)) or None  # stored only if it is set
+    for name in (_SINGLE_ZONE, _SPOT):
+        sizing[name] = boolean(settings.get(name, False)) or None  # stored only if it is set
     for group in _NODE_GROUPS:
         if int(settings[f"lambdafs_{group}_max_count"]) == int(settings[f"lambdafs_{group}_count"]):
             del sizing[f"lambdafs_{group}_max_count"]  # it follows the count

@@ -154,3 +154,16 @@ def test_a_stopped_deployment_keeps_the_volumes_of_its_vms_and_its_services() ->
 def test_extended_support_is_billed_after_standard_support_even_when_stopped(end, hourly):
     costs = aws_costs({"eks_clusters": [{"end_of_standard_support": end}]}, "us-east-1")
     assert (costs["per_hour"], costs["stopped_per_month"]) == (hourly, round(730 * hourly, 2))
+
+
+@pytest.mark.parametrize(
+    ("prices", "per_hour", "basis"),
+    [({"spot_instances": {"r5.4xlarge": 0.4}}, 0.4, "current Spot prices"), ({}, 1.008, "upper limit")],
+)
+def test_a_spot_instance_costs_its_current_price_or_a_stated_limit(prices, per_hour, basis):
+    vm = {"id": "i-1", "tags": {}, "state": "running", "instance_type": "r5.4xlarge", "instance_lifecycle": "spot"}
+    planned = aws_planned_costs([{"name": "one", "instance_type": "r5.4xlarge", "spot": True}], "us-east-1", prices)
+    for costs in (planned, aws_costs({"instances": [vm]}, "us-east-1", prices)):
+        assert costs["per_hour"] == per_hour
+        assert basis in costs["source"]
+        assert costs["source"].startswith("the collection's price list")

@@ -45,3 +45,9 @@ def test_the_input_is_not_modified() -> None:
     given = {"tiers": {}, "settings": {"password": "hidden"}}
     manifest.benchmark_manifest(given, {})
     assert given == {"tiers": {}, "settings": {"password": "hidden"}}
+
+
+def test_spot_instances_are_counted_in_the_tiers_that_have_any():
+    hostvars = {"a": {"ec2_instance_lifecycle": "spot"}, "b": {}, "c": {}}
+    tiers = manifest.benchmark_manifest({"tiers": {"clients": ["a", "b"], "driver": ["c"]}}, hostvars)["tiers"]
+    assert [tier.get("spot") for tier in tiers.values()] == [1, None]

@@ -439,3 +439,33 @@ def test_user_data_of_others_is_not_replaced() -> None:
     latest = template()["latest"] | {"user_data": base64.b64encode(b"#!/bin/sh\n").decode()}
     assert plan_for_operators(latest, [])["problems"] == []
     assert "user data" in plan_for_operators(latest, OPERATORS)["problems"][0]
+
+
+def spot_template(**fields: Any) -> dict[str, Any]:
+    return template(latest=as_aws_tells(template_data(tier(spot=True), NETWORK, TAGS)) | fields)
+
+
+def test_spot_gets_a_new_version_once_and_running_vms_are_named() -> None:
+    switched = plan(tier(spot=True), [template()], [group(1)])
+    assert switched["templates"][0]["data"]["instance_market_options"]["market_type"] == "spot"
+    assert "source_version" not in switched["templates"][0]
+    assert (len(switched["groups"]), len(switched["stale"])) == (1, 1)
+    assert plan(tier(spot=True), [spot_template()], [group(1)])["changes"] == []
+
+
+def test_the_version_after_spot_does_not_inherit_its_options() -> None:
+    switched = plan(tier(), [spot_template()], [group(1)])
+    (entry,) = switched["templates"]
+    assert (entry["source_version"], "instance_market_options" in entry["data"]) == ("", False)
+    assert switched["problems"] == []
+
+
+def test_a_return_from_spot_does_not_lose_fields_that_someone_has_added() -> None:
+    (problem,) = plan(tier(), [spot_template(iam_instance_profile={"name": "mine"})], [group()])["problems"]
+    assert "iam_instance_profile" in problem
+
+
+def test_the_default_keeps_and_reports_spot_options_that_someone_has_added() -> None:
+    kept = plan(tier(), [spot_template(instance_market_options={"market_type": "spot"})], [group()])
+    assert kept["changes"] == kept["problems"] == []
+    assert "lambdafs_spot" in kept["skipped"][0]

@@ -14,6 +14,7 @@ CONTEXT = {
     "eks": True,
     "eks_extended_support": False,
     "nat_gateway": True,
+    "spot": False,
     "datanode_amis": [],
     "datanode_memory_mib": 4096,
     "published_images": {"ndb_datanode_type2": "ami-published"},
@@ -56,3 +57,12 @@ def test_eks_and_the_nat_gateway_count_only_if_enabled():
     assert plan("billed").keys() - plan("billed", disabled).keys() == {"EKS", "EKS core-nodes", "EKS invoker-nodes"}
     assert [plan("billed", given)["network"]["nat_gateways"] for given in ({}, disabled)] == [1, 0]
     assert [plan("tiers", given)["eks_core"]["count"] for given in ({}, disabled)] == [1, 0]
+
+
+def test_only_the_auto_scaling_groups_use_spot():
+    assert [name for name, one in plan("tiers", {"spot": True}).items() if one.get("spot")] == [
+        "client_lambdafs",
+        "client_hopsfs",
+        "namenode_hopsfs",
+    ]
+    assert sum(one.get("spot", False) for one in plan("billed", {"spot": True}).values()) == 3

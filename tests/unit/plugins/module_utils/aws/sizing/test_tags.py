@@ -148,3 +148,10 @@ def test_a_single_zone_is_remembered_until_it_is_turned_off():
     tags = TAGS | changed_tags("compute", SETTINGS | {"lambdafs_single_zone": "yes"}, TAGS)
     assert decode(tags)["lambdafs_single_zone"] is True
     assert tags | changed_tags("compute", SETTINGS | {"lambdafs_single_zone": False}, tags) == TAGS
+
+
+def test_spot_is_remembered_by_the_stage_that_applies_it_until_it_is_turned_off():
+    assert changed_tags("compute", SETTINGS | {"lambdafs_spot": "yes"}, TAGS) == {}
+    tags = TAGS | changed_tags("scaling", SETTINGS | {"lambdafs_spot": "yes"}, TAGS)
+    assert (decode(tags)["lambdafs_spot"], tags.keys()) == (True, TAGS.keys())
+    assert tags | changed_tags("scaling", SETTINGS | {"lambdafs_spot": False}, tags) == TAGS
