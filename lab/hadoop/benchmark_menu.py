@@ -75,15 +75,33 @@ def prompt_directories(prompt: Prompt) -> list[str]:
     ]
 
 
-def entries(directories: Sequence[str], operation: str, threads: int, count: int, mark: str) -> Plan:
-    """New entries for each thread, spread over the directories.
+def parents(choice: str, directories: Sequence[str], threads: int) -> list[Sequence[str]]:
+    """The directories of each thread: the same one for all (1), a different one each (2), or all of them (3).
+
+    Raises:
+        ValueError: there is no such choice, or there are too few directories for it.
+    """
+    if choice == "1":
+        return [random.sample(directories, 1)] * threads
+    if choice == "2":
+        if len(directories) < threads:
+            raise ValueError(f"java.lang.IndexOutOfBoundsException: toIndex = {threads}")
+        return [[directory] for directory in random.sample(directories, threads)]
+    if choice == "3":
+        return [directories] * threads
+    raise ValueError(f"Invalid argument specified: {choice!r}, expected 1, 2 or 3")
+
+
+def entries(directories: Sequence[Sequence[str]], operation: str, count: int, mark: str) -> Plan:
+    """New entries for each thread, spread over its directories.
 
     Args:
+        directories: those of each thread.
         mark: a name prefix that is unique to this client and trial.
     """
     return [
-        [(operation, f"{directories[(t + n) % len(directories)].rstrip('/')}/{mark}-{t}-{n}") for n in range(count)]
-        for t in range(threads)
+        [(operation, f"{own[(t + n) % len(own)].rstrip('/')}/{mark}-{t}-{n}") for n in range(count)]
+        for t, own in enumerate(directories)
     ]
 
 

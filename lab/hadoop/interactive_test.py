@@ -150,10 +150,13 @@ class Commander:
 
     def _create_entries(self, chosen: int) -> None:
         operation = "mkdirs" if chosen == 25 else "create"
+        spread = "3"
         if chosen != 14:
-            prompt("Same directories [1], different ones [2] or random ones [3] for all threads?")
+            spread = prompt("Same directories [1], different ones [2] or random ones [3] for all threads?").strip()
+        if (chosen, spread) == (25, "3") and self._is_lambda():
+            raise ValueError("Invalid argument specified: '3', expected 1 or 2")
         directories = menu.prompt_directories(prompt)
-        threads = number(prompt("How many threads?"), MAX_THREADS)
+        parents = menu.parents(spread, directories, number(prompt("How many threads?"), MAX_THREADS))
         count = number(prompt("How many for each thread?"), MAX_OPERATIONS)
         trials = number(prompt("How many trials?"), MAX_TRIALS) if chosen != 14 else 1
         if chosen == 25 or (chosen == 17 and not self._is_lambda()):
@@ -161,7 +164,7 @@ class Commander:
         plans: list[Plan] = []
 
         def plan(mark: str) -> Plan:
-            plans.append(menu.entries(directories, operation, threads, count, mark))
+            plans.append(menu.entries(parents, operation, count, mark))
             return plans[-1]
 
         self._report(_ENTRIES[chosen], [self._run(plan) for _ in range(trials)], shows_throughput=chosen != 14)

@@ -228,7 +228,8 @@ def _directory_problems(name: str, system: str, settings: Settings) -> list[str]
         found.append(f"benchmark_spread is {spread!r}, expected one of {', '.join(SPREADS)}: correct it")
     elif name == "mkdir" and system == LAMBDAFS and spread == "random":
         found.append(
-            "benchmark_spread is 'random', expected same or different: λFS's branch of the utility rejects it for mkdir"
+            "benchmark_spread is 'random', expected same or different, because λFS's branch of the utility rejects it"
+            " for mkdir: use different, or same to load only one deployment"
         )
     elif spread == "different" and not settings["paths_file"] and len(directories) < int(settings["threads"]):
         found.append(

@@ -5,11 +5,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import groupby
+from operator import attrgetter
 from statistics import fmean
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import TIERS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import SATURATED_PERCENT, TIERS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import UNTHROTTLED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
@@ -19,10 +21,17 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
     TOTAL_LIMIT,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import saturation_notes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import (
+    NOT_SATURATED,
+    at_limit,
+    may_scale_out,
+    measures_clients,
+    saturated_tiers,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import NAMENODE_VCPUS, PLACEMENT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import UNLABELED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS, ExperimentError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, grouped, size_of
 
 SYSTEM_NAMES = {"lambdafs": "λFS", "hopsfs": "HopsFS", "hopsfs_cache": "HopsFS+Cache"}
 OPERATION_NAMES = {
@@ -122,48 +131,110 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
         yield "OpenWhisk ran with its scheduler."
     yield from _resource_notes(rows)
     yield from _scaling_notes([row for row in rows if row.system == LAMBDAFS])
-    yield from saturation_notes(rows)
     if any(row.axis == NAMENODE_MEMORY for row in rows):
         yield "A NameNode's memory does not change its Java heap, which the image sets: 7,500 MB in the default one."
     if len({row.namenode_concurrency is None for row in rows if row.system == LAMBDAFS}) > 1:
-        yield "Runs without namenode_concurrency in results.csv had other defaults, at which λFS can thrash."
+        yield "Some runs of λFS had the concurrency of an earlier release, at which it can thrash."
     yield from _limit_notes([row for row in rows if row.axis in (LIMIT, TOTAL_LIMIT)])
-    if any(row.cache_hit_rate is not None for row in rows):
-        yield "cache_hit_rate in results.csv counts inode lookups, of which an operation makes many, not operations."
     write_only = sorted({row.write_only_deployments or 0 for row in rows if row.operation in _CREATING} - {0})
     if write_only:
         yield f"λFS sends creates only to its write-only deployments ({' or '.join(map(str, write_only))})."
     if len(mixes := sorted({row.write_percent for row in rows if row.write_percent is not None})) > 1:
         yield f"The mixed workload differed between runs: {mixes[0]:g}% to {mixes[-1]:g}% writes."
+    if unthrottled := sorted({row.distribution for row in rows}.intersection(UNTHROTTLED)):
+        yield f"With {' and '.join(unthrottled)}, the mixed workload runs unthrottled."
+
+
+def throughput_notes(rows: Sequence[Row]) -> Iterator[str]:
+    """What the throughputs are."""
     if any(row.offered_ops_per_s is not None for row in rows):
         yield "The mixed workload is rate-limited: systems that keep up tie at the offered load."
-    if unthrottled := sorted({row.distribution for row in rows}.intersection(UNTHROTTLED)):
-        yield f"With {' and '.join(unthrottled)}, the mixed workload runs unthrottled and has no timeline."
+
+
+def bottleneck_notes(rows: Sequence[Row]) -> Iterator[str]:
+    """For a caption: the points at which a tier was saturated, or a deployment was at its limit."""
+    size, several = size_of(rows), len({row.experiment for row in rows}) > 1
+    found: dict[str, list[str]] = {f"Saturated, at {SATURATED_PERCENT}% CPU or more": [], "At their limit": []}
+    for series in grouped(rows, Row.series):
+        name = plain_series_name(series[0], with_experiment=several, among=rows)
+        for parts, finding_of in zip(found.values(), (_saturated, _limited), strict=True):
+            parts += [f"{finding} of {name} ({places})" for finding, places in _places(series, size, finding_of)]
+    yield from (f"{title}: {'; '.join(parts)}." for title, parts in found.items() if parts)
+
+
+def _saturated(runs: Sequence[Row]) -> str:
+    tiers = saturated_tiers(runs)
+    return "only the clients" if measures_clients(runs) else "" if tiers == NOT_SATURATED else tiers
+
+
+def _limited(runs: Sequence[Row]) -> str:
+    """Nothing for a limit of 1, which every deployment reaches."""
+    return "deployments" if at_limit(runs)[0] and may_scale_out(runs[0]) else ""
+
+
+def _places(series: Sequence[Row], size: str, finding_of: Callable[[Sequence[Row]], str]) -> Iterator[tuple[str, str]]:
+    """Each finding with its operations, and with the values of the axis unless it holds for all of them."""
+    places: dict[str, dict[str, list[str]]] = {}
+    for line in grouped(series, attrgetter("operation")):
+        points = grouped(line, attrgetter(size))
+        for finding, adjacent in groupby(points, finding_of):
+            values = [getattr(runs[0], size) for runs in adjacent]
+            span = " to ".join(dict.fromkeys(f"{value:.10g}" for value in (values[0], values[-1])))
+            where = f" at {span}" if len(values) < len(points) else ""
+            places.setdefault(finding, {}).setdefault(where, []).append(OPERATION_NAMES[line[0].operation])
+    for finding, own in places.items():
+        if finding:
+            yield finding, "; ".join(", ".join(operations) + where for where, operations in own.items())
 
 
 def _resource_notes(rows: Sequence[Row]) -> Iterator[str]:
     """What each system ran on."""
     systems = {name: own for system, name in SYSTEM_NAMES.items() if (own := [r for r in rows if r.system == system])}
-    vcpus = {name: sorted(filter(None, (row.namenode_vcpus for row in own))) for name, own in systems.items()}
+    # Runs up to release 0.8.0 did not count the NameNodes of each deployment
+    is_by_load = all(row.loaded_namenodes for row in rows if row.system == LAMBDAFS)
+    vcpus = {name: _vcpus(own, is_by_load=is_by_load) for name, own in systems.items()}
     if any(vcpus.values()):
-        spans = {
-            name: " to ".join(dict.fromkeys(f"{one:g}" for one in own[:1] + own[-1:])) for name, own in vcpus.items()
-        }
-        totals = ", ".join(f"{name} {span or 'unknown'}" for name, span in spans.items())
-        yield f"vCPUs of all NameNodes at their peak: {totals}."
+        totals = ", ".join(f"{name} {text or 'unknown'}" for name, text in vcpus.items())
+        yield f"vCPUs of {'the loaded' if is_by_load else 'all'} NameNodes at their peak: {totals}."
+    shared_parent = (row for row in rows if row.system == LAMBDAFS and row.setup.load.get(PLACEMENT) == "same")
+    if operations := dict.fromkeys(OPERATION_NAMES[row.operation] for row in shared_parent):
+        yield f"Every {' and '.join(operations)} had one parent directory, which one deployment of λFS serves."
     for name, own in systems.items():
         shared = {" with ".join(TIERS[tier] for tier in tiers) for row in own for tiers in row.setup.shared_hosts}
         if shared:
             yield f"Tiers of {name} shared hosts: {'; '.join(sorted(shared))}."
 
 
+def _vcpus(rows: Sequence[Row], *, is_by_load: bool) -> str:
+    """The vCPUs of one system's NameNodes: of all, or of those that each operation loads."""
+    if not is_by_load or rows[0].system != LAMBDAFS:
+        return _span(row.namenode_vcpus for row in rows)
+    operations: dict[str, list[str]] = {}
+    for own in grouped(rows, attrgetter("operation")):
+        span = _span((row.loaded_namenodes or 0) * float(row.setup.scale.get(NAMENODE_VCPUS) or 0) for row in own)
+        operations.setdefault(span, []).append(OPERATION_NAMES[own[0].operation])
+    if len(operations) == 1:
+        return next(iter(operations))
+    return " or ".join(f"{span or 'unknown'} ({', '.join(names)})" for span, names in operations.items())
+
+
+def _span(values: Iterable[float | None]) -> str:
+    known = sorted(filter(None, values))
+    return " to ".join(dict.fromkeys(f"{one:g}" for one in known[:1] + known[-1:]))
+
+
 def _scaling_notes(rows: Sequence[Row]) -> Iterator[str]:
     """Whether λFS's runs show its elasticity, or its limit."""
-    single = sum(row.scaled_out is False for row in rows)
-    if single and single == len(rows):
+    elastic = [row for row in rows if may_scale_out(row)]
+    fixed = [row for row in rows if not may_scale_out(row) and row.axis not in (LIMIT, TOTAL_LIMIT)]
+    if fixed:
+        share = f" in {len(fixed)} of {len(rows)} runs" if len(fixed) < len(rows) else ""
+        yield f"λFS was limited to one NameNode for each deployment{share}."
+    single = sum(row.scaled_out is False for row in elastic)
+    if single and single == len(elastic):
         yield "λFS never scaled out: no deployment had more than one NameNode."
     elif single:
-        yield f"λFS did not scale out in {single} of {len(rows)} runs: no deployment had more than one NameNode."
+        yield f"λFS did not scale out in {single} of {len(elastic)} runs in which it could."
     if evictions := [row.evictions for row in rows if row.evictions]:
         yield f"Up to {max(evictions)} NameNodes were evicted or crashed in {len(evictions)} of {len(rows)} λFS runs."
 
@@ -181,7 +252,8 @@ def _limit_notes(rows: Sequence[Row]) -> Iterator[str]:
 
 def latency_notes(rows: Sequence[Row]) -> Iterator[str]:
     """What the latencies are."""
-    if any(row.operation != "random_workload" for row in rows):
+    operations = {row.operation for row in rows if row.latency_mean_ms is not None}
+    if operations - {"random_workload"}:
         yield "The mean latency of a single operation is client threads divided by throughput."
-    if any(row.operation == "random_workload" for row in rows):
+    if "random_workload" in operations:
         yield "The mixed workload's latencies are sampled in whole milliseconds."

@@ -199,9 +199,11 @@ def design_notes(figure: PaperFigure, rows: Sequence[Row]) -> Iterator[str]:
     """What `differences` cannot express as two values."""
     if figure.design:
         yield figure.design
-    if any(row.system == LAMBDAFS for row in rows):
+    different = {aspect for aspect, _ours, _papers in differences(figure, rows)}
+    if different & {_setup.IDLE_TIMEOUT, _setup.POOL}:
         yield "The paper's values for OpenWhisk are those of its authors' Helm chart."
-        yield "Their image fixes the heap of a λFS NameNode at 7,500 MB, whatever its memory."
+    if _setup.NAMENODE_GB in different:
+        yield "Its authors' image fixes the heap of a λFS NameNode at 7,500 MB, whatever its memory."
 
 
 def paper_notes(rows: Sequence[Row]) -> Iterator[str]:

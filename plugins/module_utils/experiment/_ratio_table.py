@@ -7,7 +7,8 @@ from __future__ import annotations
 import csv
 import io
 import textwrap
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from statistics import fmean
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import pip_install
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import SATURATED_PERCENT
@@ -18,6 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capti
     condition_notes,
     latency_notes,
     plain_series_name,
+    throughput_notes,
     warning_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import (
@@ -35,10 +37,16 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio
     ONE_RUN,
     Comparison,
     Ratio,
+    Runs,
     comparisons_of,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import saturated_tiers
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, size_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import (
+    at_limit,
+    may_scale_out,
+    saturated_tiers,
+    saturation_notes,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, grouped, size_of
 
 _WIDTH = 110
 _MISSING = "-"
@@ -69,6 +77,10 @@ _COLUMNS = (
     "baseline_peak_namenodes",
     "scaled_out",
     "baseline_scaled_out",
+    "deployments_at_limit",
+    "loaded_deployments",
+    "baseline_deployments_at_limit",
+    "baseline_loaded_deployments",
 )
 
 
@@ -129,17 +141,12 @@ def _csv(comparisons: Sequence[Comparison], rows: Sequence[Row]) -> str:
             )
             own = (column, *numbers, *ratio.runs, ratio.note, saturated_tiers(one.runs), saturated_tiers(one.baseline))
             sides = (of(runs) for of in (_discarded, _peak, _scaled_out) for runs in (one.runs, one.baseline))
-            writer.writerow((*_names(one, rows), *point, *own, *paper, warning_of(both), *sides))
+            limits = (*at_limit(one.runs), *at_limit(one.baseline))
+            writer.writerow((*_names(one, rows), *point, *own, *paper, warning_of(both), *sides, *limits))
     return text.getvalue()
 
 
 def _lines(comparisons: Sequence[Comparison], rows: Sequence[Row], discarded: Mapping[str, int]) -> Iterator[str]:
-    counts = (f"{count} run{'s' * (count > 1)} of {SYSTEM_NAMES[system]}" for system, count in discarded.items())
-    notes = [*[f"Discarded as invalid: {', '.join(counts)}."] * bool(discarded), *condition_notes(rows)]
-    if not comparisons:
-        yield "No ratios: they need two systems or builds under the same load, or two values of an axis."
-        yield from _wrapped(" ".join(notes))
-        return
     size, axis = _axis(rows)
     axis = _SIZES.get(axis) or label_of(axis)
     tables: dict[str, list[Comparison]] = {}
@@ -148,13 +155,51 @@ def _lines(comparisons: Sequence[Comparison], rows: Sequence[Row], discarded: Ma
         if series == baseline:
             baseline = f"itself at {getattr(one.baseline[0], size):.10g}"
         tables.setdefault(f"{series} against {baseline}, by {axis}", []).append(one)
+    if not comparisons:
+        yield from ("No ratios: they need two systems or builds under the same load, or two values of an axis.", "")
     if warning := warning_of(rows):
         yield from (warning, "")
     for title, own in tables.items():
         yield from (title, *_table(own, size), "")
-    for note in (*_interval_notes(comparisons), " ".join([*notes, *latency_notes(rows)])):
+    compared = [runs for one in comparisons for runs in (one.runs, one.baseline)]
+    if others := _other_points(rows, compared, size):
+        yield from (f"Without a ratio, by {axis}", *_point_table(others, rows, size), "")
+    counts = (f"{count} run{'s' * (count > 1)} of {SYSTEM_NAMES[system]}" for system, count in discarded.items())
+    notes = [
+        *[f"Discarded as invalid: {', '.join(counts)}."] * bool(discarded),
+        *condition_notes(rows),
+        *saturation_notes(rows),
+        *throughput_notes(rows),
+        *latency_notes(rows),
+    ]
+    for note in (*_interval_notes(comparisons), *_limit_legend([*compared, *others]), " ".join(notes)):
         yield from _wrapped(note)
     yield from _paper_lines(comparisons)
+
+
+def _other_points(rows: Sequence[Row], compared: Sequence[Runs], size: str) -> list[list[Row]]:
+    """The runs of each point that is in no comparison."""
+
+    def point(row: Row) -> Hashable:
+        return row.series(), row.operation, getattr(row, size)
+
+    shown = {point(runs[0]) for runs in compared}
+    return grouped((row for row in rows if point(row) not in shown), point)
+
+
+def _point_table(points: Sequence[Runs], rows: Sequence[Row], size: str) -> Iterator[str]:
+    """A line for each point, with its means."""
+    several = len({row.experiment for row in rows}) > 1
+    columns = [
+        ["series", *(plain_series_name(runs[0], with_experiment=several, among=rows) for runs in points)],
+        ["operation", *(OPERATION_NAMES[runs[0].operation] for runs in points)],
+        ["at", *(f"{getattr(runs[0], size):.10g}" for runs in points)],
+        ["runs", *(str(len(runs)) for runs in points)],
+    ]
+    for column, title in {THROUGHPUT: "operations/s", LATENCY: "mean latency (ms)"}.items():
+        values = ([getattr(row, column) for row in runs if getattr(row, column) is not None] for runs in points)
+        columns.append([title, *(_number(fmean(own) if own else None) for own in values)])
+    return _aligned([*columns, *_limit_columns([(runs,) for runs in points])])
 
 
 def _wrapped(text: str) -> list[str]:
@@ -178,16 +223,29 @@ def _table(comparisons: Sequence[Comparison], size: str) -> Iterator[str]:
         columns.append([f"{CONFIDENCE:.0%} CI", *(_interval(one.ratios[column]) for one in ordered)])
         if any(column in one.paper for one in ordered):
             columns.append(["paper", *(one.paper.get(column, _MISSING) for one in ordered)])
-    if any(_peak(runs) for pair in sides for runs in pair):
-        columns.append(["peak NameNodes", *(" / ".join(map(_peak_text, pair)) for pair in sides)])
-    saturated = [list(map(saturated_tiers, pair)) for pair in sides]
-    if any(map(any, saturated)):
-        columns.append(["saturated", *(" / ".join(tiers or _MISSING for tiers in pair) for pair in saturated)])
-    return _aligned(columns)
+    return _aligned([*columns, *_limit_columns(sides)])
+
+
+def _limit_columns(lines: Sequence[Sequence[Runs]]) -> Iterator[list[str]]:
+    """The columns that show what limited the points of each line, unless they would be empty."""
+    for title, text_of in (
+        ("peak NameNodes", _peak_text),
+        ("at limit", _at_limit_text),
+        ("saturated", saturated_tiers),
+    ):
+        cells = [[text_of(runs) for runs in line] for line in lines]
+        if any(map(any, cells)):
+            yield [title, *(" / ".join(text or _MISSING for text in line) for line in cells)]
 
 
 def _peak_text(runs: Sequence[Row]) -> str:
-    return f"{_peak(runs) or _MISSING}{' (no scale-out)' if _scaled_out(runs) is False else ''}"
+    note = " (no scale-out)" if _scaled_out(runs) is False and may_scale_out(runs[0]) else ""
+    return f"{_peak(runs)}{note}" if _peak(runs) else ""
+
+
+def _at_limit_text(runs: Sequence[Row]) -> str:
+    limited, loaded = at_limit(runs)
+    return "" if limited is None else f"{limited} of {loaded}"
 
 
 def _aligned(columns: Iterable[Sequence[str]]) -> Iterator[str]:
@@ -206,17 +264,14 @@ def _interval(ratio: Ratio) -> str:
 
 
 def _interval_notes(comparisons: Sequence[Comparison]) -> Iterator[str]:
+    if not comparisons:
+        return
     yield (
         "Each number is a ratio to the baseline: better is a throughput above 1 and a latency below 1. A confidence"
         " interval (CI) that includes 1 does not establish a difference. It covers only the variation between"
         " repetitions, which run back to back on the same NameNodes: not that between restarts, VMs or hours. To see"
         " those, measure the baseline twice (docs/comparison.md)."
     )
-    if any(saturated_tiers(runs) for one in comparisons for runs in (one.runs, one.baseline)):
-        yield (
-            f"Saturated: the tiers, of the series / the baseline, with a member at {SATURATED_PERCENT}% CPU or more;"
-            f' "{_MISSING}" where the samples allow no verdict.'
-        )
     reasons = {ratio.note for one in comparisons for ratio in one.ratios.values()}
     if ONE_RUN in reasons:
         yield "One run gives no interval: set repetitions to 3 or more."
@@ -224,6 +279,16 @@ def _interval_notes(comparisons: Sequence[Comparison]) -> Iterator[str]:
         yield "Repetitions that all have the same ratio give no interval."
     if NO_SCIPY in reasons:
         yield f"scipy is not installed, expected it for the intervals: {pip_install('requirements-figures.txt')}"
+
+
+def _limit_legend(points: Sequence[Runs]) -> Iterator[str]:
+    if any(map(_at_limit_text, points)):
+        yield "At limit: of the deployments that serve the operation, those with all the NameNodes that they may have."
+    if any(map(saturated_tiers, points)):
+        yield (
+            f"Saturated: the tiers with a member at {SATURATED_PERCENT}% CPU or more, for a ratio those of the series /"
+            f' the baseline; "{_MISSING}" where the samples allow no verdict.'
+        )
 
 
 def _paper_lines(comparisons: Sequence[Comparison]) -> Iterator[str]:

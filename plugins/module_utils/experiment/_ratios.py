@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import math
 import warnings
-from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from statistics import fmean
 
@@ -25,7 +25,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper
     THROUGHPUT,
     paper_figure,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, size_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, grouped, size_of
 
 CONFIDENCE = 0.95
 # Why a ratio has no interval
@@ -67,24 +67,17 @@ class Comparison:
 def comparisons_of(rows: Sequence[Row]) -> list[Comparison]:
     """Compare the series wherever they had the same load. One without a baseline is compared along its axis."""
     size = size_of(rows)
-    points = _grouped(rows, lambda row: (row.operation, row.clients, getattr(row, size), *row.setup.load.items()))
-    pairs = [pair for point in points for pair in _pairs(_grouped(point, Row.series))]
+    points = grouped(rows, lambda row: (row.operation, row.clients, getattr(row, size), *row.setup.load.items()))
+    pairs = [pair for point in points for pair in _pairs(grouped(point, Row.series))]
     compared = {runs[0].series() for pair in pairs for runs in pair}
     found = [_compare(runs, baseline, has_paper=runs[0].system != baseline[0].system) for runs, baseline in pairs]
     alone = (row for row in rows if row.series() not in compared)
-    for line in _grouped(alone, lambda row: (row.series(), row.operation)):
-        first, *others = _grouped(line, lambda row: getattr(row, size))
+    for line in grouped(alone, lambda row: (row.series(), row.operation)):
+        first, *others = grouped(line, lambda row: getattr(row, size))
         # The nearest to the paper's "no auto-scaling" and "auto-scaling" are these two limits
         lacks_scaling = (first[0].axis, first[0].axis_value) in ((LIMIT, 1), (TOTAL_LIMIT, first[0].namenodes))
         found += [_compare(runs, first, has_paper=lacks_scaling and runs is others[-1]) for runs in others]
     return found
-
-
-def _grouped(rows: Iterable[Row], key: Callable[[Row], Hashable]) -> list[list[Row]]:
-    groups: dict[Hashable, list[Row]] = {}
-    for row in rows:
-        groups.setdefault(key(row), []).append(row)
-    return list(groups.values())
 
 
 def _pairs(series: Sequence[Runs]) -> Iterator[tuple[Runs, Runs]]:

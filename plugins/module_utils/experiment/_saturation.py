@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which tier limited a measurement, by its CPU use."""
+"""What limited a measurement: the CPUs of a tier, or the limit on the NameNodes of a deployment."""
 
 from __future__ import annotations
 
@@ -9,7 +9,10 @@ from statistics import fmean
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import SATURATED_PERCENT, TIERS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import TOTAL_LIMIT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
+
+NOT_SATURATED = "none"
 
 
 def saturated_tiers(runs: Sequence[Row]) -> str:
@@ -17,7 +20,7 @@ def saturated_tiers(runs: Sequence[Row]) -> str:
     names = (
         name for tier, name in TIERS.items() if (known := _percents(runs, tier)) and fmean(known) >= SATURATED_PERCENT
     )
-    return "+".join(names) or ("none" if _is_fully_sampled(runs) else "")
+    return "+".join(names) or (NOT_SATURATED if _is_fully_sampled(runs) else "")
 
 
 def _percents(runs: Sequence[Row], tier: str) -> list[int]:
@@ -31,10 +34,30 @@ def _is_fully_sampled(runs: Sequence[Row]) -> bool:
     )
 
 
+def measures_clients(runs: Sequence[Row]) -> bool:
+    """Whether the clients were saturated, and no other tier."""
+    return saturated_tiers(runs) == TIERS["clients"] and _is_fully_sampled(runs)
+
+
 def saturation_notes(rows: Sequence[Row]) -> Iterator[str]:
     """A note for runs in which the clients were the limit."""
-    if count := sum(saturated_tiers([row]) == TIERS["clients"] and _is_fully_sampled([row]) for row in rows):
+    if count := sum(measures_clients([row]) for row in rows):
         yield (
             f"In {count} of {len(rows)} runs only the clients' CPUs were saturated, so those measure the clients,"
             " not the file system."
         )
+
+
+def at_limit(runs: Sequence[Row]) -> tuple[int | None, int | None]:
+    """The most deployments that were at their limit in one of these runs, and how many that run loaded."""
+    known = [(row.deployments_at_limit, row.loaded_deployments) for row in runs if row.deployments_at_limit is not None]
+    return max(known) if known else (None, None)
+
+
+def may_scale_out(row: Row) -> bool:
+    """Whether the limits allowed a second NameNode in a deployment that the run loaded, or are unknown."""
+    if row.axis == TOTAL_LIMIT:
+        return row.axis_value != row.namenodes
+    reading, writing = row.namenode_limit, row.namenode_write_limit
+    limits = {"write": {writing}, "random_workload": {reading, writing}}.get(row.operation, {reading})
+    return bool(row.scheduler) or limits != {1}

@@ -25,10 +25,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import pi
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import _captions
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import (
+    bottleneck_notes,
     caveats_of,
     condition_notes,
     latency_notes,
     plain_series_name,
+    throughput_notes,
     warning_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._panel import (
@@ -118,7 +120,7 @@ def files_of(rows: Sequence[Row]) -> dict[str, bytes]:
         return {}
     return {
         **{f"figure.{kind}": image for kind, image in images_of(rows).items()},
-        "figure-caption.txt": caption_text(rows, _summary(rows), latency_notes(rows)),
+        "figure-caption.txt": caption_text(rows, _summary(rows), _notes(rows)),
         **panel_files([panel for line in _panels(rows) for panel in line if panel], STYLE),
     }
 
@@ -133,7 +135,7 @@ def figure_of(rows: Sequence[Row]) -> Figure:
         if panel := line[place]:
             add_panel(figure.add_subplot(grid[top, left]), panel)
     add_heading(figure, list(_handles(rows).values()), rows)
-    add_caption(figure, rows, _summary(rows), latency_notes(rows))
+    add_caption(figure, rows, _summary(rows), _notes(rows))
     rotate_crowded_labels(figure)
     return figure
 
@@ -194,10 +196,14 @@ def _summary(rows: Sequence[Row]) -> str:
     return f"{runs}{load}"
 
 
+def _notes(rows: Sequence[Row]) -> list[str]:
+    return [*throughput_notes(rows), *latency_notes(rows)]
+
+
 def _caption(rows: Sequence[Row], summary: str, notes: Iterable[str]) -> list[str]:
     """Its paragraphs: the experiments, then the runs' conditions and these notes, then differences from the paper."""
     first = f"{', '.join(dict.fromkeys(row.experiment for row in rows))}: {summary}"
-    return [first, " ".join([*condition_notes(rows), *notes]), " ".join(paper_notes(rows))]
+    return [first, " ".join([*condition_notes(rows), *bottleneck_notes(rows), *notes]), " ".join(paper_notes(rows))]
 
 
 def caption_text(rows: Sequence[Row], summary: str, notes: Iterable[str] = ()) -> bytes:

@@ -8,7 +8,7 @@ import csv
 import io
 import json
 from collections import Counter
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields, replace
 from pathlib import Path
 from statistics import fmean, harmonic_mean
@@ -32,6 +32,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
     SCHEDULER,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN, build_caveat, build_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._deployments import loaded_columns
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._latency import latency_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._matching import (
     left_out,
@@ -84,6 +85,8 @@ class Row:
     `cold_starts` and `evictions` are λFS's, during the measurement. A `cpu` column is that of a tier's busiest member.
     `settings` are the run's tuning, and `discarded_runs` the invalid runs of its series at its point.
     `scaled_out` is whether a deployment of λFS had several NameNodes; `namenode_vcpus` is the total at the peak.
+    `loaded_deployments` are those of λFS that serve the operation. At their peaks they had `loaded_namenodes`, and
+    `deployments_at_limit` of them had as many as their limit allows.
     `setup`, the run's `directory` and the `name` that the user gave its series are not columns.
     """
 
@@ -141,6 +144,9 @@ class Row:
     namenode_vcpus: float | None = None
     namenode_limit: int | None = None
     namenode_write_limit: int | None = None
+    loaded_deployments: int | None = None
+    loaded_namenodes: int | None = None
+    deployments_at_limit: int | None = None
     setup: Setup = field(default_factory=Setup, compare=False)
     directory: Path = field(default_factory=Path, compare=False)
     name: str = field(default="", compare=False)
@@ -281,6 +287,7 @@ def _conditions(platform: str, result: Result) -> dict[str, Any]:
     return {
         **_limit_columns(limits or [], result.outcome.get("properties", {})),
         **_peak(platform, result, setup),
+        **(loaded_columns(result) if platform == LAMBDAFS else {}),
         "settings": "; ".join(f"{name}={value}" for name, value in setup.tuning.items()),
         "namenode_concurrency": concurrency if platform == LAMBDAFS else None,
         "setup": setup,
@@ -364,6 +371,14 @@ def table_of(rows: Iterable[Row]) -> str:
     writer.writeheader()
     writer.writerows(map(vars, rows))
     return text.getvalue()
+
+
+def grouped(rows: Iterable[Row], key: Callable[[Row], Hashable]) -> list[list[Row]]:
+    """The rows with the same key, in the order of their first."""
+    groups: dict[Hashable, list[Row]] = {}
+    for row in rows:
+        groups.setdefault(key(row), []).append(row)
+    return list(groups.values())
 
 
 def size_of(rows: Iterable[Row]) -> str:

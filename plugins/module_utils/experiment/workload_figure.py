@@ -19,7 +19,10 @@ with suppress(ImportError):  # `render` builds no figure then
     from matplotlib.ticker import MaxNLocator
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import latency_notes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import (
+    latency_notes,
+    throughput_notes,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._panel import Panel, panel_files
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import (
     COLOURS,
@@ -88,11 +91,11 @@ def workload_images(runs: Sequence[WorkloadRun]) -> dict[str, bytes]:
     files: dict[str, bytes] = {}
     if not HAS_MATPLOTLIB:
         return files
-    timed = [run for run in runs if run.timeline]
+    timed = [one.runs[0] for one in _series_of([run for run in runs if run.timeline])]
     for name, own, panels in (("latency", runs, _latency_panels(runs)), ("timeline", timed, _timeline_panels(timed))):
         if panels:
             rows = [run.row for run in own]
-            notes = list(latency_notes(rows)) if name == "latency" else []
+            notes = list(latency_notes(rows) if name == "latency" else throughput_notes(rows))
             images = render(partial(_figure, name, panels, own, notes))
             files |= {f"{name}.{kind}": image for kind, image in images.items()}
             files |= {f"{name}-caption.txt": caption_text(rows, _SUMMARIES[name], notes)} | panel_files(panels, STYLE)

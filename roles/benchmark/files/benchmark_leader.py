@@ -459,6 +459,7 @@ def run(plan: Mapping[str, Any], outcome: Outcome) -> int:
         live_namenodes=live,
         peak_namenodes=peak,
         scaled_out=namenodes.scaled_out(*measured) if peak else None,
+        deployment_peaks=namenodes.peaks(*measured),
         **counts,
         kills=kills,
         problems=dialogue.problems,

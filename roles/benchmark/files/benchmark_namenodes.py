@@ -19,7 +19,6 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from itertools import combinations
 from time import monotonic
 from typing import Any
 
@@ -111,20 +110,25 @@ class NameNodeCounter:
 
     def scaled_out(self, start: float | None, end: float | None) -> bool | None:
         """Whether a deployment had two live NameNodes at once between two monotonic times; None if that is unknown."""
+        peaks = self.peaks(start, end)
+        return max(peaks) > 1 if peaks else None
+
+    def peaks(self, start: float | None, end: float | None) -> list[int]:
+        """For each deployment, the most NameNodes that were alive at once between two monotonic times, if known."""
         if not self.members or start is None or end is None:
-            return None
+            return []
         changes = list(self._changes)
         joined = {(one.deployment, one.namenode): one.time for one in changes if one.has_joined}
         # A znode outlives its NameNode, which must not count beside its replacement
         exited = {(one.deployment, one.namenode): one.time - _EXPIRY_SECONDS for one in changes if not one.has_joined}
         remaining = {(number, name) for number, names in enumerate(self.members) for name in names}
-        lives = [
-            (key[0], max(joined.get(key, 0), start), min(exited.get(key, end), end)) for key in {*exited, *remaining}
+        lives: list[list[tuple[float, float]]] = [[] for _names in self.members]
+        for key in {*exited, *remaining}:
+            lives[key[0]].append((max(joined.get(key, 0), start), min(exited.get(key, end), end)))
+        return [
+            max((sum(first <= moment <= last for first, last in own) for moment, _last in own), default=0)
+            for own in lives
         ]
-        return any(
-            first[0] == second[0] and max(first[1], second[1]) <= min(first[2], second[2])
-            for first, second in combinations(lives, 2)
-        )
 
     def _note(self, members: Sequence[frozenset[str]]) -> None:
         for deployment, before in enumerate(self.members):

@@ -21,7 +21,7 @@ operations:
   list_dirs:
   mkdir:
     operations: 512
-    spread: same
+    spread: different # a parent for each thread; one deployment would serve a shared parent
 prepare:
   threads: 64
   operations: 64

@@ -17,4 +17,4 @@ operations:
   stat:
   list_dirs:
   mkdir:
-    spread: same
+    spread: different # a parent for each thread; one deployment would serve a shared parent

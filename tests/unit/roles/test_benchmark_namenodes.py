@@ -83,6 +83,14 @@ def test_lambdafs_scaled_out_if_two_namenodes_of_a_deployment_were_alive(monkeyp
     assert watched(monkeypatch, 2, events).scaled_out(100, 160) is scaled_out
 
 
+def test_each_deployment_has_the_most_namenodes_that_were_alive_at_once(monkeypatch):
+    grown = [(5, 0, ["first-0", "a"]), (9, 0, ["first-0", "a", "b"]), (50, 0, "a"), (55, 0, "ac"), (70, 0, "acde")]
+    replaced, gone = [(5, 1, ["first-1", "f"]), (14, 1, "f")], [(1, 2, "")]
+    counter = watched(monkeypatch, 4, sorted([*grown, *replaced, *gone], key=lambda event: event[0]))
+    assert counter.peaks(100, 160) == [3, 1, 0, 1]
+    assert namenodes.NameNodeCounter({}).peaks(100, 160) == []
+
+
 def kill(members, effect, attempts):
     """Run the killer until it has sent a number of requests; returns what it reports."""
     sent = []

@@ -33,7 +33,7 @@ def test_directories_come_as_a_list_or_from_a_file(tmp_path: Path) -> None:
 
 
 def test_entries_of_all_threads_differ() -> None:
-    plan = menu.entries(["/a/", "/b"], "create", 2, 3, "mark")
+    plan = menu.entries([["/a/", "/b"]] * 2, "create", 3, "mark")
     paths = [path for work in plan for _, path in work]
     assert len(set(paths)) == 6
     assert {path.rsplit("/", 1)[0] for path in paths} == {"/a", "/b"}
@@ -71,3 +71,15 @@ def test_config_yaml_is_parsed_for_the_needed_entries() -> None:
     text = "# x\nnamenodeEndpoint: hdfs://10.0.0.1:9000/\nhdfsConfigFile: '/etc/h.xml'\nfollowers:\n- ip: 10.0.0.2\n"
     found = interactive_test.read_config(text)
     assert (found["namenodeEndpoint"], found["hdfsConfigFile"]) == ("hdfs://10.0.0.1:9000/", "/etc/h.xml")
+
+
+@pytest.mark.parametrize(("choice", "of_a_thread", "in_all"), [("1", 1, 1), ("2", 1, 3), ("3", 4, 4)])
+def test_the_threads_share_a_directory_have_one_each_or_use_all(choice: str, of_a_thread: int, in_all: int) -> None:
+    plan = menu.entries(menu.parents(choice, ["/a", "/b", "/c", "/d"], 3), "mkdirs", 4, "mark")
+    used = [{path.rsplit("/", 1)[0] for _, path in work} for work in plan]
+    assert ({len(own) for own in used}, len(set().union(*used))) == ({of_a_thread}, in_all)
+
+
+def test_a_directory_for_each_thread_needs_enough_of_them() -> None:
+    with pytest.raises(ValueError, match="IndexOutOfBounds"):
+        menu.parents("2", ["/a"], 2)

@@ -124,5 +124,5 @@ def test_the_table_records_the_conditions_and_the_figure_states_them(tmp_path):
     found = [(row.zones, row.write_only_deployments, row.cache_hit_rate) for row in rows]
     assert found == [("a b", 2, 0.75), ("a", None, None)]
     caption = " ".join(texts(figure_of(rows)).split())
-    for note in ("7 to 8 inodes", "Availability Zones", "write-only deployments (2)", "ZIPF", "whole milliseconds"):
+    for note in ("7 to 8 inodes", "Availability Zones", "write-only deployments (2)", "ZIPF"):
         assert note in caption

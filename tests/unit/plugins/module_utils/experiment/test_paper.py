@@ -42,7 +42,7 @@ def test_the_included_spotify_workloads_have_the_mix_of_table_2(name):
         ("mixed-trial", ["client threads: 48 (1,024)", "ops/s: 500 (25,000)", "in s: 60 (300)"], ["mix:"]),
         ("faults-paper", ["figure 15", "vCPUs of a λFS NameNode: 5 (6.25)"], ["kills", "not measured"]),
         ("threads-paper", ["per thread of write: 512 (3,072)", "here: list, stat, mkdir."], ["client threads"]),
-        ("operations-paper", ["of write, mkdir: 512", "directories of mkdir: same (random)"], ["not measured"]),
+        ("operations-paper", ["of write, mkdir: 512", "directories of mkdir: different (random)"], ["not measured"]),
         ("hopsfs-namenodes-paper", ["total vCPUs of every system", "here: λFS, list"], ["OpenWhisk", "heap"]),
         ("autoscaling-paper", ["any number of NameNodes", "60 minutes (15 minutes)", "pool", "heap"], ["HopsFS"]),
     ],
