@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import shutil
@@ -10,13 +11,14 @@ import sys
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.action import experiment_report
+from ansible_collections.lambdafs.cluster.plugins.action import experiment_info, experiment_report
 
 from tests.repository import ROOT, load_program
 from tests.unit.plugins.action.test_experiment import run
 from tests.unit.plugins.module_utils.experiment.test_report import ONE_RUN, PRICES, measured
 from tests.unit.stored_experiments import column, measure, without_figures
 
+RELEASES = sorted(Path(__file__).parent.glob("released/*.json"))
 TABLES = ("results.csv", "ratios.txt", "ratios.csv")
 draw = load_program("scripts/draw.py")
 
@@ -68,16 +70,21 @@ def test_the_documented_commands_draw_the_results(tmp_path):
 
 
 @pytest.mark.slow
-def test_the_installed_collection_draws_in_any_directory_and_locale(tmp_path):
+def test_the_installed_collection_without_matplotlib_writes_the_tables_keeps_the_panels_and_fails(tmp_path):
     installed = tmp_path / "ansible_collections/lambdafs/cluster"
     for name in ("meta", "plugins", "roles", "scripts"):
         shutil.copytree(ROOT / name, installed / name)
-    measured(tmp_path / "my results" / "one", ONE_RUN)
-    done = shell(
-        f"python {installed}/scripts/draw.py .", tmp_path / "my results/one", tmp_path, PYTHONIOENCODING="ascii"
-    )
-    assert (done.returncode, "against HopsFS" in done.stdout) == (0, True), done.stderr
-    assert (tmp_path / "my results/one/figure.png").exists()
+    directory = unpack(RELEASES[-1], tmp_path / "my results") / "small"
+    manifest = json.loads((directory / "manifest.json").read_text(encoding="utf-8")) | {"panels": ["panels/a.pdf"]}
+    (directory / "manifest.json").write_text(json.dumps(manifest), encoding="utf-8")
+    (directory / "panels").mkdir()
+    (directory / "panels/a.pdf").touch()
+    (tmp_path / "my results/matplotlib.py").write_text("raise ImportError", encoding="utf-8")
+    environment = {"PYTHONPATH": str(tmp_path / "my results"), "PYTHONIOENCODING": "ascii"}
+    done = shell(f"python {installed}/scripts/draw.py .", directory, tmp_path, **environment)
+    assert (done.returncode, str(installed / "requirements-figures.txt") in done.stderr) == (1, True), done.stderr
+    assert ("against HopsFS" in done.stdout, (directory / "panels/a.pdf").exists()) == (True, True)
+    assert column(directory, "loaded_deployments") == ["2", "20", "", ""]
 
 
 def test_a_python_without_ansible_is_named(tmp_path):
@@ -151,12 +158,44 @@ def test_a_mistake_is_named_and_nothing_is_written(tmp_path, main, monkeypatch, 
     assert set(tmp_path.rglob("*")) == before
 
 
+def unpack(release: Path, folder: Path) -> Path:
+    """Write the experiments that record_results.py has recorded."""
+    for name, content in json.loads(release.read_text(encoding="utf-8")).items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(content if isinstance(content, str) else json.dumps(content), encoding="utf-8")
+    return folder
+
+
+@pytest.mark.parametrize("release", RELEASES, ids=lambda file: file.stem)
+def test_the_results_of_each_release_keep_their_runs_and_numbers(tmp_path, main, release):
+    directory = unpack(release, tmp_path) / "small"
+    names = ("run", "operation", "throughput_ops_per_s", "servers_usd_per_hour", "usd_per_million_ops")
+    before = [column(directory, name) for name in names]
+    assert (len(before[0]), all(before[-1])) == (4, True)
+    assert main(directory) is None
+    assert [column(directory, name) for name in names] == before
+    # In the first format, HopsFS ran with its cache
+    baseline = "hopsfs_cache" if release == RELEASES[0] else "hopsfs"
+    assert column(directory, "system") == ["lambdafs"] * 2 + [baseline] * 2
+    assert (directory / "ratios.txt").read_text(encoding="utf-8").count(" 4.00 ") == 2
+    assert ((directory / "timeline.csv").read_bytes().count(b"\n"), (directory / "earlier").exists()) == (5, False)
+
+
 @pytest.mark.slow
-def test_without_matplotlib_it_writes_the_tables_keeps_the_panels_and_fails(tmp_path):
-    directory = measured(tmp_path / "one", ONE_RUN)
-    expected, panels = reported(directory), set(directory.glob("panels/*"))
-    (directory / "ratios.txt").unlink()
-    (tmp_path / "matplotlib.py").write_text("raise ImportError", encoding="utf-8")
-    done = shell(f"python scripts/draw.py {directory}", ROOT, tmp_path, PYTHONPATH=str(tmp_path))
-    assert (done.returncode, "requirements-figures.txt" in done.stderr) == (1, True)
-    assert (tables(directory), set(directory.glob("panels/*"))) == (expected, panels)
+def test_the_results_of_all_releases_share_the_figures(tmp_path):
+    for release in RELEASES:
+        unpack(release, tmp_path / release.stem)
+    done = shell(f"python {ROOT}/scripts/draw.py */small --output all", tmp_path, tmp_path)
+    assert done.returncode == 0, done.stderr
+    assert len(set(column(tmp_path / "all", "experiment"))) == len(RELEASES) >= 8
+    assert {file.name for file in tmp_path.glob("all/*.png")} == {"figure.png", "timeline.png"}
+
+
+def test_an_included_experiment_with_a_new_axis_names_the_rows_of_the_earlier_release(tmp_path, main):
+    directory = unpack(RELEASES[6], tmp_path) / "autoscaling-paper"
+    stored = json.loads((directory / "experiment.json").read_text(encoding="utf-8"))
+    file = ROOT / "roles/experiment/files/autoscaling-paper.yml"
+    plan = run(experiment_info, {"file": str(file), "folder": str(tmp_path), "deployment": stored["deployment"]})
+    assert "2 with eks_openwhisk_concurrent_invocations 30 (now unset)" in plan["notices"][0]
+    assert plan["earlier_tables"] == str(directory / "earlier/1")
+    assert (main(directory), column(directory, "axis_value")) == (None, ["20", "20", "30", "30", "40", "40"])
