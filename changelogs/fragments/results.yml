@@ -15,6 +15,8 @@ bugfixes:
     points that the baseline lacks, the table of ratios counts those runs, and the earlier tables stay in ``earlier/``.
   - Lowering ``repetitions`` no longer drops valid runs from the tables.
   - >-
-    The experiments ``operations-paper`` and ``operations-trial`` sent every ``mkdir`` to one deployment of λFS. Each thread now has
-    its own parent directory, so their runs of ``mkdir`` are measured again. Captions count only the NameNodes that an operation loads.
-  - Captions no longer say that λFS did not scale out where its limit was 1, and no longer explain columns that are not plotted.
+    The experiments ``operations-paper`` and ``operations-trial`` sent every ``mkdir`` to one deployment of λFS. Each thread
+    now has its own parent directory, so their runs of ``mkdir`` are measured again.
+  - >-
+    Captions count only the NameNodes that an operation loads. They no longer say that λFS did not scale out where its limit
+    was 1, or explain columns that are not plotted.
