@@ -5,7 +5,8 @@ from __future__ import annotations
 import hashlib
 import json
 import uuid
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from urllib.parse import parse_qsl
 from xml.sax.saxutils import escape
 
@@ -26,6 +27,7 @@ class ApiRequest:
         action: operation such as `RunInstances`; `METHOD /path` for REST services.
         client_token: the caller's idempotency token, or an empty string.
         fingerprint: hash of the whole request.
+        parameters: those of its form and its query string.
     """
 
     service: str
@@ -34,6 +36,7 @@ class ApiRequest:
     is_signed: bool
     client_token: str
     fingerprint: str
+    parameters: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
 
     @property
     def changes_something(self) -> bool:
@@ -66,6 +69,7 @@ def read_request(method: str, path: str, headers: dict[str, str], query: str, bo
         is_signed=bool(authorization) or signed_by_query,
         client_token=form.get("ClientToken", ""),
         fingerprint=hashlib.sha256(json.dumps([method, path, sorted(form.items())]).encode()).hexdigest(),
+        parameters=form,
     )
 
 

@@ -91,16 +91,7 @@ class Gateway:
 
     def _aws(self, environ: dict[str, Any]) -> Answer:
         began = monotonic()
-        body = environ["wsgi.input"].read(int(environ.get("CONTENT_LENGTH") or 0))
-        environ["wsgi.input"] = BytesIO(body)
-        headers = {
-            name.removeprefix("HTTP_").replace("_", "-").lower(): value
-            for name, value in environ.items()
-            if isinstance(value, str) and name.startswith(("HTTP_", "CONTENT_"))
-        }
-        request = read_request(
-            environ["REQUEST_METHOD"], environ["PATH_INFO"], headers, environ.get("QUERY_STRING", ""), body
-        )
+        request = parse_request(environ)
         answer = self._answer(request, environ)
         self._log(request, answer, (monotonic() - began) * 1000, environ.get("REMOTE_ADDR", ""))
         if request.changes_something:
@@ -109,12 +100,12 @@ class Gateway:
 
     def _answer(self, request: ApiRequest, environ: dict[str, Any]) -> Answer:
         if not request.is_signed and not request.may_be_unsigned:
-            return _xml(*unsigned_answer(request.service))
+            return xml_answer(*unsigned_answer(request.service))
         if request.service not in _LOCKED_SERVICES:
-            return _call(self._app, environ)
+            return buffered_call(self._app, environ)
         with self._lock:
             if not request.client_token:
-                return _call(self._app, environ)
+                return buffered_call(self._app, environ)
             return self._idempotent_call(request, environ)
 
     def _idempotent_call(self, request: ApiRequest, environ: dict[str, Any]) -> Answer:
@@ -125,8 +116,8 @@ class Gateway:
             if fingerprint == request.fingerprint:
                 return answer
             message = "The client token was used before with other parameters."
-            return _xml("400 Bad Request", error_body(request.service, "IdempotentParameterMismatch", message))
-        answer = _call(self._app, environ)
+            return xml_answer("400 Bad Request", error_body(request.service, "IdempotentParameterMismatch", message))
+        answer = buffered_call(self._app, environ)
         if answer.code < 400:
             self._answers[key] = (request.fingerprint, answer)
         return answer
@@ -144,6 +135,18 @@ class Gateway:
             stream.write(json.dumps(entry) + "\n")
 
 
+def parse_request(environ: dict[str, Any]) -> ApiRequest:
+    """Parse a request, and buffer its body for the next application."""
+    body = environ["wsgi.input"].read(int(environ.get("CONTENT_LENGTH") or 0))
+    environ["wsgi.input"] = BytesIO(body)
+    headers = {
+        name.removeprefix("HTTP_").replace("_", "-").lower(): value
+        for name, value in environ.items()
+        if isinstance(value, str) and name.startswith(("HTTP_", "CONTENT_"))
+    }
+    return read_request(environ["REQUEST_METHOD"], environ["PATH_INFO"], headers, environ.get("QUERY_STRING", ""), body)
+
+
 def only_s3(app: WsgiApp) -> WsgiApp:
     """The application for requests that are signed for S3, by header or by URL; all others are rejected."""
 
@@ -151,14 +154,15 @@ def only_s3(app: WsgiApp) -> WsgiApp:
         signature = environ.get("HTTP_AUTHORIZATION") or unquote(environ.get("QUERY_STRING", ""))
         if "/s3/aws4_request" in signature and not environ["PATH_INFO"].startswith("/lab/"):
             return app(environ, start_response)
-        answer = _xml("403 Forbidden", error_body("s3", "AccessDenied", "Access Denied"))
+        answer = xml_answer("403 Forbidden", error_body("s3", "AccessDenied", "Access Denied"))
         start_response(answer.status, answer.headers)
         return [answer.body]
 
     return filtered
 
 
-def _xml(status: str, body: bytes) -> Answer:
+def xml_answer(status: str, body: bytes) -> Answer:
+    """A response with an XML document."""
     return Answer(status, [("Content-Type", "text/xml;charset=UTF-8"), ("Content-Length", str(len(body)))], body)
 
 
@@ -166,7 +170,7 @@ def _json(status: str, document: dict[str, Any]) -> Answer:
     return Answer(status, [("Content-Type", "application/json")], json.dumps(document).encode())
 
 
-def _call(app: WsgiApp, environ: dict[str, Any]) -> Answer:
+def buffered_call(app: WsgiApp, environ: dict[str, Any]) -> Answer:
     """Call the application and buffer its response."""
     started: list[tuple[str, Headers]] = []
 

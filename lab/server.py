@@ -69,6 +69,7 @@ def serve(lab: settings.LabSettings, image: str, kubernetes: Path) -> None:
     from lab.gateway import Gateway, only_s3
     from lab.kubernetes import addresses
     from lab.kubernetes.clusters import Clusters
+    from lab.lagging_api import lagging
     from lab.node import mirror
     from lab.permissions import PolicyEnforcer
     from lab.price_list import PriceList
@@ -101,7 +102,7 @@ def serve(lab: settings.LabSettings, image: str, kubernetes: Path) -> None:
 
     reconciler = Reconciler(lab, image, lock, is_wanted, ended.set, publish_names)
     clusters = Clusters(lab, kubernetes, lock, reconciler.note)
-    moto = PolicyEnforcer(PriceList(DomainDispatcherApplication(create_backend_app)), policy.shipped())
+    moto = PolicyEnforcer(PriceList(lagging(DomainDispatcherApplication(create_backend_app))), policy.shipped())
     application = Gateway(moto, lock, lab.files.api_log, wake, state, clusters.answer, str(lab.network[1]))
     server = make_server(HOST, lab.port, application, threaded=True, request_handler=MotoRequestHandler)
     # VMs reach S3 as they do on AWS, without passing through the control node's loopback address

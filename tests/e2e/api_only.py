@@ -8,12 +8,13 @@ import subprocess
 import sys
 import urllib.request
 from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 import boto3
 import pytest
 
-from tests.e2e.lab_under_test import wait_for
+from tests.e2e.lab_under_test import OBSERVING, wait_for
 from tests.e2e.shell import TASK_RECORDER
 from tests.e2e.teardown_account import Account
 from tests.repository import ROOT
@@ -22,15 +23,16 @@ CLUSTER = "doomed"
 EKS_CLUSTER = f"{CLUSTER}-eks-cluster"
 
 
-@pytest.fixture(scope="module")
-def endpoint() -> Iterator[str]:
-    """Serve an AWS API without VMs."""
+@contextmanager
+def served(**lab_variables: str) -> Iterator[str]:
+    """Serve an AWS API without VMs, and yield its endpoint. Arguments are the lab's variables."""
     environment = os.environ | {
         "LAMBDAFS_LAB_DETACHMENT_SECONDS": "12",
         "LAMBDAFS_LAB_NAT_SECONDS": "1",
         "LAMBDAFS_LAB_PUBLISHED_AMIS": "no",
         "LAMBDAFS_LAB_ROLE_SECONDS": "2",
         "PYTHONPATH": str(ROOT),
+        **{f"LAMBDAFS_LAB_{name}": value for name, value in lab_variables.items()},
     }
     command = [sys.executable, "-m", "tests.e2e.teardown_cloud"]
     with subprocess.Popen(
@@ -39,6 +41,12 @@ def endpoint() -> Iterator[str]:
         assert server.stdout is not None
         yield server.stdout.readline().strip()
         server.communicate("")
+
+
+@pytest.fixture(scope="module")
+def endpoint() -> Iterator[str]:
+    with served() as url:
+        yield url
 
 
 @pytest.fixture
@@ -63,7 +71,7 @@ def account(endpoint: str) -> Account:
     """An account that contains another cluster and a foreign VPC."""
     urllib.request.urlopen(urllib.request.Request(f"{endpoint}/moto-api/reset", method="POST")).close()  # noqa: S310
     session = boto3.Session("testing-key-id", "testing-secret-key", region_name="us-east-1")
-    clients = [session.client(service, endpoint_url=endpoint) for service in ("ec2", "autoscaling")]
+    clients = [session.client(service, endpoint_url=endpoint, config=OBSERVING) for service in ("ec2", "autoscaling")]
     created = Account(*clients)
     created.add_cluster("other", "10.1.0.0/16")
     return created

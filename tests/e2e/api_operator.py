@@ -10,16 +10,26 @@ import pytest
 from lab.api import LIMITED_KEY
 from tests.e2e.api_only import CLUSTER, play
 from tests.e2e.deadline import Deadline, create_policies
+from tests.e2e.lab_under_test import OBSERVING
 from tests.e2e.result import Result
 from tests.e2e.shell import extra_vars
 
 SET = "lambdafs_stop_after=8h"
+SMALL = (
+    SET,
+    "lambdafs_zookeeper_count=1",
+    "lambdafs_client_count=1",
+    "lambdafs_availability_zones=us-east-1b,us-east-1c",  # preflight does not know that EKS needs them
+    "aws_prices_ask=false",
+    *(f"lambdafs_{tier}_count=0" for tier in ("ndb_mgmd", "ndb_datanode", "driver_lambdafs", "driver_hopsfs")),
+)
+PROVISIONING = {"playbook": "tests/e2e/account_tags.yml", "options": ("-i", "inventory/lambdafs.aws_ec2.yml")}
 
 
 @pytest.fixture
 def client(endpoint, account):
     session = boto3.Session("testing-key-id", "testing-secret-key", region_name="us-east-1")
-    return lambda service: session.client(service, endpoint_url=endpoint)
+    return lambda service: session.client(service, endpoint_url=endpoint, config=OBSERVING)
 
 
 @pytest.fixture

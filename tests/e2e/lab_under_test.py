@@ -19,12 +19,18 @@ import boto3
 from botocore import UNSIGNED
 from botocore.config import Config
 
+from lab import inconsistency
 from lab.kubernetes import addresses
+from lab.lagging_api import OBSERVER
 from lab.names import HOSTS, mark
 from tests.e2e.journals import check_lab
 
 CHECKOUT = Path(__file__).resolve().parents[2]
 REGION = "us-east-1"
+SEED = inconsistency.seed() or "1"
+"""The seed of the labs that are eventually consistent."""
+OBSERVING = Config(user_agent_extra=OBSERVER)
+"""For the tests' own clients, which see the true state of an inconsistent lab."""
 
 
 def wait_for(condition: Callable[[], Any], what: str, seconds: float = 180.0) -> Any:

@@ -22,7 +22,7 @@ import psutil
 from lab.api import LIMITED_KEY
 from tests.e2e.checkouts import copy_checkout
 from tests.e2e.journals import check_lab, failing
-from tests.e2e.lab_under_test import wait_for
+from tests.e2e.lab_under_test import OBSERVING, wait_for
 from tests.e2e.result import Result, Task
 from tests.e2e.shell import as_typed, extra_vars, run
 from tests.e2e.subnets import free_subnet
@@ -212,6 +212,7 @@ class Site:
             endpoint_url=self.environment["AWS_ENDPOINT_URL"],
             aws_access_key_id=self.environment["AWS_ACCESS_KEY_ID"],
             aws_secret_access_key=self.environment["AWS_SECRET_ACCESS_KEY"],
+            config=OBSERVING,
         )
 
     def instance(self, name: str, region: str = "us-east-1") -> tuple[str, str]:

@@ -18,6 +18,7 @@ from moto.moto_server.werkzeug_app import DomainDispatcherApplication, create_ba
 from werkzeug.serving import WSGIRequestHandler, make_server
 
 from lab import moto_fixes, policy
+from lab.lagging_api import lagging
 from lab.moto_fixes import auto_scaling, eks_store, instances, nat_gateways, node_instances, vpc_endpoints
 from lab.moto_fixes.eks_roles import listed
 from lab.permissions import PolicyEnforcer
@@ -94,7 +95,7 @@ def main() -> None:
     operator_policy = policy.shipped()
     for statement in operator_policy["Statement"]:
         statement["Action"] = [action for action in listed(statement["Action"]) if action not in denied]
-    application = PolicyEnforcer(DomainDispatcherApplication(create_backend_app), operator_policy)
+    application = PolicyEnforcer(lagging(DomainDispatcherApplication(create_backend_app)), operator_policy)
     lock = threading.Lock()  # moto is not thread-safe
 
     def serialized(environ: Any, start_response: Any) -> list[bytes]:

@@ -12,7 +12,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.retagging._sync i
 
 from lab.api import LIMITED_KEY
 from tests.e2e.api_only import CLUSTER, EKS_CLUSTER, await_settled
-from tests.e2e.api_operator import SET, client, policies, run, running
+from tests.e2e.api_operator import PROVISIONING, SMALL, client, policies, run, running
 from tests.e2e.policies import attached, released_policy
 from tests.e2e.teardown_account import cluster_tags, spec
 
@@ -22,15 +22,6 @@ pytestmark = pytest.mark.e2e
 
 OWNER = as_dict(cluster_tags(CLUSTER))
 OLD, NEW, THEIRS = {"Grant": "old", "Cost Center": "7"}, {"Grant": "new"}, {"Backup": "daily"}
-SMALL = (
-    SET,
-    "lambdafs_zookeeper_count=1",
-    "lambdafs_client_count=1",
-    "lambdafs_availability_zones=us-east-1b,us-east-1c",  # preflight does not know that EKS needs them
-    "aws_prices_ask=false",
-    *(f"lambdafs_{tier}_count=0" for tier in ("ndb_mgmd", "ndb_datanode", "driver_lambdafs", "driver_hopsfs")),
-)
-TAGGING = {"playbook": "tests/e2e/account_tags.yml", "options": ("-i", "inventory/lambdafs.aws_ec2.yml")}
 PATH = f"/LambdaFS/{CLUSTER}"
 
 
@@ -74,7 +65,7 @@ def user_tags(found):
 @pytest.mark.usefixtures("policies")
 def test_a_changed_and_a_removed_tag_reach_every_resource(run, client, account):
     def apply(**settings):
-        run(*SMALL, json.dumps(settings), **TAGGING).succeeded()
+        run(*SMALL, json.dumps(settings), **PROVISIONING).succeeded()
         await_settled(account)
         return ec2_tags(account) | other_tags(client)
 
