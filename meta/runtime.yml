@@ -4,6 +4,7 @@ action_groups:
   aws:
     - metadata:
         extend_group: [amazon.aws.aws, community.aws.aws]
+    - _aws_retry
     - _deadline
     - _deployment_identity
     - _deployment_operation

@@ -12,7 +12,9 @@ import yaml
 
 from tests.repository import ROOT, project_files
 
-MODULE = re.compile(r"^[ -]+((?:amazon|ansible|community|kubernetes|lambdafs)\.\w+\.\w+):", re.MULTILINE)
+MODULE = re.compile(
+    r"^[ -]+(?:module: )?((?:amazon|ansible|community|kubernetes|lambdafs)\.\w+\.\w+)(?::|$)", re.MULTILINE
+)
 MYSQL_MODULE = re.compile(r"'(\w+)' \| lambdafs\.cluster\._mysql_module")
 NOT_MODULES = re.compile(r"ansible\.builtin\.(?:import_|include_(?:tasks|role)|meta)")
 

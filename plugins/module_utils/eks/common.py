@@ -20,6 +20,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.exceptions import Ansib
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import compare_aws_tags
+from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import is_unknown
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 Item = dict[str, Any]
@@ -275,14 +276,14 @@ def wait_for_update(client: Any, operation: str, update: str, owner: Mapping[str
 
 
 def create(client: Any, operation: str, arguments: Mapping[str, Any], describe: Read) -> Item | None:
-    """Create a resource and return the response. Retry while a new IAM role has not propagated to EKS.
+    """Create a resource and return the response. Retry while EKS does not know a new IAM role or EC2 resource.
 
     A response can be lost. If AWS reports that the name is taken and the resource exists, it is ours and None is
     returned. IAM listings can lag by a few seconds, so they are polled in that case.
     """
     outcome = poll(
         read=lambda: response_or_error(client, operation, arguments),
-        done=lambda found: not isinstance(found, AnsibleAWSError) or not ROLE_UNKNOWN.search(str(found)),
+        done=lambda found: not isinstance(found, AnsibleAWSError) or not _is_early(found),
         timeout=ROLE_TIMEOUT,
         interval=ROLE_INTERVAL,
     )
@@ -292,6 +293,10 @@ def create(client: Any, operation: str, arguments: Mapping[str, Any], describe: 
     if timeout is None or not poll(describe, lambda found: found is not None, timeout, ROLE_INTERVAL):
         raise outcome
     return None
+
+
+def _is_early(error: AnsibleAWSError) -> bool:
+    return bool(ROLE_UNKNOWN.search(str(error))) or is_unknown(error)
 
 
 def response_or_error(client: Any, operation: str, arguments: Mapping[str, Any]) -> Item | AnsibleAWSError:

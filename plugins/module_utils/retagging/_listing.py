@@ -11,6 +11,7 @@ from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import ansible_dict_to_tag_filter_dict
 from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import has_tags
+from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import each_existing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     KINDS,
     KINDS_BY_NAME,
@@ -96,18 +97,23 @@ class Listing:
             yield Tagged(apis.AUTO_SCALING, one["auto_scaling_group_name"], one["tags"])
 
     def _roles(self) -> Iterator[Tagged]:
-        for name in (one["role_name"] for one in self.resources("iam_roles")):
+        def describe(name: str) -> Tagged:
             tags = tags_of(call(self._clients["iam"], "list_role_tags", RoleName=name))
-            yield Tagged(apis.ROLE, name, tags, (DURATION_TAG,))
+            return Tagged(apis.ROLE, name, tags, (DURATION_TAG,))
+
+        yield from each_existing(describe, (one["role_name"] for one in self.resources("iam_roles")))
 
     def _providers(self) -> Iterator[Tagged]:
         for one in self.resources("oidc_providers"):
             yield Tagged(apis.OIDC_PROVIDER, one["id"], one["tags"], ("Region",))
 
     def _certificates(self) -> Iterator[Tagged]:
-        for name in (one["server_certificate_name"] for one in self.resources("server_certificates")):
+        def describe(name: str) -> Tagged:
             found = call(self._clients["iam"], "list_server_certificate_tags", ServerCertificateName=name)
-            yield Tagged(apis.CERTIFICATE, name, tags_of(found))
+            return Tagged(apis.CERTIFICATE, name, tags_of(found))
+
+        names = (one["server_certificate_name"] for one in self.resources("server_certificates"))
+        yield from each_existing(describe, names)
 
     def _load_balancers(self) -> Iterator[Tagged]:
         for one in self.resources("load_balancers"):

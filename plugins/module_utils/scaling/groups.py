@@ -13,6 +13,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorH
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
+from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import once_known
 from ansible_collections.lambdafs.cluster.plugins.module_utils._launch_failures import (
     FAILED,
     MAX_ACTIVITIES,
@@ -107,12 +108,12 @@ def latest_refresh(clients: Clients, name: str) -> Resource | None:
 
 
 def read_first_page(client: Any, operation: str, arguments: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the first page of an operation.
+    """Return the first page of an operation on a group, which may be new.
 
     Raises AnsibleAWSError, which names the operation, when AWS refuses or cannot be reached.
     """
     handler = AWSErrorHandler.common_error_handler(f"call {operation} with {dict(arguments)}")
-    answer: dict[str, Any] = handler(AWSRetry.jittered_backoff()(getattr(client, operation)))(**arguments)
+    answer: dict[str, Any] = once_known(handler(AWSRetry.jittered_backoff()(getattr(client, operation))), **arguments)
     return answer
 
 

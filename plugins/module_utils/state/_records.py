@@ -17,6 +17,7 @@ from typing import Any
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_group
+from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import once_known
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import (
     GROUP_SPEC,
     MAX_TAGS,
@@ -65,7 +66,9 @@ def in_group(ec2: Any, group: Mapping[str, Any]) -> Records:
     """The tags of a security group."""
 
     def add(tags: Mapping[str, str]) -> None:
-        call(ec2, "create_tags", Resources=[group["id"]], Tags=[{"Key": key, "Value": tags[key]} for key in tags])
+        once_known(
+            call, ec2, "create_tags", Resources=[group["id"]], Tags=[{"Key": key, "Value": tags[key]} for key in tags]
+        )
 
     return Records(f"Security group {group['id']}", group["tags"], MAX_TAGS, add)
 

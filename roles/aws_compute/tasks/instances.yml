@@ -44,7 +44,8 @@
 
 # The module retries a capacity shortage for minutes, so the first VM that is not launched ends the loop
 - name: Create the missing VMs
-  amazon.aws.ec2_instance:
+  lambdafs.cluster._aws_retry:
+    module: amazon.aws.ec2_instance
     region: "{{ lambdafs_region }}"
     state: present
     wait: false
@@ -79,10 +80,6 @@
     label: "{{ item.name }}: {{ item.instance_type }} of {{ item.image_id }}"
     break_when: __aws_compute_launched is failed or 'error' in __aws_compute_launched
   register: __aws_compute_launched
-  # The key pair, subnet or security group may be too new for EC2 to find it
-  until: __aws_compute_launched.error.code | default('') is not match('Invalid(KeyPair|SubnetID|Group)[.]NotFound')
-  retries: 12
-  delay: 5
   failed_when:
     - __aws_compute_launched is failed
     - __aws_compute_launched.error.code | default('') != 'InsufficientInstanceCapacity'

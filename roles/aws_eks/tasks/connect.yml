@@ -41,7 +41,8 @@
       delay: 5
 
     - name: Add security group rules between EKS nodes and VMs
-      amazon.aws.ec2_security_group:
+      lambdafs.cluster._aws_retry:
+        module: amazon.aws.ec2_security_group
         region: "{{ lambdafs_region }}"
         group_id: "{{ item.group_id }}"
         name: "{{ item.group_name }}"

@@ -6,7 +6,8 @@
   when: not ansible_check_mode # reported with the other add-ons
 
 - name: Create the launch templates of new node groups
-  amazon.aws.ec2_launch_template:
+  lambdafs.cluster._aws_retry:
+    module: amazon.aws.ec2_launch_template
     region: "{{ lambdafs_region }}"
     template_name: "{{ __aws_eks_group_template }}"
     block_device_mappings: "{{ __aws_eks_group_disks }}"

@@ -1,6 +1,7 @@
 ---
 - name: Create or update the IAM roles
-  amazon.aws.iam_role:
+  lambdafs.cluster._aws_retry:
+    module: amazon.aws.iam_role
     region: "{{ lambdafs_region }}"
     name: "{{ item.name }}"
     path: "{{ __lambdafs_iam_path }}"

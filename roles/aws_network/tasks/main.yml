@@ -28,7 +28,8 @@
   tags: [configure]
   block:
     - name: Create or update the VPC
-      amazon.aws.ec2_vpc_net:
+      lambdafs.cluster._aws_retry:
+        module: amazon.aws.ec2_vpc_net
         region: "{{ lambdafs_region }}"
         vpc_id: "{{ __aws_network_plan.vpc.id if __aws_network_plan.vpc.exists else omit }}"
         name: "{{ lambdafs_vpc_name }}"
@@ -42,7 +43,8 @@
       when: _aws_network_steps.vpc
 
     - name: Create or update the internet gateway
-      amazon.aws.ec2_vpc_igw:
+      lambdafs.cluster._aws_retry:
+        module: amazon.aws.ec2_vpc_igw
         region: "{{ lambdafs_region }}"
         vpc_id: "{{ __aws_network_plan.vpc.id }}"
         internet_gateway_id: "{{ __aws_network_resources.internet_gateways | map(attribute='id') | first | default(omit) }}"
@@ -54,7 +56,8 @@
       when: _aws_network_steps.internet_gateway
 
 - name: Create or update the subnets
-  amazon.aws.ec2_vpc_subnet:
+  lambdafs.cluster._aws_retry:
+    module: amazon.aws.ec2_vpc_subnet
     region: "{{ lambdafs_region }}"
     vpc_id: "{{ __aws_network_plan.vpc.id }}"
     cidr: "{{ item.cidr }}"
@@ -74,7 +77,8 @@
   tags: [configure]
 
 - name: Route the public subnets to the internet gateway
-  amazon.aws.ec2_vpc_route_table:
+  lambdafs.cluster._aws_retry:
+    module: amazon.aws.ec2_vpc_route_table
     region: "{{ lambdafs_region }}"
     vpc_id: "{{ __aws_network_plan.vpc.id }}"
     lookup: "{{ 'id' if __aws_network_plan.public.table_id else 'tag' }}"
@@ -97,7 +101,8 @@
       when: _aws_network_steps.security_group and __aws_network_group_plan.removed | length > 0
 
     - name: Create or update the security group
-      amazon.aws.ec2_security_group:
+      lambdafs.cluster._aws_retry:
+        module: amazon.aws.ec2_security_group
         region: "{{ lambdafs_region }}"
         name: "{{ __aws_network_group_plan.name }}"
         description: "Members of cluster {{ lambdafs_cluster_name }}, and SSH from its operator"

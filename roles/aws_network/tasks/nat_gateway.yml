@@ -1,6 +1,7 @@
 ---
 - name: Allocate an Elastic IP for the NAT gateway
-  amazon.aws.ec2_eip:
+  lambdafs.cluster._aws_retry:
+    module: amazon.aws.ec2_eip
     region: "{{ lambdafs_region }}"
     in_vpc: true
     tags: "{{ __lambdafs_tags | combine({'Name': lambdafs_cluster_name ~ '-nat'}) }}"
@@ -8,7 +9,8 @@
   when: _aws_network_steps.elastic_ip
 
 - name: Start creating the NAT gateway
-  amazon.aws.ec2_vpc_nat_gateway:
+  lambdafs.cluster._aws_retry:
+    module: amazon.aws.ec2_vpc_nat_gateway
     region: "{{ lambdafs_region }}"
     subnet_id: "{{ __aws_network_plan.public.subnet_ids | first }}"
     allocation_id: >-

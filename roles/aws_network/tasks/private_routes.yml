@@ -26,7 +26,8 @@
   when: __aws_network_private_steps.wait
 
 - name: Route the private subnets to the NAT gateway
-  amazon.aws.ec2_vpc_route_table:
+  lambdafs.cluster._aws_retry:
+    module: amazon.aws.ec2_vpc_route_table
     region: "{{ lambdafs_region }}"
     vpc_id: "{{ __aws_network_plan.vpc.id }}"
     lookup: "{{ 'id' if __aws_network_plan.private.table_id else 'tag' }}"

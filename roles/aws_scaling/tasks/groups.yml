@@ -34,7 +34,8 @@
     - __aws_scaling_tag_record | length > 0
 
 - name: Create or update the launch templates
-  amazon.aws.ec2_launch_template:
+  lambdafs.cluster._aws_retry:
+    module: amazon.aws.ec2_launch_template
     region: "{{ lambdafs_region }}"
     template_name: "{{ item.name }}"
     source_version: "{{ item.source_version | default('latest') }}"
@@ -63,7 +64,8 @@
     label: "{{ item.id }}"
 
 - name: Create, update and scale the Auto Scaling groups
-  amazon.aws.autoscaling_group:
+  lambdafs.cluster._aws_retry:
+    module: amazon.aws.autoscaling_group
     region: "{{ lambdafs_region }}"
     name: "{{ item.name }}"
     launch_template:
@@ -85,11 +87,6 @@
   loop: "{{ _aws_scaling_steps.groups }}"
   loop_control:
     label: "{{ item.name }}"
-  register: __aws_scaling_applied
-  # A new launch template may not be listed yet
-  until: ansible_check_mode or 'No launch template found' not in __aws_scaling_applied.msg | default('')
-  retries: 12
-  delay: 5
 
 - name: Wait until the Auto Scaling groups reach their desired capacity
   lambdafs.cluster.scaling_groups_wait:

@@ -2,7 +2,8 @@
 - name: Create or update the resources of the deadline
   block:
     - name: Create or update the IAM role of the deadline
-      amazon.aws.iam_role:
+      lambdafs.cluster._aws_retry:
+        module: amazon.aws.iam_role
         region: "{{ lambdafs_region }}"
         name: "{{ _deadline_plan.role_name }}"
         path: "{{ _deadline_plan.role.path }}"
@@ -15,7 +16,8 @@
       when: _deadline_plan.role | length > 0
 
     - name: Allow the IAM role to stop the deployment
-      amazon.aws.iam_policy:
+      lambdafs.cluster._aws_retry:
+        module: amazon.aws.iam_policy
         region: "{{ lambdafs_region }}"
         iam_type: role
         iam_name: "{{ _deadline_plan.role_name }}"
@@ -24,18 +26,14 @@
       when: _deadline_plan.policy | length > 0 and not (ansible_check_mode and _deadline_plan.is_new)
 
     - name: Create or update the state machine of the deadline
-      community.aws.stepfunctions_state_machine:
+      lambdafs.cluster._aws_retry:
+        module: community.aws.stepfunctions_state_machine
         region: "{{ lambdafs_region }}"
         name: "{{ _deadline_plan.machine.name }}"
         definition: "{{ _deadline_plan.machine.definition }}"
         role_arn: "{{ _deadline_plan.machine.role_arn }}"
         tags: "{{ _deadline_plan.machine.tags }}"
         purge_tags: false
-      register: __deadline_machine
-      # A new role takes some seconds to reach Step Functions
-      until: "'authorized to assume' not in __deadline_machine.msg | default('')"
-      retries: 24
-      delay: 5
       when: _deadline_plan.machine | length > 0
   rescue:
     - name: Fail because the deadline could not be set up

@@ -14,6 +14,7 @@ with contextlib.suppress(ImportError):  # AnsibleAWSModule reports the missing l
 from ansible_collections.amazon.aws.plugins.module_utils.botocore import is_boto3_error_code
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import once_known
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import LIVE_STATES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner, Resource
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import (
@@ -57,11 +58,11 @@ def read_console_keys(client: Any, instances: list[str], timeout: float) -> dict
     def read() -> dict[str, str]:
         for instance in instances:
             if instance not in found_keys:
-                key = console_key(console_output(client, instance))
+                key = console_key(once_known(console_output, client, instance))
                 if key:
                     found_keys[instance] = key
                     tags = [{"Key": TAG, "Value": key}]
-                    client.create_tags(Resources=[instance], Tags=tags)
+                    once_known(client.create_tags, Resources=[instance], Tags=tags)
         return found_keys
 
     return poll(read, lambda found: len(found) == len(instances), timeout, interval=10)

@@ -11,6 +11,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorH
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import boto3_tag_specifications
+from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import once_known
 
 EXPLICIT = "explicit"
 """The reservation type whose addresses AWS assigns only on explicit request."""
@@ -82,11 +83,11 @@ def run(module: AnsibleAWSModule) -> dict[str, Any]:
     client = module.client("ec2")
     addresses = module.params["addresses"]
     subnets = {one["subnet_id"] for one in addresses}
-    reservations = {subnet: reservations_of(client, subnet) for subnet in sorted(subnets)}
+    reservations = {subnet: once_known(reservations_of, client, subnet) for subnet in sorted(subnets)}
     created = missing(addresses, reservations)
     if not module.check_mode:
         for one in created:
-            reserve(client, one, module.params["tags"])
+            once_known(reserve, client, one, module.params["tags"])
     kept = [one for one in addresses if one not in created]
     return {
         "changed": bool(created),

@@ -7,6 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import once_known
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import MAX_TAGS, own_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import changed_tags, decode
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call
@@ -32,5 +33,7 @@ def record_sizing(task: Any) -> dict[str, Any]:
     if len(group["tags"] | tags) > MAX_TAGS:  # the inventory then derives the sizing from the resources
         return {"changed": False}
     if tags and not task.check_mode:
-        call(ec2, "create_tags", Resources=[group["id"]], Tags=[{"Key": key, "Value": tags[key]} for key in tags])
+        once_known(
+            call, ec2, "create_tags", Resources=[group["id"]], Tags=[{"Key": key, "Value": tags[key]} for key in tags]
+        )
     return {"changed": bool(tags), "diff": {"before": decode(group["tags"]), "after": decode(group["tags"] | tags)}}

@@ -84,16 +84,19 @@ def test_a_lost_response_is_not_an_error() -> None:
         "The provided role doesn't have the Amazon EKS Managed Policies associated with it. Please ensure the "
         "following policy is attached: arn:aws:iam::aws:policy/AmazonEKSClusterPolicy",
         "IAM role's policy must include the `ec2:DescribeSubnets` action",
+        "The subnet ID 'subnet-0a' does not exist",
     ],
 )
-def test_creation_is_retried_until_the_role_has_propagated(words: str) -> None:
+def test_creation_is_retried_until_a_new_resource_has_propagated(words: str) -> None:
     unknown = ("create_cluster", None, f"InvalidParameterException: {words}")
     created = ("create_cluster", None, {"cluster": cluster(status="CREATING")})
     with recorded("eks", NOTHING, unknown, created, described(status="CREATING")) as client:
         assert ensure_cluster(client, PARAMS, check_mode=False).changed
 
 
-@pytest.mark.parametrize("words", ["The subnet ID 'subnet-0a' does not exist", "unsupported Kubernetes version 1.24"])
+@pytest.mark.parametrize(
+    "words", ["Subnets must be in at least two different AZs", "unsupported Kubernetes version 1.24"]
+)
 def test_a_permanent_error_is_reported_at_once(words: str) -> None:
     wrong = ("create_cluster", None, f"InvalidParameterException: {words}")
     with recorded("eks", NOTHING, wrong) as client, pytest.raises(AnsibleAWSError, match=words):

@@ -1,0 +1,42 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+# There is no code here: the action plugin of the same name does the work
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _aws_retry
+short_description: Internal. Run an AWS module, and repeat it while AWS does not know a new resource
+version_added: 0.9.0
+description:
+  - AWS is eventually consistent, so a module can fail on a resource that it or an earlier task has just created. This
+    action repeats the module for two minutes.
+  - Before it repeats the creation of a VPC, an internet gateway, a route table, an Elastic IP or an instance, it looks
+    for the first one by the tags C(Cluster), C(Project) and C(Name).
+  - All other options, the result, and the support for check mode and diff mode, are those of the module.
+  - This action is internal to the collection's roles and may change in any release.
+options:
+  module:
+    description: Fully qualified name of the module.
+    type: str
+    required: true
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes
+  - amazon.aws.common.modules
+  - amazon.aws.region.modules
+  - amazon.aws.boto3
+"""
+
+EXAMPLES = r"""
+- name: Allocate one Elastic IP
+  lambdafs.cluster._aws_retry:
+    module: amazon.aws.ec2_eip
+    in_vpc: true
+    tags: {Cluster: lambdafs, Project: LambdaFS, Name: lambdafs-nat}
+"""
+
+RETURN = ""

@@ -1,0 +1,123 @@
+"""A module that misses a new resource is repeated, and creates nothing twice. The messages are those of amazon.aws."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws import _module_retries as retries
+
+TAGS = {"Cluster": "ours", "Project": "LambdaFS", "Name": "new"}
+NEW = {"id": "id-1", "tags": TAGS}
+OTHER = {"id": "id-0", "tags": TAGS | {"Name": "other"}}
+TABLE = {"route_table": {"associations": [{"subnet_id": "subnet-1"}]}}
+
+
+@pytest.fixture(autouse=True)
+def _short_waits(monkeypatch):
+    for name, seconds in (("RETRY_INTERVAL", 0.001), ("PROPAGATION_TIMEOUT", 0.3), ("LISTING_TIMEOUT", 0.1)):
+        monkeypatch.setattr(retries, name, seconds)
+
+
+def error(code, operation, words="no"):
+    return {"failed": True, "msg": f"An error occurred ({code}) when calling the {operation} operation: {words}"}
+
+
+def run(module, results, listings=(), **arguments):
+    """The result, and the arguments of each attempt. The last of the results and of the listings repeats."""
+    attempts, results, listings = [], list(results), list(listings)
+
+    def next_of(script):
+        return dict(script.pop(0) if len(script) > 1 else script[0])
+
+    def attempt(options):
+        attempts.append(dict(options))
+        return next_of(results)
+
+    def listing(_kind, _tags):
+        return listings.pop(0) if len(listings) > 1 else listings[0]
+
+    return retries.run_with_retries(f"amazon.aws.{module}", {"tags": TAGS} | arguments, attempt, listing), attempts
+
+
+@pytest.mark.parametrize(
+    "result",
+    [
+        {"changed": False},
+        error("UnauthorizedOperation", "RunInstances"),
+        error("InvalidAMIID.NotFound", "RunInstances", "The image id '[ami-1]' does not exist"),
+        error("InsufficientInstanceCapacity", "RunInstances"),
+        error("NoSuchEntity", "CreateRole", "Scope ARN: arn:aws:iam::1:policy/boundary does not exist"),
+        error("InvalidSubnet.Conflict", "CreateSubnet"),
+    ],
+)
+def test_a_success_or_a_lasting_error_is_returned_at_once(result):
+    assert run("ec2_instance", [result]) == (result, [{"tags": TAGS}])
+
+
+@pytest.mark.parametrize(
+    ("module", "failure", "added"),
+    [
+        ("ec2_vpc_net", error("InvalidVpcID.NotFound", "ModifyVpcAttribute"), {"vpc_id": "id-1"}),
+        (
+            "ec2_vpc_igw",
+            error("InvalidInternetGatewayID.NotFound", "AttachInternetGateway"),
+            {"internet_gateway_id": "id-1"},
+        ),
+        (
+            "ec2_vpc_route_table",
+            error("InvalidRouteTableID.NotFound", "AssociateRouteTable"),
+            {"route_table_id": "id-1", "lookup": "id"},
+        ),
+    ],
+)
+def test_the_next_attempt_gets_the_id_of_what_the_first_has_created(module, failure, added):
+    result, attempts = run(module, [failure, {"changed": False, **TABLE}], [[OTHER], [OTHER], [OTHER, NEW]])
+    assert result["changed"]
+    assert attempts[1:] == [{"tags": TAGS} | added]
+
+
+def test_an_untagged_gateway_is_identified_by_the_error():
+    failure = error("InvalidInternetGatewayID.NotFound", "AttachInternetGateway", "ID 'igw-1' does not exist")
+    _result, attempts = run("ec2_vpc_igw", [failure, {}], tags=None)
+    assert attempts[1]["internet_gateway_id"] == "igw-1"
+
+
+def test_a_second_address_is_not_allocated():
+    result, attempts = run("ec2_eip", [error("InvalidAllocationID.NotFound", "CreateTags")], [[], [NEW]])
+    assert (result, len(attempts)) == ({"changed": True, "allocation_id": "id-1"}, 1)
+
+
+def test_an_instance_is_launched_again_only_if_there_is_none():
+    refused, crash = (
+        error("InvalidKeyPair.NotFound", "RunInstances"),
+        {"failed": True, "msg": "list index out of range"},
+    )
+    replaced = {**OTHER, "tags": TAGS, "state": "shutting-down"}
+    result, attempts = run("ec2_instance", [refused, crash], [[replaced], [replaced, NEW]])
+    assert (result["instance_ids"], len(attempts)) == (["id-1"], 2)
+    result, attempts = run("ec2_instance", [crash, {"instance_ids": ["id-2"]}], [[]])
+    assert result["instance_ids"] == ["id-2"]
+
+
+def test_a_crash_and_the_name_that_it_has_taken_are_retried():
+    crash = {"failed": True, "exception": AttributeError("'NoneType' object has no attribute 'items'")}
+    taken = error("InvalidLaunchTemplateName.AlreadyExistsException", "CreateLaunchTemplate")
+    assert run("ec2_launch_template", [crash, taken, {"changed": False}])[0] == {"changed": True}
+
+
+def test_subnets_that_were_skipped_silently_are_associated():
+    skipped = {"changed": True, "route_table": {"associations": []}}
+    result, attempts = run("ec2_vpc_route_table", [skipped, TABLE], [[NEW]], subnets=["subnet-1"])
+    assert (result, len(attempts)) == (TABLE | {"changed": True}, 2)
+
+
+def test_a_resource_that_stays_unknown_fails_in_the_words_of_aws():
+    result, _attempts = run("ec2_vpc_subnet", [error("InvalidVpcID.NotFound", "CreateSubnet", "vpc-1 does not exist")])
+    assert result["failed"]
+    assert "vpc-1 does not exist" in result["msg"]
+
+
+def test_an_error_without_a_cause_gets_a_few_attempts(monkeypatch):
+    monkeypatch.setattr(retries, "PROPAGATION_TIMEOUT", 60)
+    failure = {"failed": True, "msg": "Failed to modify subnet"}
+    result, attempts = run("ec2_vpc_subnet", [failure])
+    assert (result, len(attempts)) == (failure, 9)
