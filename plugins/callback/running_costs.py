@@ -15,6 +15,8 @@ description:
   - When a playbook that can add billed resources fails, loses a host or is interrupted, lists the deployment's billed
     AWS resources with their cost per hour, and the commands to continue, stop or tear down. The report goes to standard
     error.
+  - A hangup, as from a closed terminal, interrupts the run like Ctrl-C. The report then goes to redirected output and
+    to Ansible's C(log_path). Under C(nohup), the run continues.
   - These playbooks are C(site), C(start), C(scale), C(experiment), C(upgrade) and C(renew). It also reports on
     C(benchmark).
   - Prints nothing after a successful run, in check mode, for other playbooks, or if nothing is billed.
@@ -28,6 +30,7 @@ requirements:
 
 import atexit
 import os
+import signal
 from collections.abc import Mapping
 from typing import Any
 
@@ -36,6 +39,7 @@ from ansible.plugins.callback import CallbackBase
 
 # The fact in which a playbook identifies its deployment
 _FACT = "__lambdafs_billed_deployment"
+_STDOUT, _STDERR = 1, 2
 
 
 class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no types
@@ -51,11 +55,22 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
         self._deployment: Mapping[str, str] | None = None
         self._prices: dict[str, Any] = {}
         self._passed_preflight = False
+        self._unreachable: set[str] = set()
         self._pid = os.getpid()
+        self._terminals = [stream for stream in (_STDOUT, _STDERR) if os.isatty(stream)]
         # Ansible sends no event after Ctrl-C or an error that aborts the playbook
         atexit.register(self._report)
 
+    def v2_playbook_on_start(self, playbook: Any) -> None:
+        if signal.getsignal(signal.SIGHUP) == signal.SIG_DFL:
+            signal.signal(signal.SIGHUP, self._interrupt)
+
+    def v2_runner_on_unreachable(self, result: Any) -> None:
+        if not result.task.ignore_unreachable:
+            self._unreachable.add(result.host.get_name())
+
     def v2_runner_on_ok(self, result: Any) -> None:
+        self._unreachable.discard(result.host.get_name())  # an experiment uses its driver again
         action = result.task.action
         if action == "ansible.builtin.set_fact" and not context.CLIARGS.get("check"):
             self._deployment = result.result.get("ansible_facts", {}).get(_FACT, self._deployment)
@@ -65,10 +80,18 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
             self._prices = result.result.get("prices") or self._prices
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
-        summaries = [stats.summarize(host) for host in stats.processed]
-        if any(summary["failures"] or summary["unreachable"] for summary in summaries):
+        if self._unreachable or any(stats.summarize(host)["failures"] for host in stats.processed):
             self._report()
         self._deployment = None
+
+    def _interrupt(self, _number: int, _frame: object) -> None:
+        """Handle a hangup like Ctrl-C. Writing to the closed terminal would fail, so its streams are replaced."""
+        signal.signal(signal.SIGHUP, signal.SIG_IGN)  # the shell and the kernel each send one
+        if _STDOUT in self._terminals:
+            os.dup2(os.open(os.devnull, os.O_WRONLY), _STDOUT)
+        if _STDERR in self._terminals:
+            os.dup2(_STDOUT, _STDERR)
+        signal.raise_signal(signal.SIGINT)
 
     def _report(self) -> None:
         deployment, self._deployment = self._deployment, None

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shlex
 import shutil
 import signal
 import subprocess
@@ -16,9 +17,10 @@ import pytest
 
 from tests.container_registry import FORM, Registry, serving
 from tests.e2e.backups import follow_advice
+from tests.e2e.lab_under_test import wait_for
 from tests.e2e.resource_counts import resource_counts
 from tests.e2e.result import Task
-from tests.e2e.shell import extra_vars
+from tests.e2e.shell import extra_vars, terminal
 from tests.e2e.site import Site, interrupt, program, running_site
 
 pytestmark = pytest.mark.e2e
@@ -26,6 +28,7 @@ pytestmark = pytest.mark.e2e
 REPORT = {"ANSIBLE_CALLBACKS_ENABLED": "lambdafs.cluster.running_costs"}
 """As a user of the installed collection enables it: without the accelerator."""
 COST = re.compile(r"\bother\b.*us-east-1.*\$0\.01")
+ACCOUNT_CHECK = Task("Check the AWS account")
 NO_CREDENTIALS = {"AWS_ACCESS_KEY_ID": "", "AWS_SECRET_ACCESS_KEY": ""}
 
 
@@ -209,11 +212,22 @@ def test_an_interrupted_run_reports_what_is_billed(billed: Site) -> None:
         preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
     ) as run:
         assert run.stdout is not None
-        assert any(Task("Check the AWS account").starts_in(line) for line in run.stdout)
+        assert any(ACCOUNT_CHECK.starts_in(line) for line in run.stdout)
         interrupt(run.pid)
         output = run.stdout.read()
     assert run.returncode != 0, output
     assert COST.search(output)
+
+
+def test_a_closed_terminal_ends_the_run_with_the_same_report(billed: Site, tmp_path: Path) -> None:
+    log = tmp_path / "ansible.log"
+    log.touch()
+    command = billed.command("site.yml", "-e", "lambdafs_cluster_name=other", "--tags", "preflight")
+    environment = billed.environment | REPORT | {"ANSIBLE_LOG_PATH": str(log)}
+    with terminal(billed.checkout, environment) as type_in:
+        type_in(shlex.join(command))
+        wait_for(lambda: ACCOUNT_CHECK.name in log.read_text(encoding="utf-8"), "the preflight check")
+    wait_for(lambda: COST.search(log.read_text(encoding="utf-8")), "the cost report", 60)
 
 
 def test_the_free_plan_and_a_small_quota_are_refused_in_one_message(tmp_path: Path) -> None:
