@@ -68,7 +68,7 @@ def plan(
     return {
         "operations": [advisor.entry(one) for one in found],
         "refusal": refusal,
-        "notice": "\n".join(advisor.notice(one, actions[one.stage]) for one in found),
+        "notice": "\n".join(advisor.notice(run, one, actions[one.stage]) for one in found),
         "needs_second_check": starts_namenodes(run) and (not evidence.serving or Action.REPAIR in actions.values()),
         "finished_by_site": {stage.operation: parts for stage, parts in FINISHED_BY_SITE.items() if stage in finished},
         "stale_caches": sorted(read_record(evidence.tags, "reformat").parts),
@@ -114,7 +114,10 @@ class _Advisor:
         stage = finding.stage
         return {"operation": stage.operation, "state": stage.consequence, "advice": advice, "command": command}
 
-    def notice(self, finding: Finding, action: Action) -> str:
+    def notice(self, run: Run, finding: Finding, action: Action) -> str:
+        if action is Action.FINISH and finding.stage is Stage.SETTINGS_CHANGED and run.playbook != "experiment":
+            done = "This run restores the deployment's settings, but keeps those VMs and measures nothing."
+            return f"Found {_text(finding)}. {done} {self._advice(finding)}"
         if action is Action.FINISH:
             return f"Found {_text(finding)}. This run continues it."
         if action is Action.REPAIR:

@@ -172,6 +172,11 @@ def test_a_stop_that_reached_only_the_auto_scaling_groups_fails_verify():
     assert findings(evidence(scaling_groups=[stopped], state="stopped")) == []
 
 
+@pytest.mark.parametrize("run", ["site", "start"])
+def test_a_run_that_only_restores_the_settings_of_an_experiment_prints_the_command_that_resumes_it(run):
+    assert advice(planned(run, evidence("experiment"))["notice"]) == ("experiment", {"experiment_file": "my.yml"})
+
+
 def test_a_confirmed_site_finishes_a_resize():
     assert advice(planned("site", evidence("resize"))["notice"]) == ("site", {"confirm_resize": "c"})
     assert decide(Run("site", confirms_resize=True), Stage.TYPES_DIFFER, False).name == "FINISH"
