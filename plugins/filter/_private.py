@@ -115,6 +115,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identi
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._image_digests import image_digests, is_pinned
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import invoker_nodes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._keys import installed_keys, select_keys
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._limits import limit_changes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_keeper import log_keeper
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._namenode_pods import action_pod_selector
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import action_concurrency
@@ -229,6 +230,7 @@ class FilterModule:
             "_kept_tags": kept_tags,
             "_kubeconfig_problems": kubeconfig_problems,
             "_launch_shortage": launch_shortage,
+            "_limit_changes": limit_changes,
             "_local_path": local_path,
             "_local_source": local_source,
             "_login_commands": login_commands,

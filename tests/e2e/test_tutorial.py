@@ -9,6 +9,7 @@ import json
 import re
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._scaling import live_queue
 
 from tests.e2e.database import MANAGER
 from tests.e2e.drivers import driver_properties
@@ -116,8 +117,11 @@ def test_fewer_deployments_need_the_variable_that_allows_it(site, platform):
 
 def test_the_deployment_remembers_another_number_of_namenode_deployments(site, platform):
     """Verification starts every NameNode, and live NameNodes cannot be pruned, so this follows the pruning."""
-    site.shell("ansible-playbook site.yml --tags namenodes -e lambdafs_namenode_deployments=24").succeeded()
+    site.shell(
+        "ansible-playbook site.yml -e lambdafs_namenode_deployments=24 -e lambdafs_eks_invoker_count=10"
+    ).succeeded()
     site.shell("ansible-playbook playbooks/verify.yml").succeeded()
+    assert set(live_queue(platform.kubectl("get", "deployment", "owdev-nginx"))["limits"].values()) == {2}
     assert_deployments(site, platform, 24)
 
 

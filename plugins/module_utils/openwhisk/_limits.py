@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Mapping
 from dataclasses import dataclass
 
 
@@ -54,3 +56,21 @@ def limits_problem(load: Load, room: int, limit: int, write_limit: int) -> str:
         "and NDB's API slots hold; lower eks_openwhisk_namenode_limit or eks_openwhisk_namenode_write_limit, set both "
         "to 0, or add invoker nodes"
     )
+
+
+def limit_changes(live: Mapping[str, int], wanted: Mapping[str, int]) -> str:
+    """Describe how the limits of a release change, or return an empty string. Both arguments are by action."""
+    changes = Counter((live.get(action), limit) for action, limit in wanted.items() if live.get(action) != limit)
+    if not any(before for before, _after in changes):
+        return ""
+    parts = [
+        f"{count} {f'from {before} to' if before else 'new ones get'} {after}"
+        for (before, after), count in changes.items()
+    ]
+    line = f"The limit on NameNodes changes for some of the {len(wanted)} deployments: {', '.join(parts)}"
+    if any(before and after == 1 for before, after in changes):
+        line += (
+            ". With a limit of 1, a deployment cannot scale out: unless that is intended, add invoker nodes, or use"
+            " fewer deployments or smaller NameNodes"
+        )
+    return line

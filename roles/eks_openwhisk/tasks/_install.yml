@@ -31,6 +31,15 @@
   vars:
     __eks_openwhisk_present: "{{ __eks_openwhisk_cluster.queue.limits | default({}) | list }}"
 
+- name: Report changed limits on the NameNodes
+  ansible.builtin.debug:
+    msg: "{{ __eks_openwhisk_limit_changes }}"
+  vars:
+    __eks_openwhisk_limit_changes: >-
+      {{ __eks_openwhisk_cluster.queue.limits | default({})
+         | lambdafs.cluster._limit_changes(_eks_openwhisk_capacity.queue.limits) }}
+  when: __eks_openwhisk_limit_changes | length > 0
+
 - name: Create the node labels, namespace and Secrets that the release needs
   ansible.builtin.include_tasks: prepare.yml
   when:
