@@ -70,7 +70,8 @@
         name: lambdafs.cluster.experiment
     - name: Select the systems to measure
       ansible.builtin.set_fact:
-        __systems_to_run: "{{ [] if ansible_check_mode else _experiment_wanted }}"
+        __systems_to_run: &systems "{{ [] if ansible_check_mode else _experiment_wanted }}"
+        __systems_left: *systems
 
 - name: Check the values of the axis
   hosts: driver_lambdafs[0]

@@ -16,6 +16,8 @@ description:
   - Prints failures, warnings, diffs and debug output in the same way as P(ansible.builtin.default#callback).
   - Omits the deprecation warning that M(amazon.aws.iam_role) returns for every call in this collection's roles.
   - Prints the name and elapsed time of a long-running task every 30 seconds.
+  - Omits the changes within each run of an experiment, which prints one line of its own, and reports a long-running
+    task there every 10 minutes.
   - Warns that C(--start-at-task) skips the playbooks' checks.
   - With C(-v) or higher, behaves like P(ansible.builtin.default#callback).
 extends_documentation_fragment:
@@ -37,6 +39,9 @@ from ansible.plugins.callback.default import CallbackModule as Default
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
 
 _PAUSE = 30.0
+_ROUTINE_PAUSE = 600.0
+# A variable of the tasks whose changes are too routine to print
+_ROUTINE = "_is_routine"
 _MOST_NAMED = 6
 _UNUSED_RESULT = "iam_role.assume_role_policy_document_raw"
 _START_AT_TASK = (
@@ -53,6 +58,7 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
     def __init__(self) -> None:
         super().__init__()
         self._at = ("", 0.0)
+        self._is_routine = False
         self._ended = threading.Event()
         self._telling = threading.Lock()
         self._heading = ""
@@ -130,7 +136,8 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
         if self._display.verbosity > 0 or not result.is_changed() or self._run_is_verbose(result) or result.task.diff:
             return False
         self._handle_warnings_and_exception(result)
-        if not (result.task.loop and "results" in result.result):  # each item was already reported
+        is_summary = result.task.loop and "results" in result.result  # each item was already reported
+        if not is_summary and not self._is_routine:
             item, host = self._get_item_label(result.result), self.host_label(result)
             place = item if host == "localhost" and isinstance(item, str) and not result.task.no_log else host
             self._changes.setdefault(result.task.get_name().strip(), {})[place] = None
@@ -150,6 +157,7 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
             self._tell_changes()
         super()._task_start(task, prefix)
         self._at = (task.get_name().strip(), monotonic())
+        self._is_routine = _ROUTINE in task.get_vars()
 
     def _print_task_banner(self, task: Any) -> None:
         self._tell_heading()
@@ -174,6 +182,7 @@ class CallbackModule(Default):  # type: ignore[misc] # ansible-core has no types
         while not self._ended.wait(_PAUSE - (monotonic() - self._at[1]) % _PAUSE):
             name, since = self._at
             seconds = int(monotonic() - since)
-            if name and seconds >= _PAUSE:
+            is_due = not self._is_routine or (seconds >= _ROUTINE_PAUSE and seconds % _ROUTINE_PAUSE < _PAUSE)
+            if name and seconds >= _PAUSE and is_due:
                 self._tell_heading()
                 self._display.display(f"still running after {seconds // 60}:{seconds % 60:02}: {name}")

@@ -41,7 +41,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan im
     removed_names,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._summary import teardown_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import pending_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import (
+    lost_namenode_problems,
+    pending_problems,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import cpu_facts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._failure import failure_message
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._results_dir import results_dir_problem
@@ -73,6 +76,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capac
     peak_instances,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._forecast import forecast
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._lost_vms import compare_vms
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import deployment_tuning
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._configuration_files import (
     configuration_drift,
@@ -166,6 +170,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._checks
     join_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._plan import zookeeper_plan
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._credentials_expiry import expiry_warning
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._run_filters import (
     command_of_this_run,
     decrypted,
@@ -197,6 +202,7 @@ class FilterModule:
             "_certificate_names": certificate_names,
             "_certified_addresses": certified_addresses,
             "_client_problems": client_problems,
+            "_compare_vms": compare_vms,
             "_components": components,
             "_cpu_facts": cpu_facts,
             "_deadline_estimate": estimate_line,
@@ -214,6 +220,7 @@ class FilterModule:
             "_experiment_forecast": forecast,
             "_experiment_group_sizes": group_sizes,
             "_experiment_point_variables": point_variables,
+            "_expiry_warning": expiry_warning,
             "_failure_text": failure_text,
             "_firewall_problems": firewall_problems,
             "_format_problems": format_problems,
@@ -233,6 +240,7 @@ class FilterModule:
             "_limit_changes": limit_changes,
             "_local_path": local_path,
             "_local_source": local_source,
+            "_lost_namenode_problems": lost_namenode_problems,
             "_login_commands": login_commands,
             "_memory_verdict": memory_verdict,
             "_missing_hosts": missing_hosts,

@@ -61,17 +61,14 @@ def credentials_problem(environment: Mapping[str, str]) -> str:
 
 def profile_problem(environment: Mapping[str, str]) -> str:
     """The message for a profile that would prompt in every task or that botocore cannot use, or an empty string."""
-    if _set(environment, _KEYS):
-        return ""
-    chain = [_profile_name(environment)]
-    while len(set(chain)) == len(chain):
-        name = chain[-1]
-        try:
-            profile = _profile(environment, name)
-        except ValueError as error:
-            return str(error)
+    try:
+        profiles = selected_profiles(environment)
+    except ValueError as error:
+        return str(error)
+    for name, profile in profiles.items():
         if profile.get("role_arn") and profile.get("mfa_serial"):
-            export = join([sys.executable, "-P", str(Path(__file__).with_name("_export_credentials.py")), chain[0]])
+            script = Path(__file__).with_name("_export_credentials.py")
+            export = join([sys.executable, "-P", str(script), _profile_name(environment)])
             return (
                 f"The AWS profile {name} has an mfa_serial; expected credentials that need no prompt, because "
                 f"tasks have no terminal. Run: aws_keys=$({export}) && eval $aws_keys && "
@@ -80,9 +77,21 @@ def profile_problem(environment: Mapping[str, str]) -> str:
         is_login = "login_session" in profile and not profile.keys() & {"role_arn", "aws_access_key_id"}
         if is_login and (missing := missing_requirements([], ["awscrt"])):
             return f"The AWS profile {name} is from aws login, so botocore needs its crt extra, {missing[0]}"
-        # A profile without a source repeats itself, which ends the chain
-        chain.append(profile.get("source_profile", name) if profile.get("role_arn") else name)
     return ""
+
+
+def selected_profiles(environment: Mapping[str, str]) -> dict[str, dict[str, Any]]:
+    """Return the selected profile and its chain of source profiles; none if the environment has access keys.
+
+    Raises:
+        ValueError: a configuration file of AWS cannot be parsed.
+    """
+    profiles: dict[str, dict[str, Any]] = {}
+    name = _profile_name(environment)
+    while name not in profiles and not _set(environment, _KEYS):
+        profile = profiles[name] = _profile(environment, name)
+        name = profile.get("source_profile", name) if profile.get("role_arn") else name
+    return profiles
 
 
 def _set(environment: Mapping[str, str], names: tuple[str, ...]) -> list[str]:

@@ -9,6 +9,9 @@ from __future__ import annotations
 
 import shlex
 import sys
+from datetime import UTC, datetime, timedelta
+
+_DEFAULT_ROLE_SECONDS = 3600
 
 
 def _main(profile: str) -> None:
@@ -16,13 +19,16 @@ def _main(profile: str) -> None:
     from botocore.session import Session
 
     try:
-        credentials = Session(profile=profile).get_credentials()
+        session = Session(profile=profile)
+        credentials = session.get_credentials()
         if credentials is None:
             raise NoCredentialsError
         keys = credentials.get_frozen_credentials()
     except (BotoCoreError, ClientError, EOFError) as error:
         raise SystemExit(f"Could not get credentials for the AWS profile {profile}: {error}") from None
     values = {"ACCESS_KEY_ID": keys.access_key, "SECRET_ACCESS_KEY": keys.secret_key, "SESSION_TOKEN": keys.token}
+    seconds = int(session.get_scoped_config().get("duration_seconds", _DEFAULT_ROLE_SECONDS))
+    values["SESSION_EXPIRATION"] = f"{datetime.now(UTC) + timedelta(seconds=seconds):%Y-%m-%dT%H:%M:%SZ}"
     sys.stdout.write(shlex.join(["export", *(f"AWS_{name}={value or ''}" for name, value in values.items())]) + "\n")
 
 

@@ -33,7 +33,7 @@ OBSERVING = Config(user_agent_extra=OBSERVER)
 """For the tests' own clients, which see the true state of an inconsistent lab."""
 
 
-def wait_for(condition: Callable[[], Any], what: str, seconds: float = 180.0) -> Any:
+def wait_for(condition: Callable[[], Any], what: str, seconds: float = 180.0, interval: float = 0.1) -> Any:
     """Poll until the condition returns a true value, and return it."""
     deadline = monotonic() + seconds
     pause = threading.Event()
@@ -41,7 +41,7 @@ def wait_for(condition: Callable[[], Any], what: str, seconds: float = 180.0) ->
         if result := condition():
             return result
         assert monotonic() < deadline, f"{what} did not come within {seconds} s"
-        pause.wait(0.1)
+        pause.wait(interval)
 
 
 def traces(name: str) -> dict[str, list[Any]]:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import re
+from contextlib import nullcontext
 
 import pytest
 
@@ -17,7 +18,7 @@ from tests.e2e.faults import outage, play_with_fault, unreachable
 from tests.e2e.journals import failing
 from tests.e2e.openwhisk import Platform, action_names
 from tests.e2e.result import Task
-from tests.e2e.scaling import group_sizes
+from tests.e2e.scaling import HOPSFS_CLIENTS, group_sizes, identities, running
 from tests.e2e.site import COMPLETE_DEPLOYMENTS
 
 pytestmark = pytest.mark.e2e
@@ -139,6 +140,22 @@ def test_a_failed_experiment_of_hopsfs_alone_reports_its_vms_and_the_printed_com
     assert (row["system"], row["clients"], row["axis_value"]) == ("hopsfs", "1", "3")
     assert has_figure(site, "baseline")
     assert group_sizes(site) == [0, 0, 0]
+
+
+@failing("lambdafs-benchmark-*")
+def test_a_series_whose_driver_drops_out_with_a_terminated_client_continues(site):
+    """Ansible treats the driver as unreachable if a task that it delegates cannot connect."""
+    wanted = save_experiment(site, "lost", f"systems: hopsfs\nclients: 1\n{SHORT_WRITE}")
+
+    def terminate(_pid):
+        (client,) = identities(running(site, Component=HOPSFS_CLIENTS))
+        site.client("ec2").terminate_instances(InstanceIds=[client])
+        return nullcontext()
+
+    arguments = (*wanted, "-e", "lambdafs_ssh_timeout=20")
+    result = play_with_fault(site, Task("Record the start time"), terminate, EXPERIMENT, *arguments).succeeded()
+    assert re.search(rf"{HOPSFS_DRIVER} +:.*unreachable=1", result.output)
+    assert (len(table(site, "lost")), group_sizes(site), "$" in result.cost_report) == (1, [0, 0, 0], False)
 
 
 @pytest.mark.parametrize(

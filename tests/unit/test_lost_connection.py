@@ -122,7 +122,11 @@ def scaling():
     ec2, client = (session.client(service, endpoint_url=endpoint) for service in ("ec2", "autoscaling"))
     ec2.create_launch_template(
         LaunchTemplateName="hopsfs_clients",
-        LaunchTemplateData={"ImageId": "ami-12c6146b", "InstanceType": "t3.small"},
+        LaunchTemplateData={
+            "ImageId": "ami-12c6146b",
+            "InstanceType": "t3.small",
+            "TagSpecifications": [{"ResourceType": "instance", "Tags": TAGS}],
+        },
         TagSpecifications=[{"ResourceType": "launch-template", "Tags": TAGS}],
     )
     client.create_auto_scaling_group(
@@ -142,19 +146,21 @@ def scaling():
 
 
 def test_an_experiment_that_loses_its_driver_scales_the_groups_back(tmp_path, scaling):
-    names = [one["name"] for one in yaml.safe_load((ROOT / "playbooks/experiment_system.yml").read_text("utf-8"))]
-    playbook = plays_of(tmp_path, "experiment_system", *names[names.index("Install and configure the clients") + 1 :])
+    names = [one["name"] for one in yaml.safe_load((ROOT / "playbooks/_experiment_series.yml").read_text("utf-8"))]
+    playbook = plays_of(tmp_path, "_experiment_series", *names[names.index("Install and configure the clients") + 1 :])
     inventory = write_inventory(tmp_path, {"driver_hopsfs": ["driver"]}, unreachable=["driver"])
     before = {"client_lambdafs": 0, "client_hopsfs": 1, "namenode_hopsfs": 0}
     given = {
         "_experiment_system": "hopsfs",
-        "__systems_to_run": ["hopsfs"],
+        "__systems_left": ["hopsfs"],
         "__experiment_groups": before,
+        "__experiment_size_history": [],
         "__members_unlisted": [],  # the inventory is static
         "preflight_images": {group: {"id": ""} for group in before},
         "aws_scaling_timeout": 10,
         "lambdafs_eks": False,
         "lambdafs_host_keys": "first_contact",
+        "lambdafs_operator_cidrs": ["127.0.0.1/32"],
         "lambdafs_ssh_private_key_file": str(tmp_path / "key"),
         "lambdafs_ssh_timeout": 0,
     }
@@ -164,3 +170,19 @@ def test_an_experiment_that_loses_its_driver_scales_the_groups_back(tmp_path, sc
     assert (group["DesiredCapacity"], len(group["Instances"])) == (1, 1), output
     assert code != 0
     assert re.search(r"\[driver\]: UNREACHABLE.*The series of hopsfs ended early", output), output
+
+
+def test_a_driver_that_was_unreachable_skips_the_rest_of_its_series_and_joins_the_next_play(tmp_path):
+    playbook = plays_of(tmp_path, "_experiment_series", "Run the benchmarks from the system's driver")
+    (series,) = yaml.safe_load(playbook.read_text(encoding="utf-8"))
+    lost = {"ansible.builtin.ping": None, "delegate_to": "client"}
+    block = {"block": [lost, {"ansible.builtin.fail": None}], "always": [{"ansible.builtin.fail": None}]}
+    (tmp_path / "measure.yml").write_text(yaml.safe_dump([block]), encoding="utf-8")
+    series["tasks"][:2] = [{"ansible.builtin.include_tasks": "measure.yml", "when": series["tasks"][1]["when"]}]
+    ended = {"ansible.builtin.debug": {"msg": "ended: {{ hostvars.localhost.__series_ended | default(false) }}"}}
+    later = {"hosts": "driver", "gather_facts": False, "tasks": [ended]}
+    playbook.write_text(yaml.safe_dump([series, later]), encoding="utf-8")
+    inventory = write_inventory(tmp_path, {"driver_lambdafs": ["driver"], "vms": ["client"]}, unreachable=["client"])
+    given = {"_experiment_system": "lambdafs", "__systems_left": ["lambdafs"], "lambdafs_ssh_timeout": 0}
+    code, output = play(playbook, inventory, "-e", json.dumps(given))
+    assert (code, "unreachable=1" in output, "ended: False" in output) == (0, True, True), output

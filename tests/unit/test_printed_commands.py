@@ -8,6 +8,7 @@ import shlex
 import subprocess
 import sys
 import threading
+from datetime import UTC, datetime, timedelta
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
@@ -108,6 +109,15 @@ def test_the_advice_for_mfa_replaces_the_profile_or_changes_nothing(environment,
     shown = "AWS_PROFILE AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY AWS_SESSION_TOKEN AWS_REGION"
     done = shell(f"{command}; echo $? $(printenv {shown})", environment, f"{code}\n")
     assert (done.stdout.strip(), "Traceback" in done.stderr) == (after, False), done.stderr
+
+
+def test_the_advice_for_mfa_records_when_its_keys_expire(environment):
+    environment["AWS_PROFILE"] = "with-mfa"
+    command = credentials_problem(environment).partition("Run: ")[2]
+    expiry = datetime.fromisoformat(
+        shell(f"{command}; printf $AWS_SESSION_EXPIRATION", environment, f"{CODE}\n").stdout
+    )
+    assert timedelta(minutes=55) < expiry - datetime.now(UTC) <= timedelta(hours=1)
 
 
 def test_either_advice_ends_the_conflict_of_a_profile_and_keys(environment):

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -63,6 +63,15 @@ def pending_problems(query: Mapping[str, Any]) -> list[str]:
     return [
         f"the pods {abridged(query['stayed_pending'], 3)} stayed pending, expected every NameNode to start: lower"
         " eks_openwhisk_namenode_limit or add invoker nodes, and run site.yml"
+    ]
+
+
+def lost_namenode_problems(answers: Sequence[Mapping[str, Any]], namenodes: Sequence[str]) -> list[str]:
+    """Report the HopsFS NameNodes that a loop after the load could not reach. Clients would have used the others."""
+    return [
+        f"the NameNode {answer['item']} cannot be reached after the load, expected every NameNode to serve to the end"
+        for answer in answers
+        if answer.get("unreachable") and answer["item"] in namenodes
     ]
 
 

@@ -36,6 +36,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
 PLATFORMS: Mapping[str, str] = {LAMBDAFS: LAMBDAFS, HOPSFS: HOPSFS, HOPSFS_CACHE: HOPSFS}
 # Of a definition. One without this key is from a version in which `hopsfs` had its cache on
 FORMAT = 3
+# A key that definitions up to release 0.8.0 lack: their runs without a warm-up inherited the NameNodes of the last run
+RESTARTS = "restarts"
 MAX_BYTES = 65_536
 _MAX_DEPTH, _MAX_VALUES, _MAX_RUNS = 10, 10_000, 10_000
 _QUOTED_NUMBER = re.compile(r"\s*[0-9]{1,18}(\.[0-9]{1,18})?\s*")
@@ -132,6 +134,7 @@ def read_experiment(content: bytes, file_name: str) -> dict[str, Any]:
     axis = {name: sorted(listed(values)) for name, values in axis.items() if listed(values)}
     definition = {
         "format": FORMAT,
+        RESTARTS: True,
         "name": given.get("name", Path(file_name).stem),
         "systems": listed(given.get("systems", list(SYSTEMS))),
         "clients": sorted(listed(given["clients"])),

@@ -28,6 +28,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file i
     FILES,
     LIMITS,
     PLATFORMS,
+    RESTARTS,
     TREE,
     settings_of,
 )
@@ -45,11 +46,15 @@ GROW_SECONDS, SHRINK_SECONDS = 420, 90
 _RECONFIGURE_SECONDS = 240
 # To restart the NameNodes of a system and create its directory
 _SETUP_SECONDS = 120
+# To restart the NameNodes before a run
+_RESTART_SECONDS = 60
 # A fraction of what bench/reset.py measures on two cores
 _DELETIONS_PER_SECOND = 10_000
 # What the utility writes besides, by the benchmark that prepares: pattern of the file with its paths
 PATHS = {TREE: "output/createSubtree-*.txt", FILES: "output/writeToDirectoryPaths-*.txt"}
 _NAMENODES = "hopsfs_namenode"
+# The label of the runs that each start on restarted NameNodes
+_COLD_START = "cold_start"
 
 
 def run_of(definition: Definition, system: str, benchmark: str, settings: Mapping[str, Any], **labels: int) -> Run:
@@ -87,9 +92,16 @@ def run_of(definition: Definition, system: str, benchmark: str, settings: Mappin
             **({"namenodes": definition["hopsfs_namenodes"]} if PLATFORMS[system] == HOPSFS else {}),
             "benchmark": benchmark,
             **labels,
+            **({_COLD_START: True} if labels and _lacks_warmup(definition, benchmark, settings) else {}),
             "settings": {key: value for key, value in settings.items() if key not in ignored},
         },
     }
+
+
+def _lacks_warmup(definition: Definition, benchmark: str, settings: Mapping[str, Any]) -> bool:
+    """Whether a measurement would show the state that the previous run has left. The Spotify workload has no trials."""
+    has_trial = benchmark != "random_workload" and settings.get("warmup_trials")
+    return RESTARTS in definition and not (definition["warmups"] or has_trial)
 
 
 def _workspace_path(definition: Definition, system: str) -> str:
@@ -139,6 +151,23 @@ def all_measurements(definition: Definition) -> Iterator[Run]:
                 yield from ({**run, "axis": name, "axis_value": value if name else None} for run in repetitions)
 
 
+def _with_warmups(repetitions: Sequence[Run], warmups: int, starts: bool) -> list[Run]:
+    """Return the warm-ups and repetitions of one operation at one point, with the state that each starts from.
+
+    The first run `starts_cold`, on restarted NameNodes. Without any warm-up, it would differ from the next ones, so
+    they all do. A run that `starts_namenodes` begins with one in each deployment.
+    """
+    first = repetitions[0]
+    runs = [{**first, "labels": {**first["labels"], "repetition": 0}}] * warmups + list(repetitions)
+    # The Spotify workload has a rate that starting NameNodes would miss
+    is_workload, is_lambdafs = first["benchmark"] == "random_workload", first["labels"]["system"] == LAMBDAFS
+    cold = [index == 0 or _COLD_START in first["labels"] for index in range(len(runs))]
+    return [
+        {**run, "starts_cold": is_cold, "starts_namenodes": is_lambdafs and (is_workload or (is_cold and starts))}
+        for run, is_cold in zip(runs, cold, strict=True)
+    ]
+
+
 def plan_of(definition: Definition, results: Sequence[Result]) -> dict[str, Any]:
     """Plan the runs that have no result yet.
 
@@ -162,6 +191,7 @@ def plan_of(definition: Definition, results: Sequence[Result]) -> dict[str, Any]
         sizes = []
         for clients, value, own in reversed(sizes_of(definition)):
             runs: list[Run] = []
+            changes = changes_of(definition, system, value)
             for repetitions in measurements(own, system, clients):
                 keys = [key_of(run["labels"]) for run in repetitions]
                 left = [run for run, key in zip(repetitions, keys, strict=True) if key not in done]
@@ -169,11 +199,9 @@ def plan_of(definition: Definition, results: Sequence[Result]) -> dict[str, Any]
                 count["total"] += len(repetitions)
                 count["left"] += len(left)
                 if left:
-                    labels = {**left[0]["labels"], "repetition": 0}
-                    runs += [{**left[0], "labels": labels}] * definition["warmups"] + left
+                    runs += _with_warmups(left, definition["warmups"], changes["starts_namenodes"])
                     count["warmups"] += definition["warmups"]
             if runs:
-                changes = changes_of(definition, system, value)
                 sizes.append({"clients": clients, "hopsfs_namenodes": own["hopsfs_namenodes"], **changes, "runs": runs})
         prepare = preparations(definition, system) if sizes else []
         systems[system] = {"prepare": prepare, "sizes": sizes}
@@ -195,7 +223,9 @@ def paths_of(definition: Definition, system: str, results: Iterable[Result]) -> 
     return found
 
 
-def estimate(plan: Mapping[str, Any], results: Iterable[Result], present: Mapping[str, int]) -> dict[str, Any]:
+def estimate(
+    plan: Mapping[str, Any], results: Iterable[Result], present: Mapping[str, int], started: str = ""
+) -> dict[str, Any]:
     """Estimate the remaining time in `seconds`, and the hours of the additional VMs in `client_hours`.
 
     Args:
@@ -203,6 +233,7 @@ def estimate(plan: Mapping[str, Any], results: Iterable[Result], present: Mappin
         results: the results so far. Their durations predict those of the remaining runs.
         present: how many clients each file system has anyway; `client_hours` has the same keys. With the key
             `hopsfs_namenode`, HopsFS's NameNodes are included.
+        started: the system whose series is under way, and so has its VMs and prepared files.
 
     Returns:
         Both estimates, and `measured`, which is true if they are based on a finished run.
@@ -225,11 +256,14 @@ def estimate(plan: Mapping[str, Any], results: Iterable[Result], present: Mappin
         hours = client_hours.get(platform, 0.0)
         for index, size in enumerate(part["sizes"]):
             extra = max(size["clients"] - present.get(platform, 0), 0)
-            runs = size["runs"] if index else [*part["prepare"], *size["runs"]]
-            seconds = sum(map(seconds_of, runs)) + (0 if not extra else SHRINK_SECONDS if index else GROW_SECONDS)
-            seconds += _RECONFIGURE_SECONDS * size["reconfigure"]
+            begins = not index and system != started
+            runs = [*part["prepare"], *size["runs"]] if begins else size["runs"]
+            scaling = GROW_SECONDS if begins else SHRINK_SECONDS if index else 0
+            seconds = sum(map(seconds_of, runs)) + (scaling if extra else 0)
+            restarts = max(sum(run["starts_cold"] for run in size["runs"]) - size["reconfigure"], 0)
+            seconds += _RECONFIGURE_SECONDS * size["reconfigure"] + _RESTART_SECONDS * restarts
             inodes = sum(created_inodes(run["benchmark"], run["settings"], size["clients"] + 1) for run in runs)
-            if not index:
+            if begins:
                 inodes += prepared_inodes(part["prepare"])
                 seconds += _SETUP_SECONDS
             seconds += inodes / _DELETIONS_PER_SECOND

@@ -40,7 +40,8 @@
     that: __benchmark_unreachable | length == 0
     fail_msg: >-
       {{ __benchmark_unreachable | join(', ') }} cannot be reached over SSH, expected the leader and all followers to answer;
-      fix them, or remove them from benchmark_followers
+      {{ 'repair them, or terminate them so that their Auto Scaling group replaces them' if __lambdafs_on_aws
+         else 'repair them, or remove them from the inventory' }}
     quiet: true
 
 - name: Inspect the utility's jar on every VM

@@ -8,6 +8,7 @@
     msg: >-
       {{ benchmark_name }} ({{ __benchmark_plan.number }} in the utility's menu) on {{ benchmark_system }}, leader
       {{ inventory_hostname }}, {{ benchmark_followers | length }} followers, at most {{ benchmark_timeout }} s
+  when: _benchmark_experiment is not defined # an experiment reports its runs itself
 
 - name: Run the benchmark
   ansible.builtin.include_tasks: benchmark.yml

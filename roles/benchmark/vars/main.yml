@@ -150,6 +150,8 @@ __benchmark_busy: >-
 __benchmark_outcome: >-
   {{ __benchmark_leader_outcome
      | combine({'operations': __benchmark_logs.operations, 'problems': __benchmark_logs.problems, 'completeness_checked': true},
+               {'problems': __benchmark_cpu_samples.results | default([])
+                            | lambdafs.cluster._lost_namenode_problems(__benchmark_cpu_tiers.namenodes)},
                {'problems': __benchmark_pods | lambdafs.cluster._pending_problems}, list_merge='append') }}
 __benchmark_leader_outcome: >-
   {{ (__benchmark_outcome_file.content | b64decode | from_json) if __benchmark_outcome_file.content is defined

@@ -7,5 +7,6 @@
   ansible.builtin.fail:
     msg: >-
       The series of {{ _experiment_system }} ended early, expected its driver and clients to stay reachable until the
-      last run. The added VMs have been removed and the finished runs are kept, but the driver still has the experiment's
-      files and settings: fix the cause and run the same command again to resume
+      last run{{ ' (' ~ __experiment_obstacle ~ ')' if __experiment_obstacle else '' }}. The added VMs have been removed and
+      the finished runs are kept, but the driver still has the experiment's files and settings: fix the cause and run the
+      same command again to resume

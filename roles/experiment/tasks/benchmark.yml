@@ -4,12 +4,29 @@
   vars:
     __experiment_workspace_state: reset
 
+- name: Restart the NameNodes, so that all compared runs start from the same state
+  ansible.builtin.include_tasks: restart_{{ __experiment_platform }}.yml
+  when: __experiment_run.starts_cold | default(false) and not __experiment_has_restarted
+
+# Under load, the first deployments would use up a limit on the total, and the others would get no NameNode
+- name: Start one NameNode of each deployment
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.file_system
+    tasks_from: verify.yml
+    apply:
+      become: true
+  vars:
+    file_system_basic_test: never
+    _file_system_deployments: "{{ __experiment_size.properties['serverless.deployments.max'] | default(0) }}"
+  when: __experiment_run.starts_namenodes | default(false)
+
 # Most tasks of a benchmark read them, and each read of hostvars is slow
 - name: Determine the settings of the run
   ansible.builtin.set_fact:
     __experiment_settings: "{{ hostvars['localhost'].__experiment.defaults | combine(__experiment_run.settings) }}"
-    __experiment_runs_dir: "{{ hostvars['localhost'].__experiment.folder }}/runs"
+    __experiment_runs_dir: "{{ __experiment_folder }}/runs"
     __experiment_paths_file: "{{ __experiment_paths[__experiment_run.paths] if __experiment_run.paths else '' }}"
+    __experiment_has_restarted: false
 
 - name: Run a benchmark
   vars:
@@ -62,3 +79,6 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.benchmark
         tasks_from: run.yml
+
+- name: Report the valid run
+  ansible.builtin.import_tasks: progress.yml

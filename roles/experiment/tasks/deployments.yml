@@ -11,7 +11,7 @@
 - name: Upgrade OpenWhisk's release and restart the invokers
   ansible.builtin.include_role:
     name: lambdafs.cluster.eks_openwhisk
-    apply: &here
+    apply:
       connection: local
       delegate_to: localhost
       become: false
@@ -19,12 +19,8 @@
     eks_openwhisk_restart_asked: "{{ __experiment_reconfigured }}"
   when: __experiment_size.changes_release
 
-# Deployments beyond the number in use stay registered, and nothing invokes them
 - name: Restart the NameNodes with their new configuration
-  ansible.builtin.include_role:
-    name: lambdafs.cluster.eks_openwhisk
-    tasks_from: restart_namenodes.yml
-    apply: *here
+  ansible.builtin.import_tasks: restart_lambdafs.yml
 
 - name: Reconfigure λFS's clients
   lambdafs.cluster.hadoop_config:
@@ -35,15 +31,3 @@
   delegate_to: "{{ item }}"
   become: true
   when: __experiment_size.properties | length > 0
-
-# Under load, the first deployments would use up a limit on the total, and the others would get no NameNode
-- name: Start one NameNode of each deployment
-  ansible.builtin.include_role:
-    name: lambdafs.cluster.file_system
-    tasks_from: verify.yml
-    apply:
-      become: true
-  vars:
-    file_system_basic_test: never
-    _file_system_deployments: "{{ __experiment_size.properties['serverless.deployments.max'] | default(0) }}"
-  when: __experiment_size.starts_namenodes

@@ -35,25 +35,8 @@
     builds: "{{ __experiment_builds }}"
   register: __experiment_end
 
-- name: Write the tables and figures
-  lambdafs.cluster.experiment_report:
-    folders: >-
-      {{ [__experiment.folder] + [__experiment_dir] | product(experiment_beside | lambdafs.cluster.as_list) | map('join', '/') }}
-    path: "{{ __experiment.folder }}"
-    prices: "{{ aws_prices_found | default(omit) }}"
-  register: __experiment_report
-  when: __experiment_end.plan.done > 0
-
-- name: Print the ratios to the baselines
-  ansible.builtin.debug:
-    msg: "{{ __experiment_report.ratios if __experiment_result_format == 'yaml' else __experiment_report.ratios.splitlines() }}"
-  when: __experiment_end.plan.done > 0
-
-- name: Report where the results are
-  ansible.builtin.debug:
-    msg: >-
-      {{ __experiment_report.runs }} runs are in {{ __experiment.folder }}:
-      {{ __experiment_report.files | map('relpath', __experiment.folder) | join(', ') }}{{ __experiment_no_figure }}
+- name: Write and print the results
+  ansible.builtin.include_tasks: report.yml
   when: __experiment_end.plan.done > 0
 
 - name: Keep the results of a job of AWX

@@ -26,10 +26,10 @@
     content: "{{ __experiment.definition.name }}\n"
     dest: "{{ __experiment_release_marker }}"
     mode: "0644"
-  when: __experiment_part.sizes[0].changes_release
+  when: __experiment_part.sizes[0].changes_release | default(false)
 
 - name: Scale the groups for the largest point
   ansible.builtin.include_tasks: scale.yml
   vars:
     __experiment_size: "{{ __experiment_part.sizes[0] }}"
-    __experiment_sizes: "{{ __experiment_sizes_wanted }}"
+    __experiment_sizes: "{{ __experiment_sizes_wanted if __experiment_part.sizes else __experiment_groups }}"

@@ -12,6 +12,7 @@
     # Only the control node that ran it knows whether it changed OpenWhisk's release
     __experiment_ran_elsewhere: "{{ __experiment_groups_file is not file and __experiment_recorded_groups | length > 0 }}"
     __experiment_first_drivers: "{{ __experiment_drivers }}"
+    __experiment_size_history: [["{{ now().timestamp() }}", "{{ __experiment_groups_found }}"]]
 
 - name: Remove the VMs of an interrupted experiment that cannot resume
   ansible.builtin.include_tasks: scale.yml
@@ -96,11 +97,24 @@
   register: __experiment_listed
   when: __lambdafs_on_aws
 
+- name: Record the hourly prices
+  ansible.builtin.set_fact:
+    __experiment_prices: >-
+      {{ __experiment_client_prices | combine({'deployment': __experiment_hourly}) if __lambdafs_on_aws else {} }}
+
 - name: Report the remaining runs, duration and cost
   ansible.builtin.debug:
     msg: >-
-      {{ __experiment | lambdafs.cluster._experiment_forecast(__experiment_hourly if __lambdafs_on_aws else none)
-         ~ __experiment_spot_note }}
+      {{ __experiment | lambdafs.cluster._experiment_forecast(__experiment_prices.deployment | default(none),
+                                                              _deadline_plan.stop_after | default(''),
+                                                              deadline_extend | default(true) | bool) ~ __experiment_spot_note }}
+
+- name: Warn that the AWS credentials expire before the end
+  ansible.builtin.debug:
+    msg: "{{ __experiment_expiry }}"
+  vars:
+    __experiment_expiry: "{{ __experiment.estimate.seconds | lambdafs.cluster._expiry_warning }}"
+  when: __lambdafs_on_aws and __experiment_expiry | length > 0
 
 - name: Check that the account and NDB have room for the remaining runs
   ansible.builtin.include_tasks: check_capacity.yml

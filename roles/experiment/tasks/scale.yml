@@ -8,6 +8,13 @@
     lambdafs_hopsfs_namenode_count: "{{ __experiment_sizes.namenode_hopsfs }}"
     preflight_images: "{{ hostvars['localhost'].preflight_images }}"
   block:
+    - name: Record the new sizes for the cost so far
+      ansible.builtin.set_fact:
+        __experiment_size_history: >-
+          {{ hostvars['localhost'].__experiment_size_history + [[now().timestamp(), __experiment_sizes]] }}
+      connection: local
+      delegate_to: localhost
+      delegate_facts: true
     - name: Plan the Auto Scaling groups
       ansible.builtin.include_role: &scaling
         name: lambdafs.cluster.aws_scaling

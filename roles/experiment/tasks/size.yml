@@ -18,6 +18,20 @@
       {{ __experiment_sizes_wanted | to_json }}: do not pass lambdafs_client_count or the other counts with -e
     quiet: true
 
+# A replacement for a lost VM has neither the configuration nor the values of the axis
+- name: Check that every VM has been set up
+  ansible.builtin.assert:
+    that: __experiment_member_ids is subset(__experiment_set_up_ids)
+    fail_msg: >-
+      Found the new VMs {{ __experiment_member_ids | difference(__experiment_set_up_ids) | join(', ') }}, expected only those
+      that the series has set up
+    quiet: true
+
+- name: Record the VMs of this point
+  ansible.builtin.set_fact:
+    __experiment_set_up_ids: "{{ __experiment_member_ids }}"
+    __experiment_has_restarted: "{{ __experiment_size.reconfigure }}"
+
 - name: Apply the value of the axis to the deployment
   ansible.builtin.include_tasks:
     file: "{{ 'deployments.yml' if __experiment_platform == 'lambdafs' else 'hopsfs.yml' }}"
@@ -36,3 +50,9 @@
     label: "{{ __experiment_run.benchmark }} {{ __experiment_run.labels.repetition or 'warm-up' }}"
   vars:
     __experiment_followers: "{{ __lambdafs_scaled['client_' ~ __experiment_platform] | sort }}"
+
+- name: Write and print the results so far, unless the final report follows
+  ansible.builtin.include_tasks: report.yml
+  vars:
+    __experiment_defers_error: true
+  when: __experiment_progress.left > 0

@@ -43,7 +43,8 @@ __experiment_namenodes:
   files: >-
     {{ _driver_vm_facts | lambdafs.cluster._hadoop_files('namenode', __lambdafs_state_dir ~ '/namenode',
                                                           file_system_namenode_properties | default({})) }}
-__experiment_scratch_file: "{{ hostvars['localhost'].__experiment.folder }}/scratch-directories.txt"
+__experiment_folder: "{{ hostvars['localhost'].__experiment.folder }}"
+__experiment_scratch_file: "{{ __experiment_folder }}/scratch-directories.txt"
 
 # What inspect.yml has found on the drivers
 __experiment_inspections: "{{ __experiment_drivers | map('extract', hostvars, '__experiment_inspection') | select('defined') }}"
@@ -85,7 +86,8 @@ __experiment_clients:
     spot: "{{ lambdafs_spot | bool }}"
 __experiment_client_costs: "{{ __experiment_clients | lambdafs.cluster.aws_planned_costs(lambdafs_region, aws_prices_found) }}"
 __experiment_client_prices: "{{ __experiment_client_costs.tiers | items2dict(key_name='name', value_name='per_hour') }}"
-__experiment_spot_note: "{{ ', based on ' ~ __experiment_client_costs.source if lambdafs_spot | bool else '' }}"
+__experiment_spot_note: >-
+  {{ '. The cost of the added VMs is based on ' ~ __experiment_client_costs.source if lambdafs_spot | bool else '' }}
 __experiment_hourly: >-
   {{ (__experiment_listed.resources | lambdafs.cluster.aws_costs(lambdafs_region, aws_prices_found)).per_hour }}
 
@@ -106,13 +108,28 @@ __experiment_hopsfs_addresses: >-
 __experiment_hopsfs_port: 8020
 __experiment_hopsfs_conf_dir: "{{ hostvars[item]._driver_vm_plan.conf_dir }}"
 
-# On a driver; the plan is a fact of the control node
-__experiment_part: "{{ hostvars['localhost'].__experiment.plan.systems[_experiment_system] }}"
+# The clients and HopsFS NameNodes of the system that is being measured. Own machines have no instance IDs
+__experiment_driver: "{{ groups['driver_' ~ __experiment_platform] | first }}"
+__experiment_members: >-
+  {{ __lambdafs_scaled['client_' ~ __experiment_platform]
+     + (__lambdafs_scaled.namenode_hopsfs if __experiment_platform == 'hopsfs' else []) }}
+__experiment_member_ids: "{{ __experiment_members | map('extract', hostvars, 'instance_id') if __lambdafs_on_aws else [] }}"
+# After reconnect.yml
+__experiment_vms: "{{ __experiment_current.resources | default({}) | lambdafs.cluster._compare_vms(__experiment_vm_ids) }}"
+__experiment_remaining_hosts: >-
+  {{ __experiment_members | zip(__experiment_member_ids) | selectattr('1', 'in', __experiment_vms.remaining) | map('first')
+     if __lambdafs_on_aws else __experiment_members }}
+
+# On a driver; the plan is a fact of the control node, which plans again before a series continues
+__experiment_part: >-
+  {{ (hostvars['localhost'].__experiment_replanned | default(hostvars['localhost'].__experiment)).plan
+     .systems[_experiment_system] }}
 __experiment_paths: >-
   {{ (__experiment_prepared | default(hostvars['localhost'].__experiment)).paths[_experiment_system]
      | combine({'scratch': __experiment_scratch_file}) }}
 __experiment_drivers: "{{ groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([]) }}"
-__experiment_problems: "{{ __experiment_drivers | map('extract', hostvars, '__experiment_problem') | select('defined') }}"
+__experiment_problems: >-
+  {{ __experiment_drivers | map('extract', hostvars, '__experiment_problem') | select('defined') | select }}
 __experiment_result_format: >-
   {{ lookup('ansible.builtin.config', 'result_format', plugin_type='callback', plugin_name='default') }}
 __experiment_no_figure: "{{ '; ' ~ __experiment_report.problem if __experiment_report.problem else '' }}"

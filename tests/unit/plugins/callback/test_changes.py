@@ -34,6 +34,8 @@ PLAY = """
       rescue: [{name: Goes on, ansible.builtin.stat: {path: /}}]
     - {name: Makes many, ansible.builtin.set_fact: {made: 1}, changed_when: true, loop: [a, b, c, d, e, f, g, h]}
     - {name: Makes a secret, ansible.builtin.set_fact: {made: 1}, changed_when: true, loop: [hidden-word], no_log: true}
+    - block: [{name: Is routine, ansible.builtin.include_tasks: more.yml}]
+      vars: {_is_routine: true}
     - name: Writes
       ansible.builtin.lineinfile: {path: "{{ playbook_dir }}/file", line: a text, create: true}
       tags: [never, file]
@@ -49,6 +51,8 @@ PLAY = """
     - {name: First, ansible.builtin.raw: 'true'}
     - {name: Second, ansible.builtin.raw: 'true'}
 """
+
+INCLUDED = "- {name: Is included, ansible.builtin.stat: {path: /}, changed_when: _is_routine is defined}\n"
 
 IAM_PLAY = """
 - hosts: localhost
@@ -74,7 +78,7 @@ all:
 def run(folder: Path, *options: str, text: str = PLAY) -> str:
     play, inventory = folder / "play.yml", folder / "hosts.yml"
     play.write_text(text, encoding="utf-8")
-    (folder / "more.yml").write_text("- {name: Is included, ansible.builtin.stat: {path: /}}\n", encoding="utf-8")
+    (folder / "more.yml").write_text(INCLUDED, encoding="utf-8")
     inventory.write_text(INVENTORY, encoding="utf-8")
     done = subprocess.run(
         [sys.executable, "-m", "ansible", "playbook", "-i", str(inventory), *options, str(play)],

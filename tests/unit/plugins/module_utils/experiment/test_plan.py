@@ -133,13 +133,13 @@ def test_past_runs_estimate_the_remaining_time(tmp_path: Path) -> None:
     one = definition(b"clients: [0, 2]\nrepetitions: 1\nwarmups: 0\noperations: list_dirs\nsystems: lambdafs\n")
     wanted = list(all_measurements(one))
     unknown = estimate(plan_of(one, []), [], {})
-    assert (unknown["seconds"], unknown["measured"]) == (4 * 120 + 420, False)
+    assert (unknown["seconds"], unknown["measured"]) == (4 * 120 + 420 + 2 * 60, False)
     leave(tmp_path, wanted[0], 1)
     results = read_results(tmp_path)
     known = estimate(plan_of(one, results), results, {"lambdafs": 1})
-    assert (known["measured"], known["seconds"]) == (True, 420 + 2 * 120 + 60)
-    assert known["client_hours"] == {"lambdafs": round(720 / 3600, 4)}
-    assert estimate(plan_of(one, results), results, {"lambdafs": 2})["seconds"] == 300
+    assert (known["measured"], known["seconds"]) == (True, 420 + 2 * 120 + 60 + 60)
+    assert known["client_hours"] == {"lambdafs": round(780 / 3600, 4)}
+    assert estimate(plan_of(one, results), results, {"lambdafs": 2})["seconds"] == 360
 
 
 def test_hopsfs_with_and_without_its_cache_share_vms_but_no_results(tmp_path: Path) -> None:
@@ -149,8 +149,8 @@ def test_hopsfs_with_and_without_its_cache_share_vms_but_no_results(tmp_path: Pa
     plan = plan_of(both, [])
     roots = [part["prepare"][0]["settings"]["subtree_root"] for part in plan["systems"].values()]
     assert roots == ["/benchmark/experiment.hopsfs/prepared"] * 2
-    assert estimate(plan, [], {})["client_hours"] == {"hopsfs": pytest.approx(2 * (420 + 360) / 3600, abs=1e-3)}
+    assert estimate(plan, [], {})["client_hours"] == {"hopsfs": pytest.approx(2 * (420 + 360 + 60) / 3600, abs=1e-3)}
     hours = [estimate(plan, [], {"hopsfs_namenode": count})["client_hours"]["hopsfs_namenode"] for count in (0, 1)]
-    assert hours == pytest.approx([2 * (420 + 360) / 3600, 0], abs=1e-3)
+    assert hours == pytest.approx([2 * (420 + 360 + 60) / 3600, 0], abs=1e-3)
     leave(tmp_path, next(all_measurements(both)), 1)
     assert [run["labels"]["system"] for run in runs(plan_of(both, read_results(tmp_path)))] == ["hopsfs_cache"]

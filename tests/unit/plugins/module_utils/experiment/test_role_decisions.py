@@ -44,6 +44,14 @@ def test_openwhisk_must_be_able_to_enforce_a_total_limit(deployments, allows_sch
     assert bool(axis_problem(definition, deployments, allows_scheduler, overrides_limit)) is is_rejected
 
 
+def planned(*, measured=True):
+    return {
+        "definition": {"name": "x"},
+        "plan": {"left": 3, "total": 4, "warmups": 1, "preparations": 2},
+        "estimate": {"seconds": 1801, "client_usd": 1.5, "measured": measured},
+    }
+
+
 @pytest.mark.parametrize(
     ("measured", "hourly_usd", "end"),
     [
@@ -53,10 +61,15 @@ def test_openwhisk_must_be_able_to_enforce_a_total_limit(deployments, allows_sch
     ],
 )
 def test_the_forecast_has_a_cost_only_on_aws(measured, hourly_usd, end):
-    experiment = {
-        "definition": {"name": "x"},
-        "plan": {"left": 3, "total": 4, "warmups": 1, "preparations": 2},
-        "estimate": {"seconds": 1801, "client_usd": 1.5, "measured": measured},
-    }
     start = "x: 3 of 4 runs are left, plus 1 warm-ups and 2 preparations; about 31 minutes"
-    assert forecast(experiment, hourly_usd) == start + end
+    first, *afterwards = forecast(planned(measured=measured), hourly_usd).split(". ")
+    assert (first, bool(afterwards)) == (start + end, bool(hourly_usd))
+
+
+@pytest.mark.parametrize(
+    ("stop_after", "moves_deadline", "parts"),
+    [("8h", True, ["stops 8h", "$155.20"]), ("", True, ["$465.60 a day"]), ("8h", False, ["deadline_extend"])],
+)
+def test_the_forecast_has_the_stop_and_the_cost_until_then(stop_after, moves_deadline, parts):
+    line = forecast(planned(), 19.4, stop_after, moves_deadline)
+    assert [part for part in [*parts, "lambdafs_stop_after"] if part not in line] == []

@@ -1,0 +1,85 @@
+---
+# One attempt to measure the remaining runs of _experiment_system. It does nothing unless the system is in __systems_left
+- name: Scale the clients of the system
+  <<: &on_control_node
+    hosts: localhost
+    connection: local
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
+  tags: [benchmark]
+  pre_tasks: &skip
+    - name: End the play if the system has no remaining runs
+      ansible.builtin.meta: end_play
+      when: _experiment_system not in hostvars['localhost'].__systems_left
+  roles:
+    - role: lambdafs.cluster.values
+  tasks:
+    - name: Scale the Auto Scaling groups up
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.experiment
+        tasks_from: grow.yml
+
+- name: Install and configure the clients
+  ansible.builtin.import_playbook: drivers.yml
+  vars:
+    __drivers_skipped: "{{ _experiment_system not in hostvars['localhost'].__systems_left }}"
+
+# A playbook ends when a play has lost all of its hosts, so this one includes the control node
+- name: Run the benchmarks from the system's driver
+  hosts: "localhost:driver_{{ _experiment_system | default('lambdafs') | replace('_cache', '') }}[0]"
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
+  any_errors_fatal: false
+  gather_facts: false
+  tags: [benchmark]
+  vars:
+    ansible_ssh_retries: "{{ __lambdafs_ssh_retries }}"
+    benchmark_environment: "{{ _driver_vm_plan.environment }}"
+  pre_tasks: *skip
+  roles:
+    - role: lambdafs.cluster.members
+  tasks:
+    - name: Locate Hadoop and Java
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.driver_vm
+        tasks_from: inspect.yml
+        public: true
+        apply:
+          become: true
+      when: &on_driver inventory_hostname != 'localhost'
+    - name: Run the benchmarks of the system
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.experiment
+        tasks_from: measure.yml
+      when: *on_driver
+    - name: Record that the driver has ended the series
+      ansible.builtin.set_fact:
+        __series_ended: true
+      delegate_to: localhost
+      connection: local
+      delegate_facts: true
+      when: *on_driver
+    # Ansible remembers an unreachable host for the rest of the playbook unless the same play clears it
+    - name: Let later plays use a driver that was unreachable
+      ansible.builtin.meta: clear_host_errors
+    - name: End the play before that driver resumes its tasks
+      ansible.builtin.meta: end_play
+
+- name: Continue or end the series
+  <<: *on_control_node
+  tags: [benchmark]
+  pre_tasks: *skip
+  tasks:
+    - name: Decide whether the series continues
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.experiment
+        tasks_from: end_attempt.yml
+      vars:
+        _experiment_lost_driver: "{{ not __series_ended | default(false) }}"
+    - name: Record whether the series continues
+      ansible.builtin.set_fact:
+        __systems_left: "{{ __systems_left | difference([] if _experiment_continues else [_experiment_system]) }}"
+        __series_ended: false

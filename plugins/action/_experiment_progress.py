@@ -1,0 +1,46 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Controller side of the module _experiment_progress: no connection."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from time import time
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._progress import cost_so_far, progress
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import read_definition
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
+
+
+class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
+    """Prints one line, for which a debug task would need several."""
+
+    TRANSFERS_FILES = False
+    _requires_connection = False
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Return the module's documented result."""
+        result: dict[str, Any] = super().run(tmp, task_vars)
+        _validation, given = self.validate_argument_spec(
+            {
+                "folder": {"type": "path", "required": True},
+                "run": {"type": "dict", "required": True},
+                "error": {"type": "str", "default": ""},
+                "sizes": {"type": "list", "elements": "list", "required": True},
+                "prices": {"type": "dict", "default": {}},
+            }
+        )
+        directory, history = Path(given["folder"]), given["sizes"]
+        try:
+            definition, results = read_definition(directory), read_results(directory)
+        except ExperimentError as error:
+            return result | {"failed": True, "msg": "\n".join(error.problems)}
+        line, left = progress(definition, results, given["run"], " ".join(given["error"].split()), history[0][1])
+        if given["prices"]:
+            line += f"; ${cost_so_far(history, given['prices'], time()):.2f} so far"
+        Display().display(line)
+        return result | {"changed": False, "left": left}
