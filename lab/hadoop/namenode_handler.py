@@ -29,6 +29,7 @@ from lab.kubernetes.api import Api, path_of
 from lab.kubernetes.control_plane import MARKER
 from lab.openwhisk.handlers import Invocation, echo
 from lab.openwhisk.pool import Pools
+from lab.openwhisk.queue import count_wait
 from lab.openwhisk.release import Invoker, ReleaseState
 from lab.settings import LabFiles, LabSettings
 
@@ -84,7 +85,7 @@ class Pods:
 
     def __init__(self, cluster: Path) -> None:
         self._cluster = cluster
-        self._pools = Pools(self._start, partial(_delete_pod, cluster))
+        self._pools = Pools(self._start, partial(_delete_pod, cluster), partial(count_wait, cluster))
         threading.Thread(target=self._watch, daemon=True).start()
 
     def serving(self, invocation: Invocation) -> AbstractContextManager[Path]:

@@ -47,6 +47,10 @@ def _couchdb(place: Place, arguments: list[str]) -> list[str]:
     return [sys.executable, "-m", "lab.openwhisk.couchdb", *own, *arguments]
 
 
+def _queue(place: Place, _arguments: list[str]) -> list[str]:
+    return [sys.executable, "-m", "lab.openwhisk.queue", "--bind", place.address, "--port", str(place.ports["queue"])]
+
+
 PROGRAMS: dict[str, Command] = {"lab.local/openwhisk-controller": _openwhisk, "lab.local/couchdb": _couchdb}
 
 
@@ -61,6 +65,8 @@ def command_of(container: Object) -> Command | None:
     """What runs for a container, or None where nothing does."""
     if container.get("name") == LOG_KEEPER and name_of(container["image"]).endswith("busybox"):
         return lambda _place, arguments: arguments
+    if "queue" in ports_of(container) and not fails(container):
+        return _queue
     return PROGRAMS.get(name_of(container["image"]))
 
 

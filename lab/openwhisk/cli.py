@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from lab.errors import LabError
-from lab.openwhisk import auth, handlers, limits, runtimes, workers
+from lab.openwhisk import auth, handlers, limits, queue, runtimes, workers
 from lab.openwhisk.activations import Activations
 from lab.openwhisk.api import Api
 from lab.openwhisk.connection import Front, connection_class
@@ -81,8 +81,10 @@ def _in_cluster(cluster: Path) -> type[Api]:
 
     class InCluster(Api):
         def answer(self, request: Request) -> Response:
-            ReleaseState.load(cluster).check(request)
-            return super().answer(request)
+            state = ReleaseState.load(cluster)
+            with queue.counting(cluster, state, request):
+                state.check(request)
+                return super().answer(request)
 
     return InCluster
 

@@ -8,6 +8,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import count
 from pathlib import Path
+from time import monotonic
 
 from lab.openwhisk.handlers import Invocation
 from lab.openwhisk.release import Invoker
@@ -35,10 +36,16 @@ class Pools:
     Args:
         start: creates a pod, given a number that no other pod has, and returns its directory.
         evict: deletes the pod of a directory.
+        waited: called with the seconds of each wait in the queue.
     """
 
-    def __init__(self, start: Callable[[Invoker, Invocation, int], Path], evict: Callable[[Path], None]) -> None:
-        self._start, self._evict = start, evict
+    def __init__(
+        self,
+        start: Callable[[Invoker, Invocation, int], Path],
+        evict: Callable[[Path], None],
+        waited: Callable[[float], None] = lambda _seconds: None,
+    ) -> None:
+        self._start, self._evict, self._waited = start, evict, waited
         self._containers: list[Container] = []
         self._changed = threading.Condition()
         self._numbers = count(1)
@@ -54,8 +61,12 @@ class Pools:
             TimeoutError: the runtime did not accept the request, so it hung, and the container was destroyed.
         """
         with self._changed:
+            began = resumed = monotonic()
             while 0 < admitted <= self._active(invocation) or (found := self._select(invoker, invocation)) is None:
                 self._changed.wait()
+                resumed = monotonic()
+            if admitted:
+                self._waited(resumed - began)
             found.active += 1
             found.last_used = next(self._numbers)
             is_accepted = found.active <= ACCEPTED_REQUESTS

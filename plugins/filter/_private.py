@@ -47,6 +47,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._comple
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import cpu_facts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._failure import failure_message
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._queue_use import queue_outcome
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._results_dir import results_dir_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import deadline_policies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._suspects import (
@@ -295,6 +296,7 @@ class FilterModule:
             "_own_teardown_plan": own_teardown_plan,
             "_peak_instances": peak_instances,
             "_pending_problems": pending_problems,
+            "_queue_outcome": queue_outcome,
             "_pending_sizing": pending_sizing,
             "_playbook_command": command_of_this_run,
             "_public_settings": storable_settings,

@@ -3,12 +3,15 @@
 import json
 import socket
 import subprocess
+import sys
 import threading
+import time
 from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import dataclass
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._queue import PORT
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haproxy import PORT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 from lab import mmdebstrap
@@ -21,10 +24,16 @@ from lab.settings import cache_root
 
 CONCURRENCY = 4
 WEB = "/api/v1/web/whisk.system/default/"
+JSON = {"Content-Type": "application/json"}
+RESULT = {**JSON, "x-openwhisk-activation-id": "0" * 32}
 
 
 class Controller(ThreadingHTTPServer):
-    """Starts containers by OpenWhisk's rule, in an open pool. NameNodes respond only once `is_warm` is set."""
+    """Starts containers by OpenWhisk's rule, in an open pool. NameNodes respond only once `is_warm` is set.
+
+    While `refusal` is a status, it answers with that and runs nothing. `failure` is the status and the headers of the
+    response to a request that has run; the status 0 closes the connection.
+    """
 
     request_queue_size = 128
 
@@ -34,11 +43,17 @@ class Controller(ThreadingHTTPServer):
         self.is_warm = threading.Event()
         self.containers = []
         self.invocations = []
+        self.refusal, self.refused, self.failure = 0, [], None
         self.pools = Pools(self._start, lambda _directory: None)
 
     def listen(self):
         self.server_activate()
         threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
+
+    def handle_error(self, request, client_address):
+        """A proxy that is killed resets its connections."""
+        if not isinstance(sys.exception(), ConnectionError):
+            super().handle_error(request, client_address)
 
     def _start(self, _invoker, invocation, number):
         self.containers.append(invocation.name)
@@ -51,17 +66,27 @@ class _Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         self.rfile.read(int(self.headers["Content-Length"]))
         action = self.path.removeprefix(WEB).partition("?")[0].removesuffix(".json")
+        if status := self.server.refusal:
+            self.server.refused.append(time.monotonic())
+            self._respond(status, JSON)
+            return
         invocation = Invocation("whisk.system", action, "", "", 1, CONCURRENCY, 120000, {}, "", Path())
         self.server.invocations.append(action)
         with self.server.pools.container(Invoker("", "uid", "", "", "", is_healthy=True), invocation):
             self.server.is_warm.wait()
-        with suppress(ConnectionError):
-            self.do_OPTIONS(502 if action == "broken" else 200)
+        self._respond(*self.server.failure or (200, RESULT))
 
-    def do_OPTIONS(self, status=200):
-        self.send_response(status)
-        self.send_header("Content-Length", "0")
-        self.end_headers()
+    def do_OPTIONS(self):
+        self._respond(self.server.refusal or 200, JSON)
+
+    def _respond(self, status, headers):
+        self.close_connection = not status
+        if status:
+            with suppress(ConnectionError):
+                self.send_response(status)
+                for name, value in {**headers, "Content-Length": "0"}.items():
+                    self.send_header(name, value)
+                self.end_headers()
 
     def log_message(self, *_arguments):
         """Keep the output of a failed test short."""
@@ -86,9 +111,18 @@ def _program(name):
     return [*loader_command(root), str(root / "usr/sbin" / name)]
 
 
+@dataclass(frozen=True)
+class Proxies:
+    """The port of nginx, and the port and process of HAProxy."""
+
+    port: int
+    queue_port: int
+    queue: subprocess.Popen
+
+
 @contextmanager
 def proxies(directory, nginx_config, haproxy_config, controller):
-    """Run both, on loopback. Yields the port of nginx; the log of HAProxy is `queue.log` in the directory."""
+    """Run both, on loopback. The log of HAProxy is `queue.log` in the directory."""
     port, queue_port, address = free_port(), free_port(), f"127.0.0.1:{controller.server_port}"
     temporary = "".join(f"{kind}_temp_path {kind};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
     local = {
@@ -111,4 +145,4 @@ def proxies(directory, nginx_config, haproxy_config, controller):
             process = stack.enter_context(subprocess.Popen(command, env={"CONTROLLER": address}, stdout=log))
             stack.callback(process.kill)
             assert poll(lambda port=listened: _is_listening(port), bool, 30, 0.02), json.dumps(command, default=str)
-        yield port
+        yield Proxies(port, queue_port, process)

@@ -34,6 +34,9 @@ _CONTAINER = """\
       value: {{ .Values.lambdafsQueue.admits | toJson | quote }}
     - name: QUEUE_SHA256
       value: {{ .Values.lambdafsQueue | toJson | sha256sum | quote }}
+  ports:
+    - name: queue
+      containerPort: {{ .Values.lambdafsQueue.port }}
   readinessProbe:
     httpGet:
       path: /ready
@@ -54,9 +57,13 @@ _CONFIG_VOLUME = """\
   configMap:
     name: {{ .Release.Name }}-queue
 """
-# With affinity, two pods of nginx may not share a node, so a new one can wait for ever for the old one's
+# With affinity, two pods of nginx may not share a node, so a new one can wait for ever for the old one's.
+# Helm waits for all pods of a Deployment but maxUnavailable, and so not for a single one
 _STRATEGY = """\
-{{- if .Values.affinity.enabled }}
+{{- if and .Values.affinity.enabled (eq (int .Values.nginx.replicaCount) 1) }}
+strategy:
+  type: Recreate
+{{- else if .Values.affinity.enabled }}
 strategy:
   type: RollingUpdate
   rollingUpdate:

@@ -28,6 +28,8 @@ _SMALL = 64 * 1024
 # A web action whose container fails to start or crashes returns 400, where an authenticated invocation returns 502
 _TRANSIENT = ((409, "concurrent modification"), (400, "error processing your request"))
 _UNAVAILABLE = (502, 503, 504)
+# The queue returns a NameNode's error status only to a request with this header
+_WANTS_STATUS = "X-Queue-Wants-Status"
 _TITLE = re.compile(rb"<title>\s*(.*?)\s*</title>", re.IGNORECASE | re.DOTALL)
 
 
@@ -203,6 +205,7 @@ class Client:
         target = f"{path}?{urlencode({name: _text(value) for name, value in query.items()})}" if query else path
         label = f"{method} {path}"
         headers = dict(self._headers) if authorized else {"Accept": "application/json"}
+        headers[_WANTS_STATUS] = "true"
         if body is not None:
             headers.update({"Content-Type": "application/json", "Content-Length": str(len(body))})
         try:

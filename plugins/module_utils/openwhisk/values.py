@@ -9,11 +9,8 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.subnet_plan import ROLE_TAGS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._queue import (
-    PATIENCE_SECONDS,
-    controller_options,
-    queue_values,
-)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haproxy import PATIENCE_SECONDS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._queue import controller_options, queue_values
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import invoker_options
 
 Settings = Mapping[str, Any]
@@ -92,7 +89,8 @@ def _annotations(settings: Settings) -> dict[str, str | None]:
         found |= {
             f"{CLASSIC_LOAD_BALANCER}-ssl-cert": settings["certificate_arn"],
             f"{CLASSIC_LOAD_BALANCER}-ssl-ports": "https",
-            f"{CLASSIC_LOAD_BALANCER}-backend-protocol": "http",
+            # With http, the load balancer would turn a closed connection into an error status
+            f"{CLASSIC_LOAD_BALANCER}-backend-protocol": "tcp",
         }
     if settings["internal"]:
         found[f"{CLASSIC_LOAD_BALANCER}-internal"] = "true"

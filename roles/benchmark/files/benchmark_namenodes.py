@@ -34,6 +34,8 @@ _CONFIRM_SECONDS = 60.0
 _POLL_SECONDS = 0.1
 # OpenWhisk's answers when the action fails
 _ACTION_FAILED = (400, 502)
+# Without this header, the queue closes the connection instead
+_WANTS_STATUS = "X-Queue-Wants-Status"
 
 
 @dataclass(frozen=True)
@@ -158,7 +160,7 @@ class NameNodeCounter:
 def terminate(url: str, ca_file: str) -> str:
     """Tell one NameNode of a deployment to exit; returns what went wrong, or an empty string."""
     request = urllib.request.Request(  # noqa: S310 # the endpoint of hdfs-site.xml
-        url, json.dumps({"TERMINATE": True}).encode(), {"Content-Type": "application/json"}
+        url, json.dumps({"TERMINATE": True}).encode(), {"Content-Type": "application/json", _WANTS_STATUS: "true"}
     )
     try:
         context = ssl.create_default_context(cafile=ca_file or None)

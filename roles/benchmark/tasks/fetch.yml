@@ -56,6 +56,19 @@
           {{ __benchmark_settings | lambdafs.cluster.benchmark_workload if benchmark_name == 'random_workload' else {} }}
   register: __benchmark_logs
 
+- name: Read the queue's counters after the load
+  lambdafs.cluster._openwhisk_queue_info:
+    kubeconfig: "{{ __lambdafs_kubeconfig }}"
+    namespace: "{{ lambdafs_openwhisk_namespace }}"
+    release: "{{ lambdafs_openwhisk_release }}"
+    timeout: 30
+  register: __benchmark_queue_after
+  failed_when: false # the run is then invalid, but its manifest is still written
+  connection: local
+  delegate_to: localhost
+  become: false
+  when: benchmark_system == 'lambdafs' and lambdafs_eks | bool and __benchmark_plan.done | length > 0
+
 - name: Finish recording the CPU use
   ansible.builtin.include_tasks: cpu.yml
   vars:

@@ -152,7 +152,9 @@ __benchmark_outcome: >-
      | combine({'operations': __benchmark_logs.operations, 'problems': __benchmark_logs.problems, 'completeness_checked': true},
                {'problems': __benchmark_cpu_samples.results | default([])
                             | lambdafs.cluster._lost_namenode_problems(__benchmark_cpu_tiers.namenodes)},
-               {'problems': __benchmark_pods | lambdafs.cluster._pending_problems}, list_merge='append') }}
+               {'problems': __benchmark_pods | lambdafs.cluster._pending_problems},
+               __benchmark_queue_before | default(__benchmark_queue_after)
+               | lambdafs.cluster._queue_outcome(__benchmark_queue_after), list_merge='append') }}
 __benchmark_leader_outcome: >-
   {{ (__benchmark_outcome_file.content | b64decode | from_json) if __benchmark_outcome_file.content is defined
      else {'phase': 'not started', 'problems': ['the leader was not started']} }}

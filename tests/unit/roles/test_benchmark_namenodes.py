@@ -9,6 +9,7 @@ from itertools import count
 from time import monotonic
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import _WANTS_STATUS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 from tests.repository import load_program
@@ -153,7 +154,7 @@ def test_only_the_answer_of_an_action_that_exited_is_no_error(status, is_error):
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self):
             bodies.append(json.loads(self.rfile.read(int(self.headers["Content-Length"]))))
-            self.send_error(status)
+            self.send_error(status if _WANTS_STATUS in self.headers else 500)
 
     with HTTPServer(("127.0.0.1", 0), Handler) as server:
         threading.Thread(target=server.handle_request, daemon=True).start()

@@ -117,7 +117,11 @@ def test_running_units_are_named_with_their_host() -> None:
 def test_too_many_failed_operations_are_a_problem_of_the_outcome() -> None:
     content = base64.b64encode(b'{"phase": "ended", "problems": ["first"]}').decode()
     logs = {"operations": {"successful": 0, "failed": 8}, "problems": ["second"]}
-    found = {"__benchmark_logs": logs, "__benchmark_pods": {"skipped": True}}
+    found = {
+        "__benchmark_logs": logs,
+        "__benchmark_pods": {"skipped": True},
+        "__benchmark_queue_after": {"skipped": True},
+    }
     variables = templar("lambdafs", __benchmark_outcome_file={"content": content}, **found)
     outcome = variables.template(trust_as_template("{{ __benchmark_outcome }}"))
     assert (outcome["problems"], outcome["operations"]["failed"]) == (["first", "second"], 8)

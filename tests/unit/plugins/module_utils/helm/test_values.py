@@ -64,7 +64,7 @@ def test_the_load_balancer_carries_certificate_tags_and_reach() -> None:
     found = {name.removeprefix(BALANCER): value for name, value in ingress["whisk"]["ingress"]["annotations"].items()}
     assert found == {
         "additional-resource-tags": "Cluster=c,Project=LambdaFS",
-        "backend-protocol": "http",
+        "backend-protocol": "tcp",
         "connection-idle-timeout": "760",
         "internal": "true",
         "ssl-cert": arn,

@@ -1,0 +1,39 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Reads the counters of the queue in each pod of nginx."""
+
+from __future__ import annotations
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
+    KubernetesError,
+    Object,
+    Release,
+    name_of,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import condition
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haproxy import COUNTERS_PATH
+
+
+def queue_counters(release: Release) -> dict[str, Object]:
+    """By the name of each pod whose queue has counters, those and when it `started`; none if the pod is not ready.
+
+    Raises:
+        KubernetesError: a request failed.
+    """
+    pods = release.select("pods", f"name={release.name}-nginx")
+    return {name_of(pod): _read(release, pod) if condition(pod, "Ready") else {} for pod in pods if _has_counters(pod)}
+
+
+def _has_counters(pod: Object) -> bool:
+    """The queue of release 0.8.0 has neither counters nor a named port. An evicted pod stays listed."""
+    ports = pod["spec"]["containers"][0].get("ports", [])
+    is_gone = pod["metadata"].get("deletionTimestamp") or pod.get("status", {}).get("phase") in ("Failed", "Succeeded")
+    return not is_gone and any(port.get("name") == "queue" for port in ports)
+
+
+def _read(release: Release, pod: Object) -> Object:
+    try:
+        counters: Object = release.proxy(pod, COUNTERS_PATH)[0]
+    except KubernetesError:  # the API server of some clusters cannot reach pods
+        counters = release.forward(pod, COUNTERS_PATH)[0]
+    return counters
