@@ -112,10 +112,26 @@ def test_an_upgrade_deletes_the_job_and_keeps_the_database(site: Site, platform:
     assert platform.get(ACTION)["name"] == "kept"
 
 
-def test_helm_4_rolls_a_failed_upgrade_back(site: Site, platform: Platform) -> None:
-    """Molecule's scenario eks_openwhisk does this with Helm 3."""
+@pytest.mark.parametrize(
+    ("helm", "setting", "pod"),
+    [
+        (4, "eks_openwhisk_invoker_image=lab.local/fail:1", "owdev-invoker-0"),
+        (3, json.dumps({"eks_openwhisk_values": {"lambdafsQueue": {"imageName": "lab.local/fail"}}}), "owdev-nginx-"),
+    ],
+    ids=["invoker", "queue"],
+)
+def test_a_failed_upgrade_is_rolled_back(site: Site, platform: Platform, helm: int, setting: str, pod: str) -> None:
     good, _status = platform.revisions()[-1]
-    failed = run_role(site, 4, "eks_openwhisk_invoker_image=lab.local/fail:1", "eks_openwhisk_timeout=20")
-    failed.failed("pod owdev-invoker-0", f"revision {good}")
+    failed = run_role(site, helm, setting, "eks_openwhisk_timeout=20")
+    failed.failed(f"pod {pod}", f"revision {good}")
     assert platform.revisions()[-2:] == [(good + 1, "failed"), (good + 2, "deployed")]
     assert platform.get(ACTION)["name"] == "kept"
+
+
+def test_a_failed_release_fails_verify_and_is_finished_by_the_tag_namenodes(site: Site, platform: Platform) -> None:
+    """Ctrl-C leaves this status, also after Helm has changed every object."""
+    site.play("site.yml", "--tags", "openwhisk").succeeded()
+    platform.set_status("failed")
+    site.play("playbooks/verify.yml", "--tags", "openwhisk").failed("owdev", "failed")
+    site.play("site.yml", "--tags", "namenodes").succeeded()
+    assert platform.revisions()[-1][1] == "deployed"

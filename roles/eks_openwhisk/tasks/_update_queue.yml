@@ -3,6 +3,11 @@
 - name: Inspect the cluster
   ansible.builtin.import_tasks: inspect_cluster.yml
 
-- name: Upgrade the release if its queue has other limits
+- name: List the Helm release
+  ansible.builtin.import_tasks: list_release.yml
+
+- name: Upgrade the release if its queue has other limits, or its last upgrade did not finish
   ansible.builtin.include_tasks: _install.yml
-  when: __eks_openwhisk_cluster.services | length > 0 and __eks_openwhisk_cluster.queue != _eks_openwhisk_capacity.queue
+  when: >-
+    __eks_openwhisk_cluster.services | length > 0 and __eks_openwhisk_cluster.queue != _eks_openwhisk_capacity.queue
+    or __eks_openwhisk_release_status not in ['', 'deployed']

@@ -3,6 +3,10 @@
 - name: Find the OpenWhisk release and its API
   ansible.builtin.import_tasks: find.yml
 
+- name: Check the Helm release
+  ansible.builtin.include_tasks: _check_release.yml
+  when: __eks_openwhisk_has_cluster
+
 - name: Restart the pods that do not recover by themselves
   ansible.builtin.import_tasks: recover.yml
 

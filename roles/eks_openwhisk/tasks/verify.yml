@@ -3,6 +3,14 @@
 - name: Find the OpenWhisk release and its API
   ansible.builtin.import_tasks: find.yml
 
+- name: Check the Helm release unless this run has deployed it
+  ansible.builtin.include_tasks:
+    file: _check_release.yml
+    apply:
+      tags: [openwhisk, health]
+  when: __eks_openwhisk_has_cluster and _eks_openwhisk_release is not defined
+  tags: [openwhisk, health]
+
 - name: Check the scheme of the load balancer
   ansible.builtin.assert:
     that: __eks_openwhisk_problem | length == 0

@@ -183,6 +183,9 @@ __eks_openwhisk_has_old_invokers: >-
 __eks_openwhisk_free_nodes: >-
   {{ __eks_openwhisk_nodes.resources
      | lambdafs.cluster._invoker_nodes(eks_openwhisk_invoker_label, __eks_openwhisk_invoker_group) }}
+# The status of the newest revision, as read by list_release.yml; empty without a release
+__eks_openwhisk_release_status: >-
+  {{ _eks_openwhisk_listed_releases.stdout | from_json | map(attribute='status') | first | default('') }}
 # Whether the upgrade is only previewed
 __eks_openwhisk_preview: false
 # The API's Service, as last read
@@ -192,9 +195,11 @@ __eks_openwhisk_must_recreate: >-
      | lambdafs.cluster._scheme_problem(__eks_openwhisk_values.whisk.ingress) | length > 0 }}
 _eks_openwhisk_found_host: >-
   {{ __eks_openwhisk_services | lambdafs.cluster._openwhisk_api_host(__eks_openwhisk_listed) }}
-# Ansible evaluates a key only when it is read, and a rerun on AWS reads neither
+# Ansible evaluates a key only when it is read, and a rerun on AWS reads none
 __eks_openwhisk_listed:
   nodes: "{{ query('kubernetes.core.k8s', kind='Node', kubeconfig=__lambdafs_kubeconfig) }}"
+  events: >-
+    {{ query('kubernetes.core.k8s', kind='Event', namespace=lambdafs_openwhisk_namespace, kubeconfig=__lambdafs_kubeconfig) }}
   certified: "{{ __eks_openwhisk_certified }}"
   subnet: "{{ lambdafs_subnet | lambdafs.cluster._or_empty }}"
 # The EKS node group whose nodes the role labels
