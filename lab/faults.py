@@ -17,6 +17,8 @@ STALE_LISTINGS = "/lab/stale-listings"
 """Actions such as DescribeSubnets. Two of three requests that filter by the tag Cluster find nothing."""
 CONDITIONAL_ACTIONS = "/lab/conditional-actions"
 """Actions that a service control policy allows only under a condition, which real requests meet."""
+LOAD_BALANCERS = "/lab/load-balancers"
+"""With `refused`, the account may not create load balancers, as many new ones."""
 
 
 def listed(name: str) -> list[str]:

@@ -11,6 +11,7 @@ from moto.ec2.models import ec2_backends
 from moto.elb.models import elb_backends
 from moto.iam.models import iam_backends
 
+from lab import faults
 from lab.files import write_atomically
 from lab.kubernetes import addresses, balancer_plan
 from lab.kubernetes.api import Api, Object, path_of
@@ -27,6 +28,10 @@ FINALIZER = "service.kubernetes.io/load-balancer-cleanup"
 ROLE_TAGS = {True: "kubernetes.io/role/internal-elb", False: "kubernetes.io/role/elb"}
 _SERVICES = "api/v1/services"
 _ENDPOINTS = "api/v1/endpoints"
+_NOT_PERMITTED = (
+    "OperationNotPermitted: This AWS account currently does not support creating load balancers. For more "
+    "information, please contact AWS Support.\n\tstatus code: 400, request id: 00000000-0000-0000-0000-000000000000"
+)
 
 
 class Obstacle(Exception):
@@ -121,7 +126,13 @@ class LoadBalancers:
         if balancer is None:
             named = balancer_plan.annotation(service, "subnets")
             subnets = named.split(",") if named else self._subnets(balancer_plan.is_internal(service))
+            # Kubernetes deletes the group only with its load balancer, so a refusal leaves it behind
             group_id = self._group(service, name)
+            if "refused" in faults.listed(faults.LOAD_BALANCERS):
+                raise Obstacle(_NOT_PERMITTED)
+            ec2_backends[cluster.account][cluster.region].authorize_security_group_ingress(
+                cluster.group_id, "-1", "", "", [], source_groups=[{"GroupId": group_id}]
+            )
             balancer = elb.create_load_balancer(
                 name=name,
                 zones=[],
@@ -146,19 +157,19 @@ class LoadBalancers:
         return balancer
 
     def _group(self, service: Object, name: str) -> str:
-        """The security group of a new load balancer, from which the nodes may be reached."""
+        """The security group of a new load balancer. An earlier attempt may have created it."""
         cluster, metadata = self._cluster, service["metadata"]
         ec2 = ec2_backends[cluster.account][cluster.region]
-        group = ec2.create_security_group(
+        vpc_id = cluster.shown["resourcesVpcConfig"]["vpcId"]
+        group = ec2.get_security_group_from_name(f"k8s-elb-{name}", vpc_id) or ec2.create_security_group(
             f"k8s-elb-{name}",
             f"Security group for Kubernetes ELB {name} ({metadata['namespace']}/{metadata['name']})",
-            cluster.shown["resourcesVpcConfig"]["vpcId"],
+            vpc_id,
             tags={
                 **balancer_plan.tags_of(service, cluster_tag(cluster.name), OWNED),
                 "KubernetesCluster": cluster.name,
             },
         )
-        ec2.authorize_security_group_ingress(cluster.group_id, "-1", "", "", [], source_groups=[{"GroupId": group.id}])
         return str(group.id)
 
     def _permit(self, group_id: str, service: Object, ports: list[Port]) -> None:
@@ -230,6 +241,8 @@ class LoadBalancers:
         finalizers = [entry for entry in metadata["finalizers"] if entry != FINALIZER]
         path = path_of(_SERVICES, metadata["namespace"], metadata["name"])
         self._api.patch(path, {"metadata": {"finalizers": finalizers}})
+        if not metadata.get("deletionTimestamp"):
+            self._api.patch(f"{path}/status", {"status": {"loadBalancer": {"ingress": None}}})
         self._events.forget(metadata["uid"])
 
     def _write_status(self, service: Object, name: str) -> None:

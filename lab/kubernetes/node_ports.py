@@ -1,4 +1,4 @@
-"""Emulates kube-proxy and nginx for OpenWhisk's API in a cluster without a cloud."""
+"""Emulates kube-proxy and nginx for OpenWhisk's API on the addresses of the nodes."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import base64
 from collections.abc import Sequence
 
 from lab.files import write_atomically
-from lab.kubernetes import balancer_plan
+from lab.kubernetes import addresses, balancer_plan
 from lab.kubernetes.api import Api, Object, path_of
 from lab.kubernetes.control_plane import ControlPlane
 from lab.kubernetes.forwarder_process import ForwarderProcess
@@ -17,20 +17,26 @@ _PLAIN_PORT = 80
 
 
 class NodePorts:
-    """Every node serves a NodePort. As with k3s, a LoadBalancer gets the IP address of a node, here the last one."""
+    """Every node serves a NodePort. As with k3s, a LoadBalancer gets the IP address of a node, here the last one.
 
-    def __init__(self, plane: ControlPlane, api: Api, addresses: Sequence[str]) -> None:
+    Args:
+        nodes: the addresses of the nodes.
+    """
+
+    _TYPES: tuple[str, ...] = ("NodePort", "LoadBalancer")
+
+    def __init__(self, plane: ControlPlane, api: Api, nodes: Sequence[str]) -> None:
         self._plane = plane
         self._api = api
-        self._addresses = addresses
+        self._addresses = nodes
         self._forwarder = ForwarderProcess(plane)
 
     def round(self) -> None:
         """Reconcile once."""
+        services = [one for one in self._api.list_all(path_of(_SERVICES)) if one["spec"]["type"] in self._TYPES]
+        self._update_addresses(services)
         listeners = []
-        for service in self._api.list_all(path_of(_SERVICES)):
-            if service["spec"]["type"] == "ClusterIP":
-                continue
+        for service in services:
             place = service["metadata"]["namespace"], service["metadata"]["name"]
             is_balanced = service["spec"]["type"] == "LoadBalancer"
             if is_balanced and not service["status"]["loadBalancer"]:
@@ -47,6 +53,9 @@ class NodePorts:
                 listeners += [{"address": address, "port": number, **tls, **backend} for address, number in opened]
         self._forwarder.configure(listeners)
 
+    def _update_addresses(self, services: Sequence[Object]) -> None:
+        """These nodes never change."""
+
     def _certificate(self, namespace: str, name: str) -> str:
         """The file with what the Secret had when the newest pod of nginx appeared, which reads it only at startup."""
         pods = [pod for pod in self._api.list_all(path_of("api/v1/pods", namespace)) if component_of(pod) == "nginx"]
@@ -58,3 +67,20 @@ class NodePorts:
             data = self._api.request("GET", path_of("api/v1/secrets", namespace, name))["data"]
             write_atomically(file, "".join(base64.b64decode(data[key]).decode() for key in ("tls.crt", "tls.key")))
         return str(file)
+
+
+class EksNodePorts(NodePorts):
+    """The same for the nodes of node groups, which come and go. A LoadBalancer is left to AWS."""
+
+    _TYPES = ("NodePort",)
+
+    def _update_addresses(self, services: Sequence[Object]) -> None:
+        """The machine responds at the nodes' addresses only while they have a port to serve."""
+        nodes = self._api.list_all(path_of("api/v1/nodes")) if services else []
+        entries = (entry for node in nodes for entry in node["status"].get("addresses", []))
+        current = [entry["address"] for entry in entries if entry["type"] == "InternalIP"]
+        for address in set(current) - set(self._addresses):
+            addresses.hold(self._plane.lab, address)
+        if gone := set(self._addresses) - set(current):
+            addresses.release(self._plane.lab, *gone)
+        self._addresses = current

@@ -12,6 +12,7 @@ from lab.kubernetes.control_plane import ControlPlane
 from lab.kubernetes.kubelets import Kubelets
 from lab.kubernetes.load_balancers import LoadBalancers
 from lab.kubernetes.node_groups import NodeGroups
+from lab.kubernetes.node_ports import EksNodePorts
 from lab.kubernetes.pod_addresses import VpcAddresses
 from lab.kubernetes.pods import Pods
 from lab.kubernetes.reconciler import Part
@@ -40,4 +41,5 @@ def parts_of(
         Volumes(cluster, api, plane.directory / "volumes", lock, is_real),
         Dns(plane, api) if is_real else Pods(settings.name, plane, api, VpcAddresses(lock), enforces_policies=False),
         LoadBalancers(cluster, plane, api, lock, publish),
+        *([] if is_real else [EksNodePorts(plane, api, [])]),
     ]

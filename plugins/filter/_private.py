@@ -90,6 +90,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._role
     namenode_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._upstream_home import can_replace_home
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._refusals import is_refused
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._apparmor import apparmor_rules
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._datanode_plan import datanode_plan, known_files
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_fit import data_node_hosts
@@ -278,6 +279,7 @@ class FilterModule:
             "_openwhisk_image_digests": image_digests,
             "_openwhisk_installed_keys": installed_keys,
             "_openwhisk_is_pinned": is_pinned,
+            "_openwhisk_is_refused": is_refused,
             "_openwhisk_jar_problems": jar_problems,
             "_openwhisk_log_keeper": log_keeper,
             "_openwhisk_outdated_pods": outdated_pods,

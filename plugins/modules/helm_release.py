@@ -16,8 +16,8 @@ description:
     C(uninstalling)), recreates objects with immutable fields (Jobs, Pods, StatefulSets), adds files to a chart,
     avoids repeating the work of a first install, and reports why a release did not become ready before a rollback.
   - It watches the objects whose label C(release) is the name of the release. A lasting crash loop, an image that the
-    registry refuses, or a failed Job ends the wait early. An outdated pod that is not ready is deleted, because it
-    would block the rolling update of its StatefulSet.
+    registry refuses, a failed Job, or a load balancer, volume or pod that is refused ends the wait early. An outdated
+    pod that is not ready is deleted, because it would block the rolling update of its StatefulSet.
   - Values are passed to Helm on standard input, never in a file or an argument.
   - Helm's environment variables are ignored, except those that locate its repositories, registry logins, caches and
     plugins. The release is always recorded in Secrets.

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
+from time import monotonic
 from typing import Any
 
 import pytest
 
+from lab import faults
 from tests.e2e.eks_versions import NEWEST, PREVIOUS
 from tests.e2e.openwhisk import Platform
 from tests.e2e.resource_counts import resource_counts
@@ -39,6 +41,7 @@ def test_site_warns_of_the_open_api_and_recreates_a_lost_service(site: Site) -> 
     Platform(site).run("kubectl", "--namespace", "openwhisk", "delete", "service", "owdev-nginx")
     assert OPEN.search(site.shell("ansible-playbook site.yml -e lambdafs_size=trial").succeeded().warnings)
     assert balancer(site)["Scheme"] == "internal"
+    assert {port: one["Protocol"] for port, one in listeners(site).items()} == {80: "TCP", 443: "SSL"}
 
 
 def test_status_also_warns_and_does_not_count_eks_nodes_as_vms(site: Site) -> None:
@@ -69,7 +72,7 @@ def test_a_public_load_balancer_admits_only_named_ranges_and_the_deployment(site
     sources = {source["CidrIp"] for rule in group["IpPermissions"] for source in rule["IpRanges"]}
     assert {source for source in sources if not source.endswith(("/32", "/31"))} == {"203.0.113.0/24"}
     assert len(sources) > 1
-    assert {port: one["Protocol"] for port, one in listeners(site).items()} == {80: "HTTPS", 443: "HTTPS"}
+    assert {port: one["Protocol"] for port, one in listeners(site).items()} == {80: "SSL", 443: "SSL"}
 
 
 def test_a_load_balancer_that_stayed_public_fails_verify_and_is_replaced(site: Site) -> None:
@@ -96,6 +99,21 @@ def test_kubernetes_is_upgraded_only_with_the_confirmation(site: Site) -> None:
     ).succeeded()
     assert versions(site) == {NEWEST}
     site.settings += (newer,)
+
+
+def test_an_account_without_load_balancers_fails_fast_and_continues_with_a_node_port(site: Site) -> None:
+    """The teardown then meets the security group that Kubernetes has left behind."""
+    platform = Platform(site)
+    platform.run("helm", "uninstall", "owdev", "--namespace=openwhisk", "--wait")
+    site.client("ssm").put_parameter(Name=faults.LOAD_BALANCERS, Type="String", Value="refused")
+    began = monotonic()
+    refused = site.play(*OPENWHISK)
+    assert monotonic() - began < 120
+    refused.failed("does not support creating load balancers", "support case", "eks_openwhisk_ingress_type: NodePort")
+    site.settings += ("eks_openwhisk_ingress_type=NodePort",)
+    site.play("site.yml").succeeded()
+    site.play("playbooks/verify.yml").succeeded()
+    assert site.client("elb").describe_load_balancers()["LoadBalancerDescriptions"] == []
 
 
 def test_teardown_leaves_nothing(site: Site) -> None:

@@ -24,6 +24,7 @@ _ON_ONE_HOST = {
     "drivers": {
         "Check the OpenWhisk API",
         "Check that OpenWhisk runs actions",
+        "Find the address of the OpenWhisk API",
         "Wait until the API serves the new certificate",
     }
 }

@@ -8,6 +8,7 @@ import re
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
+from itertools import chain
 from pathlib import Path
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, Release, name_of
@@ -21,7 +22,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evid
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._journal import quote_output
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import Redactor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import containers, last_crash, state
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.diagnosis import diagnosis
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._refusals import WORKLOADS, obstacles
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.diagnosis import SHOWN, diagnosis
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 
 _STEP_SECONDS = 30
@@ -45,11 +47,12 @@ def report_failure(release: Release, directory: str = "", secrets: Sequence[str]
         "jobs": partial(release.select, "jobs", own),
         "claims": partial(release.select, "persistentvolumeclaims", own),
         "events": partial(release.select, "events", ""),
+        **{kind: partial(release.select, kind, own) for kind in ("services", *WORKLOADS)},
     }
     redactor = Redactor(evidence.secrets)
     found = evidence.gather(queries, _deadline())
     notes = [f"could not read {problem}" for problem in evidence.problems[:1]]
-    pods, jobs, claims, events = (redactor.data(found.get(name, [])) for name in queries)
+    pods, jobs, claims, events, *others = (redactor.data(found.get(name, [])) for name in queries)
     crashed = [pod for pod in pods if any(map(last_crash, containers(pod)))]
     readers = dict(_log_jobs(release, [*crashed, *(pods if directory else [])])) if can_redact else {}
     logs = {name: redactor.text(text) for name, text in fit(evidence.gather(readers, _deadline()), _MAX_BYTES).items()}
@@ -61,7 +64,14 @@ def report_failure(release: Release, directory: str = "", secrets: Sequence[str]
             "could not be read": "\n".join(evidence.problems),
         }
         notes.append(_save(Path(directory), release.name, sections))
-    return [*diagnosis(pods, jobs, claims, events, dict(_quotes(crashed, logs))), *notes]
+    blocking = list(obstacles(chain(*others), events))
+    refusals = [one.cause for one in (*blocking, *obstacles(claims, events)) if one.seconds is not None]
+    # After a refusal, the other objects are merely starting
+    causes = refusals[:1] or [
+        *(one.cause for one in blocking[:SHOWN]),
+        *diagnosis(pods, jobs, claims, events, dict(_quotes(crashed, logs))),
+    ]
+    return [*causes, *notes]
 
 
 def _deadline() -> float:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Watches the pods of a release during a wait, and ends the wait if it cannot succeed."""
+"""Watches the objects of a release during a wait, and ends the wait if it cannot succeed."""
 
 from __future__ import annotations
 
@@ -18,9 +18,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes impor
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import blocks_rollout, is_outdated
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._prognosis import Prognosis, is_crashing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._refusals import WORKLOADS, lacks, obstacles
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 _INTERVAL = 3
+# An upgrade or rollback may be about to remove the object that was refused before it began
+_EARLIER_REFUSAL_SECONDS = 60
 
 
 class Watch:
@@ -30,6 +33,7 @@ class Watch:
         self.failure = ""
         self._release = release
         self._prognosis = Prognosis()
+        self._deadlines: dict[str, float] | None = None
 
     @contextmanager
     def during_rollout(self, interrupt: Callable[[], None]) -> Iterator[None]:
@@ -70,10 +74,21 @@ class Watch:
         # The pods of actions have the release's label too
         listed = release.select("pods", f"{own},!{ACTION_LABEL}")
         pods = [pod for pod in listed if not pod["metadata"].get("deletionTimestamp")]
-        workloads = [
-            item for kind in ("statefulsets", "daemonsets", "replicasets") for item in release.select(kind, own)
-        ]
+        workloads = [item for kind in WORKLOADS for item in release.select(kind, own)]
         jobs = release.select("jobs", own)
         current = [pod for pod in pods if not is_outdated(pod, workloads)]
-        self.failure = self._prognosis.failure(current, jobs, time.monotonic())
+        others = [item for kind in ("services", "persistentvolumeclaims") for item in release.select(kind, own)]
+        now = time.monotonic()
+        self.failure = self._refusal([*others, *workloads], now) or self._prognosis.failure(current, jobs, now)
         return current, [pod for pod in pods if blocks_rollout(pod, workloads)]
+
+    def _refusal(self, objects: list[Object], now: float) -> str:
+        """A phrase for a refusal that has lasted long enough, or an empty one."""
+        events = self._release.select("events", "") if any(map(lacks, objects)) else []
+        least = _EARLIER_REFUSAL_SECONDS if self._deadlines is None else 0
+        self._deadlines = {
+            one.summary: (self._deadlines or {}).get(one.summary, now + max(one.seconds, least))
+            for one in obstacles(objects, events)
+            if one.seconds is not None
+        }
+        return next((summary for summary, deadline in self._deadlines.items() if deadline <= now), "")

@@ -11,6 +11,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import name_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm import _events
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._events import last_warning, one_line
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import (
     condition,
     containers,
@@ -25,7 +27,7 @@ Object = Mapping[str, Any]
 _Quotes = Mapping[tuple[str, str], str]
 
 SHOWN = 6
-MESSAGE_LENGTH = 240
+MESSAGE_LENGTH = _events.MESSAGE_LENGTH
 _PULL_LIMIT = "429 Too Many Requests"
 _PULL_LIMIT_ADVICE = (
     "the nodes have reached a registry's pull limit: set docker.registry.username and "
@@ -53,7 +55,7 @@ def diagnosis(
     """
     pods = [pod for pod in pods if phase(pod) != "Succeeded" and not pod["metadata"].get("deletionTimestamp")]
     lines = [
-        *(f"Job {name_of(job)} failed: {_text(failed)}" for job in jobs if (failed := condition(job, "Failed"))),
+        *(f"Job {name_of(job)} failed: {one_line(failed)}" for job in jobs if (failed := condition(job, "Failed"))),
         *(line for claim in claims for line in _claim(claim, events)),
         *_pods(pods, events, quotes or {}),
     ]
@@ -92,11 +94,11 @@ def _last_crash_time(pod: Object) -> str:
 
 def _pod(pod: Object, events: Sequence[Object], quotes: _Quotes) -> tuple[int, str]:
     if unscheduled := condition(pod, "PodScheduled", "False"):
-        return _FAILING, _text(unscheduled)
+        return _FAILING, one_line(unscheduled)
     reasons = ", ".join(reason for one in containers(pod) for reason in _container(pod, one, events, quotes))
     if condition(pod, "Ready"):
         return _RESTARTED, reasons
-    if reasons := reasons or _text(pod.get("status", {})):
+    if reasons := reasons or one_line(pod.get("status", {})):
         return _FAILING, reasons
     if waiting := running_init_container(pod):
         return _WAITING, f"init container {waiting} is still running"
@@ -111,10 +113,10 @@ def _container(pod: Object, container: Object, events: Sequence[Object], quotes:
         # The back-off's own message lacks the registry's response in older versions of Kubernetes
         pulls = [event for event in events if (event.get("message") or "").startswith("Failed to pull")]
         pull = _last_warning(pod, pulls) if waiting.get("reason") == "ImagePullBackOff" else ""
-        yield f"container {name} is waiting: {pull.replace('Failed', 'ImagePullBackOff', 1) or _text(waiting)}"
+        yield f"container {name} is waiting: {pull.replace('Failed', 'ImagePullBackOff', 1) or one_line(waiting)}"
     if not ended:
         return
-    yield f"container {name} exited with code {ended['exitCode']}: {_text(ended)}"
+    yield f"container {name} exited with code {ended['exitCode']}: {one_line(ended)}"
     if restarts := container.get("restartCount"):
         since = state(container, "running").get("startedAt")
         yield f"restarts: {restarts}" + (f" (running since {since})" if since else "")
@@ -126,20 +128,4 @@ def _container(pod: Object, container: Object, events: Sequence[Object], quotes:
 
 
 def _last_warning(item: Object, events: Sequence[Object]) -> str:
-    """The UID excludes the events of a StatefulSet's earlier pods, which had the same name."""
-    own = [
-        event
-        for event in events
-        if event.get("type") == "Warning"
-        and (subject := event.get("involvedObject", {})).get("name") == name_of(item)
-        and subject.get("uid") in (None, item["metadata"].get("uid"))
-    ]
-    own.sort(key=lambda event: str(event.get("lastTimestamp") or event.get("eventTime") or ""))
-    return _text(own[-1]) if own else ""
-
-
-def _text(report: Object) -> str:
-    """A long message loses its middle, because a chain of errors ends with the cause."""
-    words = " ".join(f"{report.get('reason', '')} {report.get('message') or ''}".split())
-    half = MESSAGE_LENGTH // 2
-    return words if len(words) <= MESSAGE_LENGTH else f"{words[: half - 1]}…{words[-half:]}"
+    return one_line(last_warning(item, events))

@@ -12,6 +12,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._addresses import
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import is_ready
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._network import parse_subnet
 
+_INVOKER_GROUP = "invoker-nodes"
+
 
 def api_host(services: Sequence[Mapping[str, Any]], cluster: Mapping[str, Any]) -> str:
     """The load balancer's name or address, or a node's address and port. Empty while there is none.
@@ -19,7 +21,7 @@ def api_host(services: Sequence[Mapping[str, Any]], cluster: Mapping[str, Any]) 
     Args:
         services: the API's Service, or none.
         cluster: read only for a NodePort: its `nodes`, the `subnet` whose addresses are preferred, and the addresses in
-            the API's certificate (`certified`). Such a node is kept for as long as it is ready.
+            the API's certificate (`certified`). Such a node is kept for as long as it is ready and lasting.
     """
     if not services:
         return ""
@@ -27,10 +29,17 @@ def api_host(services: Sequence[Mapping[str, Any]], cluster: Mapping[str, Any]) 
     if spec.get("type") != "NodePort":
         balancers = services[0].get("status", {}).get("loadBalancer", {}).get("ingress", [])
         return next(filter(None, (one.get("hostname") or one.get("ip") for one in balancers)), "")
-    addresses = node_addresses(cluster["nodes"], parse_subnet(cluster.get("subnet", "")))
+    nodes = list(filter(is_ready, cluster["nodes"]))
+    addresses = node_addresses(list(filter(_is_lasting, nodes)) or nodes, parse_subnet(cluster.get("subnet", "")))
     port = next(one["nodePort"] for one in spec["ports"] if one.get("name") == "https")
     preferred = sorted(addresses, key=lambda one: (one not in cluster["certified"], is_public(one)))
     return f"{preferred[0]}:{port}" if preferred else ""
+
+
+def _is_lasting(node: Mapping[str, Any]) -> bool:
+    """EKS cordons a node before it terminates it, and invoker nodes are scaled or are Spot Instances."""
+    group = node["metadata"].get("labels", {}).get("eks.amazonaws.com/nodegroup")
+    return group is None or not (group == _INVOKER_GROUP or node.get("spec", {}).get("unschedulable"))
 
 
 def node_addresses(nodes: Sequence[Mapping[str, Any]], subnet: IPv4Network | None) -> list[str]:

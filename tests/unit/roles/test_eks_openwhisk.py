@@ -163,7 +163,7 @@ def test_etcd_leases_last_as_long_as_openwhisks_default() -> None:
 
 
 def test_a_run_that_skips_the_release_reuses_the_inspected_service() -> None:
-    wait = yaml.safe_load((ROOT / "roles/eks_openwhisk/tasks/api_host.yml").read_text(encoding="utf-8"))[0]
+    (wait,) = yaml.safe_load((ROOT / "roles/eks_openwhisk/tasks/api_host.yml").read_text(encoding="utf-8"))[0]["block"]
     service = {"status": {"loadBalancer": {"ingress": [{"hostname": "balancer"}]}}}
     found = role(__eks_openwhisk_has_cluster=True, __eks_openwhisk_cluster={"services": [service]})
     assert not all(map(found.value, wait["when"]))

@@ -5,9 +5,12 @@ from __future__ import annotations
 import base64
 from collections.abc import Iterator
 from pathlib import Path
+from threading import Event
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm import _watch
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._failure_report import report_failure
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
 
@@ -34,6 +37,7 @@ def api(tmp_path: Path) -> Iterator[Api]:
         f"{CORE}/pods": [crashed("invoker-0", 3)],
         f"{CORE}/events": [event],
         f"{CORE}/persistentvolumeclaims": [],
+        f"{CORE}/services": [],
         "/apis/batch/v1/namespaces/ow/jobs": [],
         **{f"/apis/apps/v1/namespaces/ow/{kind}sets": [] for kind in ("stateful", "daemon", "replica")},
     }
@@ -74,3 +78,78 @@ def test_only_a_pod_that_has_not_recovered_fails_the_wait(api: Api) -> None:
     assert "invoker-0" in Watch(release(api)).wait_for_crashed_pods(0)
     api.objects[f"{CORE}/pods"] = {"items": [crashed("invoker-0", 30, ready=True)]}
     assert Watch(release(api)).wait_for_crashed_pods(0) == ""
+
+
+NOT_PERMITTED = (
+    "OperationNotPermitted: This AWS account currently does not support creating load balancers. For more information, "
+    "please contact AWS Support."
+)
+SYNC = "Error syncing load balancer: failed to ensure load balancer: "
+SDK_2 = "operation error Elastic Load Balancing: CreateLoadBalancer, https response error StatusCode: 400, api error "
+BALANCED = {"spec": {"type": "LoadBalancer"}, "status": {"loadBalancer": {}}}
+SERVICES, CLAIMS = f"{CORE}/services", f"{CORE}/persistentvolumeclaims"
+REPLICA_SETS, DAEMON_SETS = (f"/apis/apps/v1/namespaces/ow/{kind}sets" for kind in ("replica", "daemon"))
+
+
+def warn(api: Api, path: str, item: Object, message: str, uid: str = "1") -> None:
+    event = {"type": "Warning", "message": message, "involvedObject": {"kind": "Kind", "name": "it", "uid": uid}}
+    api.objects[f"{CORE}/events"] = {"items": [event]}
+    api.objects[path] = {"items": [{"metadata": {"name": "it", "uid": "1"}, **item}]}
+
+
+@pytest.mark.parametrize("event", [f"{NOT_PERMITTED}\n\tstatus code: 400, request id: 1", SDK_2 + NOT_PERMITTED])
+def test_a_refused_load_balancer_ends_the_wait_with_the_words_of_aws(
+    api: Api, monkeypatch: pytest.MonkeyPatch, event: str
+) -> None:
+    monkeypatch.setattr(_watch, "_INTERVAL", 0.01)
+    watch, interrupted = Watch(release(api)), Event()
+    with watch.during_rollout(interrupted.set):
+        warn(api, SERVICES, BALANCED, SYNC + event)
+        assert interrupted.wait(30)
+    (cause,) = report_failure(release(api))
+    assert "load balancer" in watch.failure
+    assert f'"{NOT_PERMITTED}"' in cause and "support case" in cause and "NodePort" in cause
+
+
+@pytest.mark.parametrize(
+    ("path", "item", "message", "seconds"),
+    [
+        (SERVICES, BALANCED, SYNC + NOT_PERMITTED, 60),
+        (SERVICES, BALANCED, SYNC + "TooManyLoadBalancers: Exceeded quota of account 1", 60),
+        (CLAIMS, {"spec": {"accessModes": []}}, 'storageclass.storage.k8s.io "gp4" not found', 60),
+        (REPLICA_SETS, {"spec": {"replicas": 1}}, 'pods "it-" is forbidden: exceeded quota: mine', 90),
+        (
+            DAEMON_SETS,
+            {"status": {"desiredNumberScheduled": 2, "currentNumberScheduled": 0}},
+            'pods "it-" is forbidden: violates PodSecurity "baseline:latest"',
+            90,
+        ),
+    ],
+)
+def test_a_refusal_from_before_the_wait_ends_it_only_if_it_lasts(
+    api: Api, monkeypatch: pytest.MonkeyPatch, path: str, item: Object, message: str, seconds: int
+) -> None:
+    """A rollback begins while the refused object exists."""
+    api.objects[f"{CORE}/pods"] = {"items": []}
+    warn(api, path, item, message)
+    watch, failures = Watch(release(api)), []
+    for now in (0, seconds - 1, seconds):
+        monkeypatch.setattr(_watch, "time", SimpleNamespace(monotonic=lambda now=now: now))
+        failures.append("refused" in watch.wait_for_crashed_pods(0))
+    assert failures == [False, False, True]
+    assert message.rpartition(": ")[2] in report_failure(release(api))[0]
+
+
+def test_another_warning_of_a_service_is_reported_but_is_no_refusal(api: Api) -> None:
+    warn(api, SERVICES, BALANCED, SYNC + "CertificateNotFound: not yet")
+    balancer, pod = report_failure(release(api))
+    assert "CertificateNotFound" in balancer and "invoker-0" in pod
+
+
+@pytest.mark.parametrize(
+    ("item", "uid"), [(BALANCED, "earlier"), (BALANCED | {"status": {"loadBalancer": {"ingress": [{}]}}}, "1")]
+)
+def test_the_refusal_of_an_earlier_service_or_attempt_is_ignored(api: Api, item: Object, uid: str) -> None:
+    warn(api, SERVICES, item, SYNC + NOT_PERMITTED, uid)
+    (cause,) = report_failure(release(api))
+    assert "invoker-0" in cause

@@ -52,6 +52,14 @@ def test_a_node_port_stays_on_its_node_while_that_is_ready():
     )
 
 
+def test_on_eks_a_node_port_avoids_invoker_nodes_and_those_that_are_drained():
+    nodes = [node(1), node(2, cordoned=True), node(3)]
+    for one, group in zip(nodes, ("invoker-nodes", "core-nodes", "core-nodes"), strict=True):
+        one["metadata"]["labels"]["eks.amazonaws.com/nodegroup"] = group
+    assert api_host([NODE_PORT], {"nodes": nodes, "certified": ["10.0.0.2"]}) == "10.0.0.3:31001"
+    assert api_host([NODE_PORT], {"nodes": nodes[:1], "certified": []}) == "10.0.0.1:31001"
+
+
 def test_an_address_is_certified_as_one():
     assert alternative_names(["nginx", *address_in("10.0.0.1:31001"), *address_in("lb:443")]) == [
         "DNS:nginx",

@@ -1,0 +1,31 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Reads the events and conditions of Kubernetes objects."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, name_of
+
+MESSAGE_LENGTH = 240
+
+
+def last_warning(item: Object, events: Sequence[Object]) -> Object:
+    """The object's newest warning, or an empty one. The UID excludes those of an earlier object with the same name."""
+    own = [
+        event
+        for event in events
+        if event.get("type") == "Warning"
+        and (subject := event.get("involvedObject", {})).get("name") == name_of(item)
+        and subject.get("uid") in (None, item["metadata"].get("uid"))
+    ]
+    own.sort(key=lambda event: str(event.get("lastTimestamp") or event.get("eventTime") or ""))
+    return own[-1] if own else {}
+
+
+def one_line(report: Object) -> str:
+    """A reason and its message. A long message loses its middle, because a chain of errors ends with the cause."""
+    words = " ".join(f"{report.get('reason', '')} {report.get('message') or ''}".split())
+    half = MESSAGE_LENGTH // 2
+    return words if len(words) <= MESSAGE_LENGTH else f"{words[: half - 1]}…{words[-half:]}"

@@ -1,0 +1,98 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Finds the load balancers, volumes and pods that AWS or Kubernetes refuses to create. Only events report that."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, name_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._events import last_warning, one_line
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import phase
+
+WORKLOADS = ("statefulsets", "daemonsets", "replicasets")
+_WITHOUT_BALANCER = (
+    "To continue without one, add `eks_openwhisk_ingress_type: NodePort` to your settings and run site.yml; see "
+    '"Without a load balancer" in docs/openwhisk_api.md'
+)
+
+
+@dataclass(frozen=True)
+class _Rule:
+    """A refusal that waiting does not heal once it has lasted `seconds`. The pattern's match is quoted."""
+
+    pattern: str
+    advice: str
+    seconds: int = 0
+
+
+_RULES = {
+    "load balancer": (
+        _Rule(
+            r"OperationNotPermitted: .*?(?= status code:|$)",
+            "Only AWS Support can lift this restriction: open a support case under Account and billing at "
+            f"https://console.aws.amazon.com/support/home, and quote that message. {_WITHOUT_BALANCER}",
+        ),
+        _Rule(
+            r"TooManyLoadBalancers: .*?(?= status code:|$)",
+            f"Raise the quota Classic Load Balancers per Region in Service Quotas. {_WITHOUT_BALANCER}",
+        ),
+    ),
+    "volume": (
+        _Rule(r"storageclass\S* \S+ not found", "Create the StorageClass, or correct eks_openwhisk_storage_class", 30),
+        _Rule(r"VolumeLimitExceeded: .*", "Raise the quota of EBS storage in Service Quotas", 30),
+    ),
+    # A terminating pod counts towards a ResourceQuota
+    "pods": (
+        _Rule(
+            r"(exceeded quota|failed quota|violates PodSecurity|admission webhook \S+ denied).*",
+            "Change that policy of the cluster",
+            90,
+        ),
+    ),
+}
+
+
+@dataclass(frozen=True)
+class Obstacle:
+    """Why an object lacks what it needs. It is a refusal after `seconds`, or never if that is None."""
+
+    summary: str
+    cause: str
+    seconds: int | None
+
+
+def obstacles(objects: Iterable[Object], events: Sequence[Object]) -> Iterator[Obstacle]:
+    """The obstacles of those Services, claims and workloads whose newest warning explains what they lack."""
+    for item in objects:
+        if (lacking := lacks(item)) and (event := last_warning(item, events)):
+            subject = f"{event['involvedObject'].get('kind')} {name_of(item)}"
+            message = " ".join((event.get("message") or "").split())
+            for rule in _RULES[lacking]:
+                if quote := re.search(rule.pattern, message):
+                    cause = f'{subject} reports "{quote[0]}". {rule.advice}'
+                    yield Obstacle(f"the request for its {lacking} was refused", cause, rule.seconds)
+                    break
+            else:
+                yield Obstacle("", f"{subject} lacks its {lacking}: {one_line(event)}", None)
+
+
+def is_refused(objects: Sequence[Object], events: Sequence[Object]) -> bool:
+    """Whether one of the objects has an obstacle that is a refusal at once."""
+    return any(one.seconds == 0 for one in obstacles(objects, events))
+
+
+def lacks(item: Object) -> str:
+    """What a Service, claim or workload still waits for; empty if nothing. The items of a list have no kind."""
+    spec, status = item.get("spec", {}), item.get("status", {})
+    if item["metadata"].get("deletionTimestamp"):
+        return ""
+    if spec.get("type") == "LoadBalancer":
+        return "" if status.get("loadBalancer", {}).get("ingress") else "load balancer"
+    if "accessModes" in spec:
+        return "volume" if phase(item) == "Pending" else ""
+    if "desiredNumberScheduled" in status:
+        return "pods" if status["currentNumberScheduled"] < status["desiredNumberScheduled"] else ""
+    return "pods" if status.get("replicas", 0) < spec.get("replicas", 0) else ""
