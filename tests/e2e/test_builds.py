@@ -85,6 +85,7 @@ def test_a_benchmark_measures_the_deployed_client(site, slow_client):
     for tier in ("clients", "ndb", "zookeeper"):
         assert manifest["cpu_sampled_seconds"][tier] >= 1
         assert 0 <= manifest["cpu_percent"][tier] <= 100
+    assert manifest["outcome"]["queue"]["requests"] > 0 == manifest["outcome"]["queue"]["dropped"]
 
 
 def test_a_new_client_gets_the_remembered_bundle_and_a_modified_one_is_reported(site):

@@ -9,6 +9,8 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haproxy import COUNTERS
 
+QUEUE_VALUES = ("requests", "dropped", "wait_mean_ms", "waited_percent")
+"""The keys of `queue` in an outcome."""
 _ADVICE = "see the log of the queue and those of the NameNodes, and run verify.yml"
 
 

@@ -23,7 +23,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import (
     NOT_SATURATED,
+    QUEUE_LIMIT,
     at_limit,
+    limiting_wait_ms,
     may_scale_out,
     measures_clients,
     saturated_tiers,
@@ -152,12 +154,16 @@ def throughput_notes(rows: Sequence[Row]) -> Iterator[str]:
 
 
 def bottleneck_notes(rows: Sequence[Row]) -> Iterator[str]:
-    """For a caption: the points at which a tier was saturated, or a deployment was at its limit."""
+    """For a caption: the points at which a tier was saturated, a deployment was at its limit, or requests queued."""
     size, several = size_of(rows), len({row.experiment for row in rows}) > 1
-    found: dict[str, list[str]] = {f"Saturated, at {SATURATED_PERCENT}% CPU or more": [], "At their limit": []}
+    found: dict[str, list[str]] = {
+        f"Saturated, at {SATURATED_PERCENT}% CPU or more": [],
+        "At their limit": [],
+        f"Points {QUEUE_LIMIT}": [],
+    }
     for series in grouped(rows, Row.series):
         name = plain_series_name(series[0], with_experiment=several, among=rows)
-        for parts, finding_of in zip(found.values(), (_saturated, _limited), strict=True):
+        for parts, finding_of in zip(found.values(), (_saturated, _limited, _queued), strict=True):
             parts += [f"{finding} of {name} ({places})" for finding, places in _places(series, size, finding_of)]
     yield from (f"{title}: {'; '.join(parts)}." for title, parts in found.items() if parts)
 
@@ -170,6 +176,10 @@ def _saturated(runs: Sequence[Row]) -> str:
 def _limited(runs: Sequence[Row]) -> str:
     """Nothing for a limit of 1, which every deployment reaches."""
     return "deployments" if at_limit(runs)[0] and may_scale_out(runs[0]) else ""
+
+
+def _queued(runs: Sequence[Row]) -> str:
+    return "" if limiting_wait_ms(runs) is None else "those"
 
 
 def _places(series: Sequence[Row], size: str, finding_of: Callable[[Sequence[Row]], str]) -> Iterator[tuple[str, str]]:

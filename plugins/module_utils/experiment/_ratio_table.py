@@ -41,7 +41,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio
     comparisons_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import (
+    QUEUE_LIMIT,
     at_limit,
+    limiting_wait_ms,
     may_scale_out,
     saturated_tiers,
     saturation_notes,
@@ -232,6 +234,7 @@ def _limit_columns(lines: Sequence[Sequence[Runs]]) -> Iterator[list[str]]:
         ("peak NameNodes", _peak_text),
         ("at limit", _at_limit_text),
         ("saturated", saturated_tiers),
+        ("queue", _queue_text),
     ):
         cells = [[text_of(runs) for runs in line] for line in lines]
         if any(map(any, cells)):
@@ -241,6 +244,11 @@ def _limit_columns(lines: Sequence[Sequence[Runs]]) -> Iterator[list[str]]:
 def _peak_text(runs: Sequence[Row]) -> str:
     note = " (no scale-out)" if _scaled_out(runs) is False and may_scale_out(runs[0]) else ""
     return f"{_peak(runs)}{note}" if _peak(runs) else ""
+
+
+def _queue_text(runs: Sequence[Row]) -> str:
+    wait = limiting_wait_ms(runs)
+    return "" if wait is None else f"{wait:.0f} ms"
 
 
 def _at_limit_text(runs: Sequence[Row]) -> str:
@@ -289,6 +297,8 @@ def _limit_legend(points: Sequence[Runs]) -> Iterator[str]:
             f"Saturated: the tiers with a member at {SATURATED_PERCENT}% CPU or more, for a ratio those of the series /"
             f' the baseline; "{_MISSING}" where the samples allow no verdict.'
         )
+    if any(map(_queue_text, points)):
+        yield f"Queue: the mean wait at the points that were {QUEUE_LIMIT}."
 
 
 def _paper_lines(comparisons: Sequence[Comparison]) -> Iterator[str]:

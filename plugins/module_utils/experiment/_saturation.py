@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What limited a measurement: the CPUs of a tier, or the limit on the NameNodes of a deployment."""
+"""What limited a measurement: the CPUs of a tier, the queue, or the limit on the NameNodes of a deployment."""
 
 from __future__ import annotations
 
@@ -11,8 +11,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_us
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import TOTAL_LIMIT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haproxy import WAIT_MS
 
 NOT_SATURATED = "none"
+_WAITED_PERCENT = 50
+QUEUE_LIMIT = f"limited by the queue or OpenWhisk, where most HTTP requests waited {WAIT_MS} ms or more"
 
 
 def saturated_tiers(runs: Sequence[Row]) -> str:
@@ -46,6 +49,14 @@ def saturation_notes(rows: Sequence[Row]) -> Iterator[str]:
             f"In {count} of {len(rows)} runs only the clients' CPUs were saturated, so those measure the clients,"
             " not the file system."
         )
+
+
+def limiting_wait_ms(runs: Sequence[Row]) -> float | None:
+    """The mean wait in the queue if the queue or OpenWhisk limited these runs, otherwise None."""
+    known = [row for row in runs if row.queue_waited_percent is not None]
+    if not known or fmean(row.queue_waited_percent or 0 for row in known) < _WAITED_PERCENT:
+        return None
+    return fmean(row.queue_wait_mean_ms or 0 for row in known)
 
 
 def at_limit(runs: Sequence[Row]) -> tuple[int | None, int | None]:

@@ -20,6 +20,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import NDB
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import aws_planned_costs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import TIERS, stored_cpu_percent
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._queue_use import QUEUE_VALUES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import load_of_run
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import DISTRIBUTION, HOPSFS, LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import measured_trials
@@ -87,6 +88,7 @@ class Row:
     `scaled_out` is whether a deployment of λFS had several NameNodes; `namenode_vcpus` is the total at the peak.
     `loaded_deployments` are those of λFS that serve the operation. At their peaks they had `loaded_namenodes`, and
     `deployments_at_limit` of them had as many as their limit allows.
+    The `queue` columns are about λFS's HTTP requests: their number, those that were dropped, and the others' waits.
     `setup`, the run's `directory` and the `name` that the user gave its series are not columns.
     """
 
@@ -147,6 +149,10 @@ class Row:
     loaded_deployments: int | None = None
     loaded_namenodes: int | None = None
     deployments_at_limit: int | None = None
+    queue_requests: int | None = None
+    queue_dropped: int | None = None
+    queue_wait_mean_ms: float | None = None
+    queue_waited_percent: float | None = None
     setup: Setup = field(default_factory=Setup, compare=False)
     directory: Path = field(default_factory=Path, compare=False)
     name: str = field(default="", compare=False)
@@ -227,6 +233,7 @@ def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row
     latency = latency_of(result, throughput, operations)
     cpu = stored_cpu_percent(result.manifest, trials)
     cpu_columns: dict[str, Any] = {f"cpu_{tier}_percent": cpu.get(tier) for tier in TIERS}
+    queue_columns: dict[str, Any] = {f"queue_{name}": outcome.get("queue", {}).get(name) for name in QUEUE_VALUES}
     hourly = hourly_cost(labels["system"], result.manifest, prices)
     live, price = _namenodes(labels, result)
     busy = _busy_namenodes(live, outcome.get("latency_ms") or {}, trials) if labels["system"] == LAMBDAFS else live
@@ -270,6 +277,7 @@ def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row
         evictions=outcome.get("evictions"),
         cache_hit_rate=round(sum(trial.cache_hits for trial in trials) / lookups, 4) if has_hit_rate else None,
         **cpu_columns,
+        **queue_columns,
         **_conditions(PLATFORMS[labels["system"]], result),
     )
 

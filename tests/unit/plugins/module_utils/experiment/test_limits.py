@@ -104,6 +104,15 @@ def test_a_point_without_a_ratio_names_its_saturated_tiers():
     assert "Without a ratio" not in printed(compared)
 
 
+@pytest.mark.parametrize(("waited_percent", "is_limited"), [(49.9, False), (50.0, True), (None, False)])
+def test_a_point_says_that_the_queue_limited_it(stored, waited_percent, is_limited):
+    queue = {"requests": 900, "dropped": 7, "wait_mean_ms": 123.4, "waited_percent": waited_percent}
+    (row,) = rows = stored("stat", queue=queue)
+    assert (row.queue_requests, row.queue_dropped, row.queue_wait_mean_ms) == (900, 7, 123.4)
+    found = ("123 ms" in printed(rows), *("queue or OpenWhisk" in text(rows) for text in (printed, caption)))
+    assert found == (is_limited,) * 3
+
+
 def test_the_caption_names_the_saturated_points():
     rows = [*runs(1, clients=1), *(row for count in (2, 4) for row in runs(1, clients=count, **BUSY))]
     rows += runs(1, clients=4, system="hopsfs", cpu_ndb_percent=90)
