@@ -15,7 +15,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._aws_environment import selected_profiles
 
-# From `aws configure export-credentials` and aws-vault, and from _export_credentials.py
+# From version 2 of the AWS CLI, aws-vault and _export_credentials.py
 _VARIABLES = ("AWS_CREDENTIAL_EXPIRATION", "AWS_SESSION_EXPIRATION")
 # In the credentials file, from saml2aws, aws-mfa and aws-azure-login
 _PROFILE_KEYS = ("x_security_token_expires", "expiration", "aws_expiration")
