@@ -24,7 +24,9 @@ def create_policies(iam: Any, output: str) -> None:
         r"create-policy\s+(?:--path\s+(\S+)\s+)?--policy-name\s+(\S+)\s+\S+\s+file://(\S+\.json)", output
     )
     assert len(commands) == 4, output
-    for path, name, file in commands:
+    # The lab creates the boundary of EKS itself for an operator without policies
+    existing = {policy["PolicyName"] for policy in iam.list_policies(Scope="Local")["Policies"]}
+    for path, name, file in (command for command in commands if command[1] not in existing):
         document = Path(file).read_text(encoding="utf-8")
         arn = iam.create_policy(Path=path or "/", PolicyName=name, PolicyDocument=document)["Policy"]["Arn"]
         if not path:

@@ -149,9 +149,9 @@ def test_both_experiments_survive_a_closed_terminal_a_lost_client_and_a_sleep(si
     for name in EXPERIMENTS:
         rows = table(site, name)
         assert ([row["repetition"] for row in rows], has_figure(site, name)) == (["1", "2"], True), output[-8000:]
-        lines = re.findall(rf"^{name}, run (\d) of 2.*: (invalid|[\d,.]+).*\$\d", output, re.MULTILINE)
+        lines = re.findall(rf"^{name}, run (\d) of 2: [^:]+: (invalid|[\d,.]+).*\$\d", output, re.MULTILINE)
         first, second = (f"{float(row['throughput_ops_per_s']):,.1f}" for row in rows)
-        assert lines == [("1", first), ("2", "invalid"), ("2", second)]
+        assert lines == [("1", first), ("2", "invalid"), ("2", second)], output[-8000:]
     assert all(row["deployments_at_limit"] for row in table(site, "first"))
     assert group_sizes(site) == [0, 0, 0]
 
