@@ -80,7 +80,8 @@ class NodeGroups:
         node_instances.launch(self._cluster, group, desired - len(running))
         if not eks_access.can_join(self._cluster, group.shown["nodeRole"]):
             return []
-        return [_node(instance, self._cluster, group) for instance in node_instances.of_group(self._cluster, group)]
+        joined = filter(node_instances.has_joined, node_instances.of_group(self._cluster, group))
+        return [_node(instance, self._cluster, group) for instance in joined]
 
     def _join(self, node: Node) -> None:
         """Make a Node object that is ready: without the taint that the API server gives to every new one."""
@@ -109,7 +110,8 @@ class NodeGroups:
             node_instances.set_unhealthy(group, *(_NEVER_JOINED if is_new else _LOST_ACCESS))
         elif group.shown["status"] in ("CREATING", "UPDATING", "DEGRADED"):
             running = len(node_instances.of_group(self._cluster, group))
-            if running >= group.shown["scalingConfig"]["desiredSize"]:
+            # As in EKS, an update does not wait for the instances
+            if running >= group.shown["scalingConfig"]["desiredSize"] or group.shown["status"] == "UPDATING":
                 group.shown["status"], group.shown["health"] = "ACTIVE", {"issues": []}
                 eks_store.finish_updates(group)
 

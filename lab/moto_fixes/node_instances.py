@@ -5,12 +5,14 @@ from __future__ import annotations
 from time import monotonic
 from typing import Any
 
+from moto.autoscaling.models import autoscaling_backends
 from moto.ec2.models import ec2_backends
 from moto.ec2.models.instances import Instance
 from moto.ec2.utils import convert_tag_spec
 
+from lab import faults, inconsistency
 from lab.moto_fixes import images, instances
-from lab.moto_fixes.auto_scaling import least_used
+from lab.moto_fixes.auto_scaling import RETRY_SECONDS, least_used, record_launch
 from lab.moto_fixes.capacity import InsufficientCapacity
 from lab.moto_fixes.eks_clusters import OWNED, cluster_tag
 from lab.moto_fixes.eks_store import Cluster, NodeGroup, finish_updates
@@ -37,11 +39,36 @@ def of_group(cluster: Cluster, group: NodeGroup) -> list[Any]:
 
 def launch(cluster: Cluster, group: NodeGroup, number: int) -> None:
     """Launch this many nodes of a group, spread over its subnets. A shortage in one of them fails a new group."""
+    if number <= 0:
+        return
+    if refusal := ", ".join(faults.listed(faults.NODE_REFUSAL)):
+        _record(cluster, group, f"Could not launch On-Demand Instances. {refusal}")
+        return
     try:
         _launch(cluster, group, number)
     except InsufficientCapacity as error:
         message = f"Could not launch On-Demand Instances. InsufficientInstanceCapacity - {error.message}"
+        _record(cluster, group, message)
         set_unhealthy(group, "AsgInstanceLaunchFailures", message)
+    else:
+        _record(cluster, group)
+
+
+def _record(cluster: Cluster, group: NodeGroup, failure: str = "") -> None:
+    """Add an activity to the group's Auto Scaling group, which pauses between failed attempts."""
+    if not failure or monotonic() >= vars(group).get("lab_retry_at", 0):
+        vars(group)["lab_retry_at"] = monotonic() + RETRY_SECONDS if failure else 0
+        (scaling_group,) = group.shown["resources"]["autoScalingGroups"]
+        record_launch(autoscaling_backends[cluster.account][cluster.region], scaling_group["name"], failure)
+
+
+def has_joined(instance: Any) -> bool:
+    """Whether a node has booted far enough to register with its cluster."""
+    return bool(monotonic() >= instance.lab_joins_at)
+
+
+def _join_delay(group: NodeGroup, index: int) -> int:
+    return sum(map(int, faults.listed(faults.JOIN_DELAY))) or inconsistency.draw(f"node {group.name} {index}", 15, 40)
 
 
 def set_unhealthy(group: NodeGroup, code: str, message: str) -> None:
@@ -80,6 +107,7 @@ def _launch(cluster: Cluster, group: NodeGroup, number: int) -> None:
         )
         for instance in reservation.instances:
             setattr(instance, NODE_MARK, (cluster.key, group.shown["nodegroupArn"]))
+            instance.lab_joins_at = monotonic() + _join_delay(group, len(used))  # type: ignore[attr-defined]
             instances.finish_start(instance, [])
 
 

@@ -66,8 +66,9 @@ def settle() -> None:
 def settle_group(cluster: eks_store.Cluster, group: eks_store.NodeGroup) -> None:
     """Launch the nodes of a new node group, and terminate those of a deleted one."""
     if group.shown["status"] == "CREATING":
-        node_instances.launch(cluster, group, group.shown["scalingConfig"]["desiredSize"])
-        if not group.shown["health"]["issues"]:
+        desired = group.shown["scalingConfig"]["desiredSize"]
+        node_instances.launch(cluster, group, desired - len(node_instances.of_group(cluster, group)))
+        if len(node_instances.of_group(cluster, group)) == desired:
             group.shown["status"] = "ACTIVE"
     elif group.shown["status"] == "UPDATING":
         # Scaling in ends once the test has terminated the surplus nodes
