@@ -13,6 +13,7 @@ action_groups:
     - _deployment_software
     - _deployment_tags
     - _ec2_volumes
+    - _eks_wait
     - aws_deployment_info
     - aws_deployment_teardown
     - aws_preflight_info

@@ -19,4 +19,4 @@ class ActionModule(AwsAction):
     required_if = REQUIRED_IF
 
     def perform(self, task: Any) -> dict[str, Any]:
-        return ensure_nodegroup(task.client("eks"), task.params, task.check_mode).as_dict("nodegroup")
+        return ensure_nodegroup(task.client("eks"), task.params, task.check_mode, task.client).as_dict("nodegroup")

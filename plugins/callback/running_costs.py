@@ -75,7 +75,7 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
         if action == "ansible.builtin.set_fact" and not context.CLIARGS.get("check"):
             self._deployment = result.result.get("ansible_facts", {}).get(_FACT, self._deployment)
         elif action == "lambdafs.cluster.aws_preflight_info":
-            self._passed_preflight = True
+            self._passed_preflight |= not result.result.get("problems")
         elif action == "lambdafs.cluster.aws_prices_info":
             self._prices = result.result.get("prices") or self._prices
 

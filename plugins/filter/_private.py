@@ -54,7 +54,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._susp
     ndb_suspects,
     zookeeper_suspects,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._addon_health import addon_health, workload_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._cluster_plan import (
     eks_cluster_plan,
     node_group_plan,
@@ -193,7 +192,6 @@ class FilterModule:
         """The function of each filter."""
         return {
             "_action_pod_selector": action_pod_selector,
-            "_addon_health": addon_health,
             "_address_in": address_in,
             "_alternative_names": alternative_names,
             "_benchmark_failure": failure_message,
@@ -329,7 +327,6 @@ class FilterModule:
             "_upgrade_plan": upgrade_plan,
             "_vm_tiers": vm_tiers,
             "_volume_plan": volume_plan,
-            "_workload_problem": workload_problem,
             "_zookeeper_ensemble_problems": ensemble_problems,
             "_zookeeper_join_problems": join_problems,
             "_zookeeper_tier_plan": zookeeper_plan,

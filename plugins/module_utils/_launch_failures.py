@@ -48,10 +48,9 @@ def lasting_failure(activities: Sequence[Activity], started: datetime, now: date
     if not failures or failures[0]["StartTime"] <= started - _GRACE:
         return ""
     text = status_message(failures[0])
-    if _advice(text):
-        patience = timedelta() if failures[0]["StartTime"] >= started else _GRACE
-    else:
-        patience = _GRACE if _SHORTAGE.search(text) else _RETRY
+    if _advice(text) and failures[0]["StartTime"] >= started:
+        return text
+    patience = _GRACE if _advice(text) or _SHORTAGE.search(text) else _RETRY
     # A full page may lack the first failure
     first = started if len(failures) >= MAX_ACTIVITIES else max(started, failures[-1]["StartTime"])
     return text if now - first >= patience else ""

@@ -144,8 +144,10 @@ nodegroup:
   type: dict
 """
 
+from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run, wait_spec
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import STATE_SPEC, TAG_SPEC, wait_spec
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import EFFECTS, ensure_nodegroup
 
 TAINT_SPEC = {
@@ -182,13 +184,13 @@ REQUIRED_IF = [("state", "present", ("node_role", "subnets"))]
 @reports_errors
 def main() -> None:
     """Run the module."""
-    run(
-        "eks",
-        "nodegroup",
-        ARGUMENT_SPEC,
-        ensure_nodegroup,
-        required_if=REQUIRED_IF,
-    )
+    spec = ARGUMENT_SPEC | STATE_SPEC | TAG_SPEC
+    module = AnsibleAWSModule(argument_spec=spec, required_if=REQUIRED_IF, supports_check_mode=True)
+    try:
+        result = ensure_nodegroup(module.client("eks"), module.params, module.check_mode, module.client)
+    except AnsibleAWSError as error:
+        module.fail_json(msg=str(error))
+    module.exit_json(**result.as_dict("nodegroup"))
 
 
 if __name__ == "__main__":

@@ -45,6 +45,12 @@ options:
     type: list
     elements: str
     version_added: 0.5.0
+  account_problems:
+    description: The problems that M(lambdafs.cluster.aws_preflight_info) has found. A failure lists them after its own.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.9.0
   sources:
     description: The result of P(lambdafs.cluster.software_sources#filter) for each file system.
     type: dict
@@ -93,7 +99,10 @@ RETURN = r""" # """
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software import preflight
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._remedies import remedies_for
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._remedies import (
+    after_the_software,
+    remedies_for,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.preflight import _processor_problems
 
 _WANTED = {
@@ -118,6 +127,7 @@ def main() -> None:
             "instances": {"type": "list", "elements": "dict", "default": []},
             "published_images": {"type": "list", "elements": "str", "default": []},
             "visible_images": {"type": "list", "elements": "str"},
+            "account_problems": {"type": "list", "elements": "str", "default": []},
             **_WANTED,
         },
         supports_check_mode=True,
@@ -125,10 +135,11 @@ def main() -> None:
     given = module.params
     images = preflight.new_images(given["tiers"], given["images"], given["instances"])
     wanted = preflight.Wanted(**{name: given[name] for name in _WANTED})
+    others = after_the_software(given["account_problems"])
     if problems := preflight.problems(wanted, images):
-        module.fail_json(msg=preflight.message(problems, given["region"], remedies_for(given)))
+        module.fail_json(msg=preflight.message(problems, given["region"], remedies_for(given)) + others)
     if problems := _processor_problems(wanted, {tier: given["images"][tier] for tier in images}):
-        module.fail_json(msg="\n".join(problems))
+        module.fail_json(msg="\n".join(problems) + others)
     module.exit_json(changed=False)
 
 

@@ -11,6 +11,6 @@
       ansible.builtin.include_role:
         name: lambdafs.cluster.aws_eks
         tasks_from: "{{ part }}"
-      loop: [main, connect, nodes, access, addons]
+      loop: "{{ ['main', 'connect', 'nodes', 'access', 'addons'] + (['health'] if awaits | default(false) else []) }}"
       loop_control:
         loop_var: part

@@ -64,6 +64,16 @@ def test_a_failed_volume_check_quotes_only_its_own_events(site: Site) -> None:
     assert earlier not in result.failed("gp3", "unschedulable").errors
 
 
+def test_nodes_that_join_after_a_resize_are_awaited(site: Site) -> None:
+    nodes = ("kubectl", "get", "nodes", "--selector=openwhisk-role=invoker", "--output=name")
+    count = len(Platform(site).run(*nodes).split())
+    site.client("ssm").put_parameter(Name=faults.JOIN_DELAY, Type="String", Value="45")
+    site.play("site.yml", "--tags", "eks", "-e", f"lambdafs_eks_invoker_count={count + 1}").succeeded()
+    site.client("ssm").delete_parameter(Name=faults.JOIN_DELAY)
+    assert len(Platform(site).run(*nodes).split()) == count + 1
+    site.play("site.yml", "--tags", "eks", "-e", f"lambdafs_eks_invoker_count={count}").succeeded()
+
+
 def test_a_public_load_balancer_admits_only_named_ranges_and_the_deployment(site: Site) -> None:
     site.play(*OPENWHISK, *PUBLIC).succeeded()
     found = balancer(site)

@@ -25,6 +25,7 @@ ONE_VM = (
     "lambdafs_zookeeper_count=1",
     *(f"lambdafs_{tier}_count=0" for tier in ("ndb_mgmd", "ndb_datanode", "driver_lambdafs", "driver_hopsfs")),
 )
+FLEET_QUOTA = "You've reached your quota for maximum Fleet Requests for this account."
 SHORT_DRAIN = "lambdafs_instance_timeout=50"
 
 
@@ -46,10 +47,12 @@ def short_backoff(environment, tmp_path):
     environment["PYTHONPATH"] = str(tmp_path)
 
 
-def test_amis_that_are_gone_are_not_offered(run, account):
+def test_amis_that_are_gone_are_not_offered_and_come_before_a_quota(run, client, account):
     settings = ("lambdafs_region=eu-west-1", "preflight_check_software=true", "preflight_check_rights=false")
-    result = run(*settings, "lambdafs_eks=false", **PROVISION).rejected("not visible")
-    assert "export_software" not in result.errors
+    with fault(client, faults.QUOTAS, "L-1216C47A:5"):
+        errors = run(*settings, "lambdafs_eks=false", **PROVISION).rejected("not visible", "L-1216C47A").errors
+    assert errors.index("not visible") < errors.index("L-1216C47A")
+    assert "export_software" not in errors
 
 
 def test_a_vm_that_ec2_lists_late_is_awaited(run, client, account):
@@ -139,6 +142,16 @@ def test_spot_instances_keep_no_other_vm_running(run, policies, deadline, accoun
     run(*settings, playbook="playbooks/stop.yml").failed(detached, "Spot")
     run(f"confirm_teardown={CLUSTER}", playbook="playbooks/teardown.yml").succeeded()
     assert running(account) == {}
+
+
+def test_a_node_group_whose_instances_ec2_refuses_is_not_awaited(run, policies, client, account):
+    settings = (*ONE_VM, "lambdafs_eks=true", "lambdafs_eks_timeout=60", "awaits=true")
+    eks_stage = {"playbook": "tests/e2e/account_eks.yml"}
+    run(*settings, **PROVISION).succeeded()
+    with fault(client, faults.NODE_REFUSAL, FLEET_QUOTA):
+        run(*settings, **eks_stage).failed("core-nodes", "Fleet Requests", "AWS Support")
+        # EKS accepts no update before the group is created
+        run(*settings, "lambdafs_eks_core_count=1", **eks_stage).failed("Fleet Requests", "delete-nodegroup")
 
 
 def test_a_failed_node_group_is_replaced_and_its_bill_can_be_stopped(run, policies, deadline, client, account):

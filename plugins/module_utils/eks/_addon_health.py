@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterator
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import kubectl
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.health import Answer, state_problem
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.health import Answer
 
 _WORKLOADS = {
     "aws-ebs-csi-driver": (("Deployment", "ebs-csi-controller"), ("DaemonSet", "ebs-csi-node")),
@@ -15,46 +15,70 @@ _WORKLOADS = {
     "kube-proxy": (("DaemonSet", "kube-proxy"),),
     "vpc-cni": (("DaemonSet", "aws-node"),),
 }
-
-
-def addon_health(addons: Sequence[Answer], names: Iterable[str]) -> dict[str, list[object]]:
-    """Return the names of the add-ons that are still `awaited`, the `problems`, and the `workloads` to check instead.
-
-    Args:
-        addons: what eks_addon_info lists.
-        names: the expected add-ons.
-    """
-    doubtful = {one["addon_name"] for one in addons if _only_lacks_pods(one)}
-    judged = {one["addon_name"]: one for one in addons if one["addon_name"] not in doubtful}
-    problems = (state_problem("add-on", name, judged.get(name)) for name in names if name not in doubtful)
-    return {
-        "awaited": [name for name, one in judged.items() if one["status"] in ("CREATING", "UPDATING", "DEGRADED")],
-        "problems": list(filter(None, problems)),
-        "workloads": [{"kind": kind, "name": name} for addon in sorted(doubtful) for kind, name in _WORKLOADS[addon]],
+# Health issues that only a person resolves
+_REFUSALS = frozenset(
+    {
+        "AccessDenied",
+        "AddonPermissionFailure",
+        "AddonSubscriptionNeeded",
+        "AdmissionRequestDenied",
+        "ConfigurationConflict",
+        "UnsupportedAddonModification",
     }
+)
+_STARTING = ("ContainerCreating", "PodInitializing")
 
 
-def _only_lacks_pods(addon: Answer) -> bool:
-    codes = {issue.get("code") for issue in addon.get("health", {}).get("issues", [])}
+def workloads_of(name: str) -> tuple[tuple[str, str], ...]:
+    """Return the kind and name of each workload of an add-on in kube-system; none for an unknown add-on."""
+    return _WORKLOADS.get(name, ())
+
+
+def only_lacks_pods(addon: Answer) -> bool:
+    """Return whether an add-on, as eks_addon_info lists it, is healthy once its workloads have their pods."""
     is_known = addon["addon_name"] in _WORKLOADS
-    return is_known and addon["status"] == "DEGRADED" and codes <= {"InsufficientNumberOfReplicas"}
+    return is_known and addon["status"] == "DEGRADED" and _codes(addon) <= {"InsufficientNumberOfReplicas"}
 
 
-def workload_problem(result: Answer, kubeconfig: str = "") -> str:
+def is_refused(addon: Answer) -> bool:
+    """Return whether EKS reports an issue of an add-on that does not pass by itself."""
+    return bool(_codes(addon) & _REFUSALS)
+
+
+def _codes(addon: Answer) -> set[str]:
+    return {issue.get("code") for issue in addon.get("health", {}).get("issues", [])}
+
+
+def pod_obstacles(pod: Answer) -> Iterator[str]:
+    """Yield Kubernetes' words for each thing that keeps a pod from becoming ready. A normal start has none."""
+    status = pod.get("status", {})
+    for condition in status.get("conditions", []):
+        if condition.get("reason") == "Unschedulable":
+            yield f"Unschedulable: {condition.get('message', 'no message')}"
+    for container in [*status.get("initContainerStatuses", []), *status.get("containerStatuses", [])]:
+        waiting = container.get("state", {}).get("waiting", {})
+        crash = container.get("lastState", {}).get("terminated")
+        if crash and not container.get("ready"):
+            yield f"container {container['name']} exited with code {crash['exitCode']}"
+        elif waiting.get("reason", _STARTING[0]) not in _STARTING:
+            yield f"container {container['name']} is in {waiting['reason']}: {waiting.get('message', 'no message')}"
+
+
+def workload_problem(kind: str, name: str, found: Answer | None, kubeconfig: str = "") -> str:
     """Return the message for an add-on's workload that lacks pods, or an empty string.
 
     Args:
-        result: of k8s_info, with the workload as its `item`.
+        kind: Deployment or DaemonSet.
+        name: the workload's name.
+        found: the object, or None if it does not exist.
         kubeconfig: for the suggested command.
     """
-    workload = result["item"]
-    title = f"{workload['kind']} {workload['name']} of a DEGRADED add-on"
+    title = f"{kind} {name} of a DEGRADED add-on"
     advice = f"see {kubectl(kubeconfig, 'get pods,events --namespace kube-system')}"
-    if not result.get("resources"):
+    if not found:
         return f"{title} was not found; expected it in kube-system; {advice}"
-    (found,) = result["resources"]
     status = found.get("status", {})
-    if workload["kind"] == "Deployment":
+    if kind == "Deployment":
         wanted, counts = found["spec"]["replicas"], ("availableReplicas", "updatedReplicas")
     else:
         wanted, counts = status.get("desiredNumberScheduled", 0), ("numberAvailable", "updatedNumberScheduled")

@@ -40,6 +40,7 @@ class Resource:
     creation: the arguments that create it.
     changes: the calls that bring the current resource to the desired state.
     removal: further arguments of its deletion.
+    check: raises AnsibleAWSError if a wait for the resource, as it is now, would be in vain.
     """
 
     create_call: str
@@ -53,6 +54,14 @@ class Resource:
     creation: Callable[[], dict[str, Any]]
     changes: Callable[[Item], list[Call]]
     removal: Mapping[str, Any] = field(default_factory=dict)
+    check: Callable[[Item], None] | None = None
+
+    def watch(self) -> Item | None:
+        """Read and check the resource during a wait."""
+        found = self.describe()
+        if found and self.check:
+            self.check(found)
+        return found
 
 
 def ensure(client: Any, resource: Resource, params: Mapping[str, Any], check_mode: bool) -> Result:
@@ -78,10 +87,10 @@ def ensure(client: Any, resource: Resource, params: Mapping[str, Any], check_mod
         if found is None:
             create(client, resource.create_call, resource.creation(), resource.describe)
         elif any(one.update for one in calls):
-            wait_until_settled(resource.title, resource.describe, timeout)
+            wait_until_settled(resource.title, resource.watch, timeout)
         apply(client, calls, resource.owner, timeout, params["wait"])
         if params["wait"]:
-            found = wait_until_active(resource.title, resource.describe, timeout)
+            found = wait_until_active(resource.title, resource.watch, timeout)
         elif calls or found is None:
             found = wait_for(resource.title, resource.describe, bool, "EKS to list it", LISTING_TIMEOUT)
     return Result(bool(calls) or not before, found, before, after)

@@ -68,7 +68,7 @@ def node_problems(nodes: Iterable[Answer], nodegroups: Iterable[Answer], kubecon
         if is_ready(node):
             ready[group] += 1
         else:
-            waiting.setdefault(group, []).append(node["metadata"]["name"])
+            waiting.setdefault(group, []).append(node["metadata"]["name"] + _unready_cause(node))
     problems = []
     for group in nodegroups:
         name, wanted = group["nodegroup_name"], group["scaling_config"]["desired_size"]
@@ -79,6 +79,11 @@ def node_problems(nodes: Iterable[Answer], nodegroups: Iterable[Answer], kubecon
                 f"see {kubectl(kubeconfig, f'describe nodes --selector {GROUP_LABEL}={name}')}"
             )
     return problems
+
+
+def _unready_cause(node: Answer) -> str:
+    conditions = node.get("status", {}).get("conditions", [])
+    return "".join(f" ({one['message']})" for one in conditions if one["type"] == "Ready" and one.get("message"))
 
 
 def is_ready(node: Answer) -> bool:

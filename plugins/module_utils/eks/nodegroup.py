@@ -3,10 +3,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from functools import partial
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._launches import Launches
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import (
     Call,
     Item,
@@ -14,6 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import
     describe_all,
     list_all,
     read,
+    snake_cased,
     tag_calls,
     wanted_tags,
     without_empty,
@@ -230,8 +233,20 @@ def changes(found: Item, params: Params) -> list[Call]:
     return calls + tag_calls(found["nodegroupArn"], before["tags"], _kept_tags(params, found), params["purge_tags"])
 
 
-def ensure_nodegroup(client: Any, params: Params, check_mode: bool) -> Result:
-    """Create, update or delete a node group, or in check mode report what would change."""
+def _check_launches(launches: Launches, found: Item) -> None:
+    if found["status"] in ("CREATING", "UPDATING"):
+        group = snake_cased(found) or {}
+        if problem := launches.refusal(group, launches.activities(group)):
+            raise AnsibleAWSError(problem)
+
+
+def ensure_nodegroup(
+    client: Any, params: Params, check_mode: bool, connect: Callable[[str], Any] | None = None
+) -> Result:
+    """Create, update or delete a node group, or in check mode report what would change.
+
+    With `connect`, which returns the client of a service, a wait ends as soon as EC2 refuses the group's instances.
+    """
     cluster, name = params["cluster_name"], params["name"]
     resource = Resource(
         create_call="create_nodegroup",
@@ -244,6 +259,7 @@ def ensure_nodegroup(client: Any, params: Params, check_mode: bool) -> Result:
         wanted=lambda found: wanted_settings(params, found),
         creation=lambda: creation(params),
         changes=lambda found: changes(found, params),
+        check=partial(_check_launches, Launches(connect)) if connect else None,
     )
     return ensure(client, resource, params, check_mode)
 

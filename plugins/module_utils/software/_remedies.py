@@ -12,7 +12,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import COM
 _EXPORT = "playbooks/export_software.yml"
 _ALWAYS = (
     "Set lambdafs_software to a directory or URL with these files and their SHA256SUMS. Build them, or get a bundle "
-    "from someone who has one; see docs/bundle.md.",
+    "from someone who has one; see docs/bundle.md#if-the-amis-are-gone.",
     "Set your own AMIs that include the software, for example with lambdafs_driver_lambdafs_ami.",
     "Skip a file system, for example with lambdafs_driver_hopsfs_count=0.",
     "If you set archives for single hosts or groups, which this check cannot see, set preflight_check_software=false.",
@@ -40,6 +40,14 @@ def remedies(published: Sequence[str] = (), visible: Sequence[str] | None = None
         steps.append(f"Deploy {deploy}.")
     listed = "".join(f"\n  - {step}" for step in (*steps, *_ALWAYS))
     return f"Nothing was created. Upstream's AMIs in us-east-1 {found}. Do one of these:{listed}"
+
+
+def after_the_software(account_problems: Sequence[str]) -> str:
+    """The end of a message about missing software, with the problems that AWS can solve."""
+    listed = "".join(f"\n  - {problem}" for problem in account_problems)
+    return listed and (
+        "\nThe account has these problems too. Solving them does not provide the software, so get that first:" + listed
+    )
 
 
 def remedies_for(params: Mapping[str, Any]) -> str:

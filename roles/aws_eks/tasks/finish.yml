@@ -36,12 +36,11 @@
 
 # Without nodes, CoreDNS and the EBS CSI driver would start as DEGRADED
 - name: Wait for the node groups before the add-ons are applied
-  ansible.builtin.include_tasks:
-    file: group_health.yml
-    apply:
-      tags: [configure]
-  vars:
-    __aws_eks_awaited: "{{ __aws_eks_groups | map(attribute='name') }}"
+  lambdafs.cluster._eks_wait:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_eks_cluster_name }}"
+    nodegroups: "{{ __aws_eks_groups | map(attribute='name') }}"
+    timeout: "{{ lambdafs_eks_timeout }}"
   when: not ansible_check_mode and not __aws_eks_groups_ready
   tags: [configure]
 
@@ -54,7 +53,8 @@
     file: health.yml
     apply:
       tags: [configure, health]
-  when: __aws_eks_live | length > 0 and not __aws_eks_ready
+  # After a resize, a node group is active before its nodes have joined
+  when: __aws_eks_live | length > 0 and (not __aws_eks_ready or __aws_eks_created_groups is changed)
   tags: [configure, health]
 
 - name: Create the default StorageClass

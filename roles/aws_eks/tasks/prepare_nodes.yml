@@ -28,23 +28,11 @@
   vars:
     __aws_eks_applied: "{{ __aws_eks_group_plan.stopped_core }}"
 
-- name: Check that EKS can launch the core nodes
-  ansible.builtin.include_tasks:
-    file: group_health.yml
-    apply:
-      tags: [configure]
-  vars:
-    __aws_eks_awaited: "{{ __aws_eks_created_groups.results | map(attribute='item.name') }}"
-  when: __aws_eks_created_groups is changed and not ansible_check_mode
-
 - name: Wait until the core nodes are ready
-  kubernetes.core.k8s_info:
+  lambdafs.cluster._eks_wait:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_eks_cluster_name }}"
+    nodegroups: "{{ __aws_eks_created_groups.results | map(attribute='item.name') }}"
     kubeconfig: "{{ __lambdafs_kubeconfig }}"
-    kind: Node
-  register: __aws_eks_core_nodes
-  until: >-
-    __aws_eks_core_nodes.resources | default([])
-    | lambdafs.cluster.eks_node_problems(__aws_eks_created_groups.results | map(attribute='nodegroup')) | length == 0
-  retries: "{{ __aws_eks_retries }}"
-  delay: 5
+    timeout: "{{ lambdafs_eks_timeout }}"
   when: __aws_eks_created_groups is changed and not ansible_check_mode

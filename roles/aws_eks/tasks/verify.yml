@@ -17,19 +17,20 @@
           run site.yml.
         quiet: true
 
-    - name: Check the node groups and add-ons unless they are active and unchanged
-      ansible.builtin.include_tasks: health.yml
-      when: not __aws_eks_ready or __aws_eks_created_groups is changed or __aws_eks_created_addons is changed
-
-    - name: Check the node group sizes if they have not been checked yet
-      ansible.builtin.include_tasks: check_sizes.yml
-      when: __aws_eks_created_groups is not defined
-
     - name: List the Kubernetes nodes
       kubernetes.core.k8s_info:
         kubeconfig: "{{ __lambdafs_kubeconfig }}"
         kind: Node
       register: __aws_eks_nodes
+      when: __aws_eks_is_settled or ansible_check_mode
+
+    - name: Check the nodes and add-ons unless they are ready and unchanged
+      ansible.builtin.include_tasks: health.yml
+      when: not __aws_eks_is_settled or __aws_eks_node_problems | length > 0
+
+    - name: Check the node group sizes if they have not been checked yet
+      ansible.builtin.include_tasks: check_sizes.yml
+      when: __aws_eks_created_groups is not defined
 
     - name: Read the service account of the EBS CSI driver
       kubernetes.core.k8s_info:
@@ -39,6 +40,7 @@
         name: "{{ __aws_eks_driver_account }}"
       register: __aws_eks_account
 
+    # In check mode, the wait above accepts any nodes
     - name: Check that the nodes are ready and the EBS CSI driver has its IAM role
       ansible.builtin.assert:
         that: __aws_eks_problems | length == 0
@@ -46,8 +48,7 @@
         quiet: true
       vars:
         __aws_eks_problems: >-
-          {{ __aws_eks_nodes.resources
-             | lambdafs.cluster.eks_node_problems(__aws_eks_nodegroups, kubeconfig=__lambdafs_kubeconfig)
+          {{ (__aws_eks_node_problems if ansible_check_mode else [])
              + __aws_eks_account.resources | lambdafs.cluster._eks_role_binding_problems(
                  __aws_eks_driver_account, __lambdafs_iam_path, __aws_eks_roles.driver.name) }}
 

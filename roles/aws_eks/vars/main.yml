@@ -142,7 +142,10 @@ __aws_eks_ready: >-
   {{ __aws_eks_groups_ready
      and (__aws_eks_created_addons | default({})).results | default([]) | map(attribute='addon.status', default='')
          | unique == ['ACTIVE'] }}
-__aws_eks_addon_health: "{{ __aws_eks_addon_states.addons | lambdafs.cluster._addon_health(__aws_eks_addons | list) }}"
+__aws_eks_is_settled: >-
+  {{ __aws_eks_ready and __aws_eks_created_groups is not changed and __aws_eks_created_addons is not changed }}
+__aws_eks_node_problems: >-
+  {{ __aws_eks_nodes.resources | lambdafs.cluster.eks_node_problems(__aws_eks_nodegroups, kubeconfig=__lambdafs_kubeconfig) }}
 # The most recently read state of the node groups
 __aws_eks_nodegroups: >-
   {{ (__aws_eks_group_states | default({})).nodegroups

@@ -21,6 +21,7 @@
     instances: "{{ _preflight_account.resources.instances | default([]) }}"
     published_images: "{{ _preflight_software_images }}"
     visible_images: "{{ _preflight_visible_images if _preflight_visible_images is not none else omit }}"
+    account_problems: "{{ _preflight_account.problems | default([]) }}"
     sources: "{{ __driver_vm_planned.results | items2dict('system', 'software') }}"
     install_method: "{{ driver_vm_install_method }}"
     jdk: "{{ driver_vm_jdk }}"

@@ -29,8 +29,13 @@
     eks_authentication_mode: "{{ lambdafs_eks_authentication_mode }}"
     eks_public_cidrs: "{{ __lambdafs_eks_endpoint_cidrs if lambdafs_eks_endpoint_public | bool else [] }}"
     policy: "{{ __preflight_policy }}"
-    defer_vcpu_quota: "{{ ansible_check_mode }}"
+    fail: false
   register: _preflight_account
+
+- name: Report the problems of an account whose AMIs are unknown
+  ansible.builtin.fail: &problems
+    msg: "{{ _preflight_account.problems | join('\n') }}"
+  when: __preflight_is_rejected and _preflight_account.images | length == 0
 
 - name: Store the selected AMIs and Availability Zones as facts
   ansible.builtin.set_fact:
@@ -45,8 +50,24 @@
 
 - name: Check the AMIs and volumes of new ZooKeeper and NDB servers
   ansible.builtin.include_tasks: new_servers.yml
-  when: _preflight_account.launching | select('match', 'zookeeper|ndb_') | length > 0
+  when: __preflight_adds_servers and not __preflight_is_rejected
 
+# The answer only selects the advice for missing software, and an account may be denied access to this region
+- name: Check whether upstream's AMIs are visible
+  amazon.aws.ec2_ami_info:
+    region: us-east-1
+    image_ids: "{{ _preflight_software_images }}"
+    aws_config:
+      connect_timeout: 5
+      retries: {max_attempts: 1}
+  register: __preflight_published
+  failed_when: false
+  when:
+    - __preflight_adds_servers
+    - preflight_check_software | bool and lambdafs_ndb_mgmd_count | int > 0 and not lambdafs_software
+    - preflight_images.driver_lambdafs.id not in _preflight_software_images
+
+# Before the account's problems, because no plan or quota of AWS replaces the software
 - name: Check that new instances will have the λFS and HopsFS software
   ansible.builtin.include_role:
     name: lambdafs.cluster.driver_vm
@@ -54,6 +75,10 @@
   when:
     - preflight_check_software | bool and lambdafs_ndb_mgmd_count | int > 0
     - ansible_run_tags | intersect(['all'] + __preflight_provisioning_tags) | length > 0
+
+- name: Report the problems of the account
+  ansible.builtin.fail: *problems
+  when: __preflight_is_rejected
 
 - name: Look up AWS prices
   ansible.builtin.import_role:

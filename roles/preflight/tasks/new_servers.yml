@@ -17,17 +17,3 @@
   ansible.builtin.import_role:
     name: lambdafs.cluster.ndb_common
     tasks_from: image.yml
-
-# The answer only selects the advice for missing software, and an account may be denied access to this region
-- name: Check whether upstream's AMIs are visible
-  amazon.aws.ec2_ami_info:
-    region: us-east-1
-    image_ids: "{{ _preflight_software_images }}"
-    aws_config:
-      connect_timeout: 5
-      retries: {max_attempts: 1}
-  register: __preflight_published
-  failed_when: false
-  when:
-    - preflight_check_software | bool and lambdafs_ndb_mgmd_count | int > 0 and not lambdafs_software
-    - preflight_images.driver_lambdafs.id not in _preflight_software_images

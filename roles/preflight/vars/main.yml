@@ -42,3 +42,7 @@ __preflight_other_deployment: >-
   {{ __lambdafs_inventory | default({}) | lambdafs.cluster.other_deployment(__lambdafs_deployment) }}
 __preflight_provisioning_tags: [provision, compute, scaling, network, eks, preflight]
 __preflight_adds_data_nodes: "{{ _preflight_account.launching | select('match', 'ndb_datanode') | length > 0 }}"
+__preflight_adds_servers: "{{ _preflight_account.launching | select('match', 'zookeeper|ndb_') | length > 0 }}"
+# A dry run prints the cost before it reports a vCPU quota that is too low
+__preflight_is_rejected: >-
+  {{ _preflight_account.problems | difference([_preflight_account.vcpu_quota] if ansible_check_mode else []) | length > 0 }}

@@ -65,7 +65,22 @@ def read_console_keys(client: Any, instances: list[str], timeout: float) -> dict
                     once_known(client.create_tags, Resources=[instance], Tags=tags)
         return found_keys
 
-    return poll(read, lambda found: len(found) == len(instances), timeout, interval=10)
+    def is_done(found: dict[str, str]) -> bool:
+        missing = [instance for instance in instances if instance not in found]
+        return not missing or len(_ended(client, missing)) == len(missing)
+
+    return poll(read, is_done, timeout, interval=10)
+
+
+def _ended(client: Any, instances: list[str]) -> list[str]:
+    """A phrase with EC2's reason for each of these instances that it has terminated, as after a Spot interruption."""
+    filters = {"instance-id": instances, "instance-state-name": ["shutting-down", "terminated"]}
+    answer = client.describe_instances(Filters=[{"Name": name, "Values": values} for name, values in filters.items()])
+    return [
+        f"{one['InstanceId']} ({one.get('StateReason', {}).get('Message', 'no reason given')})"
+        for reservation in answer["Reservations"]
+        for one in reservation["Instances"]
+    ]
 
 
 def write(module: AnsibleAWSModule, path: Path, text: str) -> None:
@@ -89,8 +104,12 @@ def run(module: AnsibleAWSModule) -> dict[str, Any]:
         have = known_keys(before)
         keys = {instance: tag or have.get(instance) for instance, tag in tagged.items()}
         unknown = sorted(instance for instance, key in keys.items() if not key)
+        ended = []
         if unknown and not module.check_mode:
-            keys.update(read_console_keys(connect(module, ["instances"])["ec2"], unknown, params["timeout"]))
+            ec2 = connect(module, ["instances"])["ec2"]
+            keys.update(read_console_keys(ec2, unknown, params["timeout"]))
+            unseen = [instance for instance in unknown if not keys[instance]]
+            ended = _ended(ec2, unseen) if unseen else []
     except AnsibleAWSError as error:
         module.fail_json(msg=str(error))
     except (botocore.exceptions.BotoCoreError, botocore.exceptions.ClientError) as error:
@@ -99,6 +118,11 @@ def run(module: AnsibleAWSModule) -> dict[str, Any]:
     changed = after != before or bool(unknown)
     if after != before and not module.check_mode:
         write(module, path, after)
+    if ended:
+        module.fail_json(
+            msg=f"EC2 has terminated {', '.join(ended)} before its SSH host key was read, expected a running VM: run "
+            "again, which replaces it."
+        )
     missing = sorted(instance for instance, key in keys.items() if not key)
     if missing and not module.check_mode:
         module.fail_json(

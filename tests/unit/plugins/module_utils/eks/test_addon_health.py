@@ -3,7 +3,12 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._addon_health import addon_health, workload_problem
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._addon_health import (
+    only_lacks_pods,
+    pod_obstacles,
+    workload_problem,
+    workloads_of,
+)
 
 from lab.kubernetes.addons import WORKLOADS
 from tests.unit.roles.role_templates import Roles
@@ -18,25 +23,35 @@ def addon(name, status, *codes):
 @pytest.mark.parametrize(
     ("state", "expected"),
     [
-        (["ACTIVE"], []),
-        (["DEGRADED", REPLICAS], ["workloads"]),
-        (["DEGRADED", REPLICAS, "AccessDenied"], ["awaited", "problems"]),
-        (["CREATING", REPLICAS], ["awaited", "problems"]),
-        (["UPDATE_FAILED", REPLICAS], ["problems"]),
+        (["DEGRADED", REPLICAS], True),
+        (["DEGRADED", REPLICAS, "AccessDenied"], False),
+        (["CREATING", REPLICAS], False),
+        (["UPDATE_FAILED", REPLICAS], False),
     ],
 )
 def test_only_a_lack_of_pods_is_left_to_kubernetes(state, expected):
-    assert [key for key, found in addon_health([addon("coredns", *state)], ["coredns"]).items() if found] == expected
-
-
-def test_a_missing_addon_is_a_problem():
-    assert "coredns does not exist" in addon_health([], ["coredns"])["problems"][0]
+    assert only_lacks_pods(addon("coredns", *state)) is expected
 
 
 def test_every_addon_of_the_role_has_its_workloads():
     for name in Roles("settings", "aws_eks").variables["__aws_eks_addons"]:
-        found = addon_health([addon(name, "DEGRADED", REPLICAS)], [name])["workloads"]
-        assert found == [{"kind": kind, "name": workload} for kind, workload, _replicas in WORKLOADS[name]]
+        assert list(workloads_of(name)) == [(kind, workload) for kind, workload, _replicas in WORKLOADS[name]]
+
+
+@pytest.mark.parametrize(
+    ("container", "expected"),
+    [
+        ({"state": {"waiting": {"reason": "ContainerCreating"}}}, []),
+        ({"state": {"running": {}}, "ready": True, "lastState": {"terminated": {"exitCode": 1}}}, []),
+        ({"state": {"running": {}}, "lastState": {"terminated": {"exitCode": 1}}}, ["container it exited with code 1"]),
+        (
+            {"state": {"waiting": {"reason": "ErrImagePull", "message": "403"}}},
+            ["container it is in ErrImagePull: 403"],
+        ),
+    ],
+)
+def test_a_normal_start_is_no_obstacle(container, expected):
+    assert list(pod_obstacles({"status": {"containerStatuses": [{"name": "it", **container}]}})) == expected
 
 
 @pytest.mark.parametrize(
@@ -53,9 +68,9 @@ def test_every_addon_of_the_role_has_its_workloads():
 )
 def test_a_workload_needs_all_pods_of_its_current_template(kind, status, problem):
     found = {"metadata": {"generation": 2}, "spec": {"replicas": 2}, "status": {"observedGeneration": 2} | status}
-    message = workload_problem({"item": {"kind": kind, "name": "it"}, "resources": [found]})
+    message = workload_problem(kind, "it", found)
     assert (problem in message, bool(message)) == (True, bool(problem))
 
 
 def test_a_missing_workload_is_a_problem():
-    assert "Deployment it" in workload_problem({"item": {"kind": "Deployment", "name": "it"}, "resources": []})
+    assert "Deployment it" in workload_problem("Deployment", "it", None)

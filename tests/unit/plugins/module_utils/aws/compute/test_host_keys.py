@@ -20,10 +20,12 @@ class Module:
 
     def __init__(self, directory: Path, instances: list[dict[str, Any]]) -> None:
         self.tmpdir = str(directory)
+        self.terminated: list[dict[str, Any]] = []
         self.params = {"path": str(directory / "known_hosts"), "instances": instances, "timeout": 0}
 
     def client(self, _service: str) -> Any:
-        return SimpleNamespace(get_console_output=lambda **_asked: {})
+        listed = {"Reservations": [{"Instances": self.terminated}]}
+        return SimpleNamespace(get_console_output=lambda **_asked: {}, describe_instances=lambda **_asked: listed)
 
     def fail_json(self, msg: str) -> None:
         raise SystemExit(msg)
@@ -46,3 +48,11 @@ def test_a_vm_without_a_key_is_reported_and_the_others_are_pinned(tmp_path: Path
     with pytest.raises(SystemExit, match="console output of i-1 within"):
         run(module)
     assert (tmp_path / "known_hosts").read_text(encoding="ascii") == f"i-0 {KEY}\n"
+
+
+def test_a_vm_that_ec2_has_terminated_is_not_awaited(tmp_path: Path) -> None:
+    module: Any = Module(tmp_path, [{"id": "i-1", "state": "running", "tags": {}}])
+    module.params["timeout"] = 600
+    module.terminated = [{"InstanceId": "i-1", "StateReason": {"Message": "Server.SpotInstanceTermination"}}]
+    with pytest.raises(SystemExit, match="SpotInstanceTermination"):
+        run(module)

@@ -1,0 +1,87 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _eks_wait
+short_description: Internal. Wait for the node groups, nodes and add-ons of an EKS cluster
+version_added: 0.9.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Fails before the timeout if EKS, a node group's Auto Scaling group or the pods of an add-on report a cause that does
+    not pass by itself.
+  - In check mode, it only reads the node groups.
+options:
+  nodegroups:
+    description: Names of the node groups that must be active.
+    type: list
+    elements: str
+    required: true
+  addons:
+    description: Names of the add-ons that must be active, or have all their pods. They need O(kubeconfig).
+    type: list
+    elements: str
+    default: []
+  kubeconfig:
+    description: The cluster's kubeconfig. With it, each node group must also have its desired number of ready nodes.
+    type: str
+    default: ''
+  timeout:
+    description: Seconds to wait for the node groups, and again for the add-ons.
+    type: int
+    required: true
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.eks
+  - lambdafs.cluster.attributes.info
+  - amazon.aws.common.modules
+  - amazon.aws.region.modules
+  - amazon.aws.boto3
+"""
+
+EXAMPLES = r"""
+- name: Wait until a node group is active
+  lambdafs.cluster._eks_wait:
+    region: us-east-1
+    cluster_name: lambda-fs-eks-cluster
+    nodegroups: [core-nodes]
+    timeout: 1800
+"""
+
+RETURN = r"""
+nodegroups:
+  description: The node groups, as M(lambdafs.cluster.eks_nodegroup_info) lists them.
+  returned: success
+  type: list
+  elements: dict
+"""
+
+from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._readiness import await_readiness
+
+ARGUMENT_SPEC = {
+    "cluster_name": {"type": "str", "required": True},
+    "nodegroups": {"type": "list", "elements": "str", "required": True},
+    "addons": {"type": "list", "elements": "str", "default": []},
+    "kubeconfig": {"type": "str", "default": ""},
+    "timeout": {"type": "int", "required": True},
+}
+
+
+@reports_errors
+def main() -> None:
+    """Run the module."""
+    module = AnsibleAWSModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
+    try:
+        module.exit_json(**await_readiness(module))
+    except AnsibleAWSError as error:
+        module.fail_json(msg=str(error))
+
+
+if __name__ == "__main__":
+    main()
