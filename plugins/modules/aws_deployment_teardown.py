@@ -12,6 +12,7 @@ description:
     GuardDuty created for it. The stages run in order, and independent resources are deleted in parallel.
   - To finish an interrupted run, run the module again.
   - If a resource cannot be deleted, the module continues with the others, then fails and reports what blocks it.
+  - A resource stays while one of an earlier stage that needs it remains, also if O(stages) omits that stage.
   - The modules of C(amazon.aws) and C(community.aws) each delete one resource type, and do not order the deletions
     across types or report what blocks one.
 author:
@@ -20,11 +21,11 @@ options:
   stages:
     description:
       - The stages to run. Defaults to all stages.
-      - They always run in the order C(groups), C(machines), C(balancers), C(identities), C(attachments), C(routing),
+      - They always run in the order C(groups), C(machines), C(balancers), C(attachments), C(identities), C(routing),
         C(subnets), C(vpcs).
     type: list
     elements: str
-    choices: [groups, machines, balancers, identities, attachments, routing, subnets, vpcs]
+    choices: [groups, machines, balancers, attachments, identities, routing, subnets, vpcs]
   wait_timeout:
     description: >-
       Seconds to wait for the deletion of instances, NAT gateways, Auto Scaling groups, and EKS clusters with their node
@@ -34,7 +35,7 @@ options:
   release_timeout:
     description: Seconds to wait for a resource that is still in use to be released.
     type: int
-    default: 120
+    default: 1200
 extends_documentation_fragment:
   - lambdafs.cluster.deployment
   - lambdafs.cluster.deployment.eks_cluster
@@ -154,7 +155,7 @@ def main() -> None:
             **EKS_SPEC,
             "stages": {"type": "list", "elements": "str", "choices": list(STAGES)},
             "wait_timeout": {"type": "int", "default": 900},
-            "release_timeout": {"type": "int", "default": 120},
+            "release_timeout": {"type": "int", "default": 1200},
         },
         supports_check_mode=True,
     )

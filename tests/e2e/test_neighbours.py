@@ -2,7 +2,8 @@
 
 Its neighbours are the owner of the VPC, whose resources have our default names and ranges, a second deployment of λFS
 in that VPC, and a deployment of the same name in another region. The playbooks run as an administrator, because the
-operator's policy would hide a takeover behind a denial. The tests run in file order.
+operator's policy would hide a takeover behind a denial. The API is eventually consistent. The tests run in
+file order.
 """
 
 from __future__ import annotations
@@ -14,6 +15,8 @@ from functools import partial
 import pytest
 
 from tests.e2e.backups import BACKUP, CONFIRMED, RESTORE
+from tests.e2e.lab_under_test import SEED
+from tests.e2e.resource_counts import resource_counts
 from tests.e2e.site import CLUSTER, COMPLETE, ONLY_ZOOKEEPER, QUICK_CHECKPOINTS, SHORT_DRAIN, running_site
 from tests.e2e.snapshot import differences, snapshot
 
@@ -22,6 +25,7 @@ pytestmark = pytest.mark.e2e
 REGIONS = ("us-east-1", "eu-west-1")
 STEPS = {
     "site": ("site.yml",),
+    "rerun": ("site.yml",),
     "scale": ("playbooks/scale.yml", "-e", "lambdafs_client_count=1"),
     "backup": (BACKUP, "-e", "backup_keep=1"),
     "restore": (RESTORE, *CONFIRMED, "-e", "backup_before_restore=false"),
@@ -39,7 +43,7 @@ def play(site, *arguments):
 @pytest.fixture(scope="module")
 def lab(tmp_path_factory):
     root = tmp_path_factory.mktemp("neighbours")
-    with running_site("neighbours", root, f"backup_location={root}/backups") as site:
+    with running_site("neighbours", root, f"backup_location={root}/backups", INCONSISTENT=SEED) as site:
         yield site
 
 
@@ -111,6 +115,12 @@ def take_snapshot(lab, second):
     return partial(snapshot, lab, REGIONS, (second.state, lab.state_root / "namesake", lab.state_root / "backups"))
 
 
+def duplicates(lab):
+    """The named resources that exist more than once."""
+    counts = [one for region in REGIONS for one in resource_counts(lab.client("ec2", region)).items()]
+    return [key for key, count in counts if count > 1 and key[0] != "volume" and "Name" in dict(key[-1])]
+
+
 def test_the_neighbours_leave_the_vpc_owners_resources_unchanged(second, namesake, take_snapshot):
     before = take_snapshot()
     play(namesake, "site.yml").succeeded()
@@ -124,10 +134,13 @@ def others(take_snapshot):
     return take_snapshot()
 
 
-@pytest.mark.parametrize("arguments", STEPS.values(), ids=STEPS)
-def test_a_playbook_leaves_foreign_resources_unchanged(site, others, take_snapshot, arguments):
-    play(site, *arguments).succeeded()
+@pytest.mark.parametrize("step", STEPS)
+def test_a_playbook_leaves_foreign_resources_unchanged(site, others, take_snapshot, step):
+    result = play(site, *STEPS[step]).succeeded()
+    if step == "rerun":
+        result.unchanged()
     assert differences(others, take_snapshot()) == {}
+    assert duplicates(site) == []
 
 
 def test_only_backups_and_their_passphrase_remain_of_the_deployment(others, take_snapshot):

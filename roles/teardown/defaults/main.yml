@@ -1,7 +1,7 @@
 ---
 teardown_confirm: "{{ confirm_teardown | default('') }}"
 teardown_wait_timeout: 1800
-teardown_release_timeout: 120
+teardown_release_timeout: 1200
 teardown_state_files:
   - .synced.json
   - eks_token

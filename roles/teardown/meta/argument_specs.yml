@@ -22,7 +22,7 @@ argument_specs:
             cluster with its node groups. Only for AWS.
       teardown_release_timeout:
         type: int
-        default: 120
+        default: 1200
         description:
           - How long to wait, in seconds, for a resource that is still in use to be released. Only for AWS.
       teardown_state_files:

@@ -33,6 +33,10 @@
         project: "{{ lambdafs_project }}"
         eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
       register: __teardown_remaining
+      # A deleted resource can return to a listing for some seconds
+      until: __teardown_remaining.total | default(0) == 0 or __teardown_removal is failed or __teardown_remaining.attempts > 20
+      retries: 21
+      delay: 3
       when: not ansible_check_mode
 
     # After the instances, so that the deadline still stops them if the teardown is interrupted

@@ -16,6 +16,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.tagging import (
     boto3_tag_list_to_ansible_dict,
 )
 from ansible_collections.amazon.aws.plugins.module_utils.transformation import ansible_dict_to_boto3_filter_list
+from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import each_existing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     KINDS_BY_NAME,
     Owner,
@@ -26,7 +27,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.addre
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_entry import describe_entry
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.addon import describe_addon
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.cluster import describe_cluster
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call, describe_all, list_all
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import (
+    answer_or_none,
+    call,
+    describe_all,
+    list_all,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import describe_nodegroup
 
 Item = dict[str, Any]
@@ -108,8 +114,9 @@ def oidc_providers(client: Any, owner: Owner) -> list[Item]:
     """Return the OIDC providers that carry the owner's tags and name the region."""
     wanted = {**owner, "Region": owner.region}
 
-    def describe(arn: str) -> Item:
-        return {"Arn": arn, **call(client, "get_open_id_connect_provider", OpenIDConnectProviderArn=arn)}
+    def describe(arn: str) -> Item | None:
+        found = answer_or_none(client, "get_open_id_connect_provider", OpenIDConnectProviderArn=arn)
+        return found and {"Arn": arn, **found}
 
     found = describe_all(describe, provider_arns(client))
     return [item for item in found if wanted.items() <= boto3_tag_list_to_ansible_dict(item.get("Tags", [])).items()]
@@ -138,7 +145,7 @@ def roles(client: Any, owner: Owner) -> list[Item]:
             ],
         }
 
-    return [with_holds(role) for role in below_path(client, owner, "iam_roles")]
+    return each_existing(with_holds, below_path(client, owner, "iam_roles"))
 
 
 def load_balancers(client: Any, owner: Owner) -> list[Item]:
@@ -146,11 +153,18 @@ def load_balancers(client: Any, owner: Owner) -> list[Item]:
     kind = KINDS_BY_NAME["load_balancers"]
     pages = client.get_paginator(kind.operation).paginate()
     found = {item["LoadBalancerName"]: item for page in pages for item in items_of(page, kind.path)}
-    tagged = []
-    for names in chunks(sorted(found), TAGS_AT_ONCE):
-        for answer in call(client, "describe_tags", LoadBalancerNames=names)["TagDescriptions"]:
-            tagged.append({**found[answer["LoadBalancerName"]], "Tags": answer["Tags"]})
-    return tagged
+
+    def tagged(names: list[str]) -> list[Item]:
+        answers = call(client, "describe_tags", LoadBalancerNames=names)["TagDescriptions"]
+        return [{**found[answer["LoadBalancerName"]], "Tags": answer["Tags"]} for answer in answers]
+
+    # One that is gone fails the request for all
+    return [
+        item
+        for names in chunks(sorted(found), TAGS_AT_ONCE)
+        for items in each_existing(tagged, [names]) or each_existing(tagged, chunks(names, 1))
+        for item in items
+    ]
 
 
 def log_groups(client: Any, owner: Owner) -> list[Item]:
@@ -167,7 +181,7 @@ def subnet_reservations(client: Any, owner: Owner) -> list[Item]:
     filters = ansible_dict_to_boto3_filter_list(ansible_dict_to_tag_filter_dict(owner))
     pages = client.get_paginator("describe_subnets").paginate(Filters=filters)
     subnets = [subnet["SubnetId"] for page in pages for subnet in page["Subnets"]]
-    return [reservation for subnet in subnets for reservation in reservations_of(client, subnet)]
+    return [one for found in each_existing(lambda subnet: reservations_of(client, subnet), subnets) for one in found]
 
 
 def chunks(items: list[str], size: int) -> Iterable[list[str]]:

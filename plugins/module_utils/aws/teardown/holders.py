@@ -23,6 +23,7 @@ INTERFACE_QUERIES = (Query("network_interfaces", "network-interface-id"),)
 GROUP_QUERIES = (Query("network_interfaces", "group-id"), Query("security_groups", "ip-permission.group-id"))
 VOLUME_QUERIES = (Query("volumes", "volume-id"),)
 QUERIES: Mapping[str, tuple[Query, ...]] = {
+    "internet_gateways": (Query("network_interfaces", "vpc-id"),),
     "kubernetes_network_interfaces": INTERFACE_QUERIES,
     "kubernetes_security_groups": GROUP_QUERIES,
     "kubernetes_volumes": VOLUME_QUERIES,
@@ -74,9 +75,16 @@ def attached_instance(resource: Resource) -> str:
     return next((item["instance_id"] for item in lasting if item.get("instance_id")), "")
 
 
+def filter_value(held: Resource) -> str:
+    """Return the ID by which the holders of a resource are found: its own, or for an internet gateway its VPC's."""
+    return str(next((one["vpc_id"] for one in held.get("attachments", []) if "vpc_id" in one), held["id"]))
+
+
 def holds(holder: Holder, held: Resource) -> bool:
     """Whether a query result blocks the deletion. A VPC's main route table and default group are deleted with it."""
     resource = holder.resource
+    if "internet_gateway_id" in held:
+        return bool(resource.get("association", {}).get("public_ip"))
     if holder.kind == "route_tables":
         return not any(association.get("main") for association in resource.get("associations", []))
     if holder.kind == "security_groups":

@@ -22,7 +22,6 @@ STAGES: Mapping[str, tuple[str, ...]] = {
     "machines": ("instances", "nat_gateways", "eks_clusters", "eks_addons", "eks_access_entries", "launch_templates"),
     # Once the EKS cluster is gone, nothing recreates them
     "balancers": ("load_balancers",),
-    "identities": ("oidc_providers", "instance_profiles", "iam_roles", "server_certificates"),
     "attachments": (
         "volumes",
         "kubernetes_volumes",
@@ -32,6 +31,8 @@ STAGES: Mapping[str, tuple[str, ...]] = {
         "guardduty_endpoints",
         "subnet_reservations",
     ),
+    # After all that is billed, because a certificate stays in use for minutes after its load balancer is gone
+    "identities": ("oidc_providers", "instance_profiles", "iam_roles", "server_certificates"),
     "routing": (
         "route_tables",
         "security_groups",

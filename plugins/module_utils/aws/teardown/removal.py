@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
@@ -36,8 +36,20 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._end
     endpoints_of,
     release_advice,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.calls import Call, removal_phases
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.holders import QUERIES, Holder, holds
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._order import NEEDED_BY, dependents
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.calls import (
+    ENDING_STATES,
+    Call,
+    removal_phases,
+    removals,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.holders import (
+    QUERIES,
+    Holder,
+    attached_instance,
+    filter_value,
+    holds,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan import (
     STAGES,
     Step,
@@ -78,6 +90,8 @@ UNSETTLED = {
     "nat_gateways": ("pending",),
 }
 POLL_INTERVAL = 5.0
+# Seconds for which a listing is suspected of showing a deleted resource
+_STALE_SECONDS = 10.0
 
 
 @dataclass(frozen=True)
@@ -88,12 +102,16 @@ class Removal:
     owner: identifies the resources that may be deleted.
     wait_timeout: seconds to wait for the deletion of instances, gateways and groups.
     release_timeout: seconds to wait for a resource in use to be released.
+    deleted: the IDs of what it has deleted so far, which AWS may still list.
+    remaining: the IDs of what is known to remain.
     """
 
     clients: Clients
     owner: Owner
     wait_timeout: float
     release_timeout: float
+    deleted: set[str] = field(default_factory=set)
+    remaining: set[str] = field(default_factory=set)
 
 
 @dataclass(frozen=True)
@@ -124,7 +142,7 @@ class Outcome:
 
 
 def remove_stages(removal: Removal, stages: Iterable[str]) -> list[Leftover]:
-    """Run the stages and return the remaining resources. An incomplete stage does not stop the next one.
+    """Run the stages and return the remaining resources. Later stages delete what no remaining one needs.
 
     Raises AnsibleAWSError when AWS cannot be reached or listed.
     """
@@ -132,12 +150,46 @@ def remove_stages(removal: Removal, stages: Iterable[str]) -> list[Leftover]:
 
 
 def remove_stage(removal: Removal, stage: str) -> list[Leftover]:
-    """Delete the current resources of one stage, all kinds in parallel."""
+    """Delete the current resources of one stage, all kinds in parallel, except those that are still needed."""
     listed = list_resources(removal.clients, {*STAGES[stage], "vpcs"}, removal.owner)
     steps = [step for step in plan_removal(listed, [stage]) if not step.goes_with]
+    left = _needed(removal, steps)
+    kept = {one.resource["id"] for one in left}
+    free = [step for step in steps if step.resource["id"] not in kept]
     with ThreadPoolExecutor(max_workers=THREADS) as pool:
-        found = pool.map(lambda kind: remove_kind(removal, kind, resources_of(steps, kind)), STAGES[stage])
-        return [left for leftovers in found for left in leftovers]
+        for found in pool.map(lambda kind: remove_kind(removal, kind, resources_of(free, kind)), STAGES[stage]):
+            left += found
+    removal.remaining.update(one.resource["id"] for one in left)
+    removal.deleted.update({step.resource["id"] for step in free} - removal.remaining)
+    return left
+
+
+def _needed(removal: Removal, steps: Sequence[Step]) -> list[Leftover]:
+    """Return the resources that stay for others. Those are listed, because another task may have run their stage."""
+    kinds = {other for step in steps for other in NEEDED_BY.get(step.kind, ())}
+    kinds = {kind for kind in kinds if KINDS_BY_NAME[kind].service in removal.clients}
+
+    def read() -> list[tuple[Step, list[Holder]]]:
+        listed = list_resources(removal.clients, kinds, removal.owner)
+        remaining = {kind: [one for one in listed[kind] if one["id"] not in removal.deleted] for kind in listed}
+        return [(step, found) for step in steps if (found := dependents(step.kind, step.resource, remaining))]
+
+    def ids(found: Iterable[tuple[Step, list[Holder]]]) -> set[str]:
+        return {holder.resource["id"] for _step, holders in found for holder in holders}
+
+    needed = poll(read, lambda found: ids(found) <= removal.remaining, _stale_seconds(removal), POLL_INTERVAL)
+    removal.remaining.update(ids(needed))
+    return [Leftover(step.kind, step.resource, _kept_for(removal, step, holders)) for step, holders in needed]
+
+
+def _kept_for(removal: Removal, step: Step, holders: Sequence[Holder]) -> str:
+    more = f" and {len(holders) - 1} more" if len(holders) > 1 else ""
+    advice = deletion_advice(step.kind, step.resource["id"], removal.owner.region)
+    return "; ".join([f"kept for {describe(holders[0].kind, holders[0].resource)}{more}", *advice])
+
+
+def _stale_seconds(removal: Removal) -> float:
+    return min(_STALE_SECONDS, removal.release_timeout)
 
 
 def resources_of(steps: Iterable[Step], kind: str) -> list[Resource]:
@@ -168,12 +220,14 @@ def settled(removal: Removal, kind: str, resources: Sequence[Resource]) -> list[
     """Return the resources once none is being created or updated, because AWS may reject a deletion until then."""
     if kind not in UNSETTLED:
         return list(resources)
-    return poll(
+    listed = poll(
         read=lambda: list_kind(removal.clients, KINDS_BY_NAME[kind], removal.owner),
         done=lambda found: all(resource["state"] not in UNSETTLED[kind] for resource in found),
         timeout=removal.wait_timeout,
         interval=POLL_INTERVAL,
     )
+    # A listing can omit a new resource that the previous one has shown
+    return list({resource["id"]: resource for resource in (*resources, *listed)}.values())
 
 
 def call_with_retries(removal: Removal, kind: str, call: Call) -> Outcome:
@@ -207,17 +261,40 @@ def classify_error(removal: Removal, kind: str, call: Call, error: Mapping[str, 
     """Classify an AWS error response and describe its cause."""
     code, message = error["Code"], error.get("Message", "no message")
     if code.endswith(".NotFound") or code in GONE_CODES or "group name not found" in message.lower():
+        # A deletion also fails on something else that is gone, as ReleaseAddress does on a NAT gateway's interface
+        if call in removals(kind, call.resources) and _still_needed(removal, kind, call):
+            return Outcome(final=False, reason=f"{call.operation}: {code}: {message}")
         return Outcome(final=True, reason="")
     # A resource or association that is gone has no tags, so a policy that tests them denies the call
-    if code in _DENIED_CODES and not _still_needed(removal, kind, call):
+    if code in _DENIED_CODES and poll(
+        lambda: not _still_needed(removal, kind, call), bool, _stale_seconds(removal), POLL_INTERVAL
+    ):
         return Outcome(final=True, reason="")
     holders = [holder for resource in call.resources for holder in find_holders(removal, kind, resource)]
     held = f", blocked by {'; '.join(holder.text for holder in holders)}" if holders else ""
-    # A holder that is ours is deleted in the same stage, which releases the resource
-    lasting = [holder for holder in holders if holder.lasting and not is_own_security_group(removal.owner, holder)]
-    final = not (code in BUSY_CODES or BUSY_WORDS in message or _UNRESOLVED in message) or bool(lasting)
+    # EC2 denies the release of an address until it has forgotten the address's NAT gateway
+    is_early = (call.operation, code) == ("release_address", "AuthFailure") or _UNRESOLVED in message
+    is_busy = code in BUSY_CODES or BUSY_WORDS in message or is_early
+    final = not is_busy or any(_is_lasting(removal, holder) for holder in holders)
     advice = _advice(removal, kind, call.resources[0]["id"], holders)
     return Outcome(final, "; ".join([f"{call.operation}: {code}: {message}{held}", *advice]))
+
+
+def _is_lasting(removal: Removal, holder: Holder) -> bool:
+    """Whether waiting is useless. An attachment lasts as long as its instance or its VPC endpoint."""
+    if instance := attached_instance(holder.resource):
+        return _is_alive(removal, "instances", {"instance-id": instance})
+    if endpoints := endpoints_of([holder]):
+        return _is_alive(removal, "guardduty_endpoints", {"vpc-id": holder.resource["vpc_id"]}, endpoints)
+    # A holder that is ours is deleted in the same stage, which releases the resource
+    return holder.lasting and not is_own_security_group(removal.owner, holder)
+
+
+def _is_alive(removal: Removal, kind: str, filters: Mapping[str, str], ids: Sequence[str] = ()) -> bool:
+    """Whether a resource that matches, whoever owns it, is neither deleted nor being deleted."""
+    row = KINDS_BY_NAME[kind]
+    found = (to_resource(row, item) for item in list_items(removal.clients, row, filters))
+    return any(one["state"].lower() not in row.gone | ENDING_STATES for one in found if not ids or one["id"] in ids)
 
 
 def _advice(removal: Removal, kind: str, identifier: str, holders: Sequence[Holder]) -> list[str]:
@@ -247,9 +324,9 @@ def find_holders(removal: Removal, kind: str, held: Resource) -> list[Holder]:
     candidates = [
         Holder(query.kind, to_resource(KINDS_BY_NAME[query.kind], item))
         for query in QUERIES.get(kind, ())
-        for item in list_items(removal.clients, KINDS_BY_NAME[query.kind], {query.filter: held["id"]})
+        for item in list_items(removal.clients, KINDS_BY_NAME[query.kind], {query.filter: filter_value(held)})
     ]
-    return [holder for holder in candidates if holds(holder, held)]
+    return [holder for holder in candidates if holds(holder, held) and holder.resource["id"] not in removal.deleted]
 
 
 def wait_until_gone(removal: Removal, kind: str, ids: Iterable[str]) -> list[Leftover]:

@@ -3,6 +3,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import KIND_NAMES
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._order import NEEDED_BY
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan import (
     STAGES,
     describe,
@@ -139,3 +140,8 @@ def test_several_of_a_kind_are_named_in_plural() -> None:
         "delete 2 access entries",
         "delete 2 Kubernetes security groups",
     ]
+
+
+def test_each_kind_is_needed_only_by_kinds_of_earlier_stages() -> None:
+    stage = {kind: number for number, kinds in enumerate(STAGES.values()) for kind in kinds}
+    assert all(stage[other] < stage[kind] for kind, others in NEEDED_BY.items() for other in others)

@@ -39,8 +39,10 @@ class FakeEc2:
     def describe_subnets(self, Filters: list[dict[str, Any]]) -> dict[str, Any]:  # noqa: N803
         return {"Subnets": self.subnets}
 
-    def describe_vpcs(self, Filters: list[dict[str, Any]]) -> dict[str, Any]:  # noqa: N803
-        return {"Vpcs": []}
+    def describe_vpcs(self, **_filters: Any) -> dict[str, Any]:
+        return {}
+
+    describe_instances = describe_nat_gateways = describe_vpcs
 
     def describe_network_interfaces(self, Filters: list[dict[str, Any]]) -> dict[str, Any]:  # noqa: N803
         assert Filters == [{"Name": "subnet-id", "Values": ["subnet-1"]}]
@@ -120,8 +122,9 @@ def test_waiting_for_a_resource_to_become_free_is_bounded() -> None:
     assert [item["reason"] for item in left] == ["delete_subnet: DependencyViolation: no"]
 
 
-def test_a_permanent_error_is_not_retried() -> None:
+def test_a_permanent_error_is_not_retried(monkeypatch: pytest.MonkeyPatch) -> None:
     ec2 = FakeEc2(["UnauthorizedOperation"], [])
+    monkeypatch.setattr(f"{Removal.__module__}._STALE_SECONDS", 0)
     assert [item["reason"] for item in remove(ec2)] == ["delete_subnet: UnauthorizedOperation: no"]
     assert ec2.deletions == 1
 

@@ -1,0 +1,168 @@
+"""The teardown of a whole deployment, when AWS gives an answer that passes or refuses one deletion for good."""
+
+from __future__ import annotations
+
+import json
+from collections import Counter
+from itertools import chain, repeat
+from types import SimpleNamespace
+
+import boto3
+import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment import listing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown import removal
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan import STAGES
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks import common
+from botocore.exceptions import ClientError
+from moto import mock_aws
+
+from lab import moto_fixes
+from lab.moto_fixes import nat_gateways
+from tests.e2e.teardown_account import Account, cluster_tags, spec
+from tests.e2e.teardown_cloud import settle
+
+pytestmark = pytest.mark.e2e
+
+OWNER = Owner("ours", "LambdaFS", "us-east-1", "eks")
+TAGS = cluster_tags("ours")
+
+
+class Cloud:
+    """An account with one deployment, whose state changes finish at once."""
+
+    def __init__(self):
+        session = boto3.Session("any", "any", region_name="us-east-1")
+        session.events.register("before-call", lambda **_: settle())
+        self.clients = {name: session.client(name) for name in ("autoscaling", "ec2", "eks", "elb", "iam", "logs")}
+        self.ec2, self.iam = self.clients["ec2"], self.clients["iam"]
+        self.account = Account(self.ec2, self.clients["autoscaling"])
+        self.network = self.account.add_cluster("ours", "10.0.0.0/16")
+        self.requests = Counter()
+        for client in self.clients.values():
+            client.meta.events.register("before-call", lambda model, **_: self.requests.update([model.name]))
+
+    def add_role(self, service):
+        statement = {
+            "Effect": "Allow",
+            "Principal": {"Service": f"{service}.amazonaws.com"},
+            "Action": "sts:AssumeRole",
+        }
+        trust = json.dumps({"Statement": [statement]})
+        return self.iam.create_role(RoleName=service, Path=OWNER.path, AssumeRolePolicyDocument=trust)["Role"]["Arn"]
+
+    def add_eks(self):
+        subnets = [
+            self.ec2.create_subnet(
+                VpcId=self.network.vpc, CidrBlock=cidr, AvailabilityZone=zone, **spec("subnet", TAGS)
+            )["Subnet"]["SubnetId"]
+            for cidr, zone in (("10.0.16.0/24", "us-east-1b"), ("10.0.17.0/24", "us-east-1c"))
+        ]
+        eks, network = self.clients["eks"], {"subnetIds": subnets}
+        eks.create_cluster(name="eks", roleArn=self.add_role("eks"), resourcesVpcConfig=network, tags=dict(OWNER))
+        eks.create_nodegroup(clusterName="eks", nodegroupName="core", nodeRole=self.add_role("ec2"), subnets=subnets)
+
+    def fail(self, service, operation, code, times=1):
+        """Answer the next requests of an operation with an error."""
+        answers = chain(repeat(True, times), repeat(False))
+
+        def answer(**_):
+            if next(answers):
+                raise ClientError({"Error": {"Code": code, "Message": "no"}}, operation)
+
+        self.clients[service].meta.events.register(f"before-call.*.{operation}", answer)
+
+    def keep_listing(self, service, operation, key, items):
+        """Add items to every response of an operation."""
+        self.clients[service].meta.events.register(
+            f"after-call.*.{operation}", lambda parsed, **_: parsed[key].extend(items)
+        )
+
+    def tear_down(self, stages=None):
+        params = {"stages": stages, "wait_timeout": 5, "release_timeout": 5}
+        module = SimpleNamespace(params=params, check_mode=False, client=self.clients.get)
+        return {one["kind"]: one["reason"] for one in removal.teardown(module, OWNER)["left"]}
+
+
+@pytest.fixture
+def cloud(monkeypatch):
+    monkeypatch.delenv("AWS_ENDPOINT_URL", raising=False)
+    monkeypatch.setattr(nat_gateways, "PENDING_SECONDS", 0)
+    for module in (listing, removal, common):
+        monkeypatch.setattr(module, "THREADS", 1)  # moto is not thread-safe
+    monkeypatch.setattr(removal, "POLL_INTERVAL", 0.05)
+    monkeypatch.setattr(removal, "_STALE_SECONDS", 0.1)
+    moto_fixes.apply()
+    with mock_aws():
+        yield Cloud()
+
+
+@pytest.mark.parametrize("code", ["InvalidNetworkInterfaceID.NotFound", "AuthFailure"])
+def test_an_address_is_released_although_ec2_still_knows_its_nat_gateway(cloud, code):
+    cloud.fail("ec2", "ReleaseAddress", code, times=2)
+    assert cloud.tear_down() == {}
+    assert cloud.ec2.describe_addresses()["Addresses"] == []
+
+
+def test_deleted_resources_that_are_still_listed_are_skipped(cloud):
+    role = {"RoleName": "gone", "Path": OWNER.path, "Arn": "arn:aws:iam::123456789012:role/gone"}
+    provider = {"Arn": "arn:aws:iam::123456789012:oidc-provider/gone"}
+    cloud.keep_listing("iam", "ListRoles", "Roles", [role])
+    cloud.keep_listing("iam", "ListOpenIDConnectProviders", "OpenIDConnectProviderList", [provider])
+    cloud.keep_listing("elb", "DescribeLoadBalancers", "LoadBalancerDescriptions", [{"LoadBalancerName": "gone"}])
+    cloud.fail("ec2", "GetSubnetCidrReservations", "InvalidSubnetID.NotFound")
+    cloud.add_role("eks")
+    cloud.clients["elb"].create_load_balancer(
+        LoadBalancerName="api",
+        Listeners=[{"Protocol": "tcp", "LoadBalancerPort": 80, "InstancePort": 80}],
+        Subnets=[cloud.network.subnet],
+        SecurityGroups=[cloud.network.group],
+        Tags=[{"Key": "kubernetes.io/cluster/eks", "Value": "owned"}],
+    )
+    assert cloud.tear_down() == {}
+    assert (cloud.requests["DeleteRole"], cloud.requests["DeleteLoadBalancer"]) == (1, 1)
+
+
+def test_a_deleted_subnet_that_is_still_listed_does_not_block_its_vpc(cloud):
+    (subnet,) = cloud.account.subnets_of("ours")
+    cloud.keep_listing("ec2", "DescribeSubnets", "Subnets", [{**subnet, "Tags": []}])
+    cloud.fail("ec2", "DeleteVpc", "DependencyViolation")
+    assert cloud.tear_down() == {}
+
+
+@pytest.mark.parametrize("batches", [[None], [["groups", "machines"], [*STAGES][2:]]], ids=["one task", "two tasks"])
+def test_what_a_node_group_needs_stays_with_it_and_the_bill_is_stopped(cloud, batches):
+    cloud.add_eks()
+    cloud.fail("eks", "DeleteNodegroup", "InvalidRequestException")
+
+    left = {kind: reason for stages in batches for kind, reason in cloud.tear_down(stages).items()}
+
+    assert len(cloud.iam.list_roles(PathPrefix=OWNER.path)["Roles"]) == 2
+    assert "core" in left["iam_roles"]
+    assert left.keys() >= {"eks_nodegroups", "eks_clusters", "launch_templates", "route_tables", "subnets", "vpcs"}
+    assert not left.keys() & {"instances", "nat_gateways", "elastic_ips", "volumes"}
+    assert cloud.requests["DeleteCluster"] + cloud.requests["DeleteSubnet"] == 0, "AWS would say in use for 20 minutes"
+    assert cloud.tear_down() == {}
+
+
+def test_a_remaining_instance_keeps_its_route_and_a_detached_volume_is_deleted(cloud):
+    volume = cloud.ec2.create_volume(AvailabilityZone="us-east-1a", Size=1, **spec("volume", TAGS))["VolumeId"]
+    cloud.fail("ec2", "TerminateInstances", "OperationNotPermitted")
+    assert cloud.tear_down().keys() >= {"instances", "volumes", "route_tables", "internet_gateways", "security_groups"}
+    assert volume not in cloud.account.everything()
+    assert (cloud.requests["DeleteVolume"], cloud.requests["DisassociateRouteTable"]) == (1, 0)
+
+
+def test_what_a_foreign_instance_uses_is_reported_without_a_wait(cloud):
+    image = cloud.ec2.describe_images()["Images"][0]["ImageId"]
+    interface = {"DeviceIndex": 0, "SubnetId": cloud.network.subnet, "AssociatePublicIpAddress": True}
+    launched = cloud.ec2.run_instances(ImageId=image, MinCount=1, MaxCount=1, NetworkInterfaces=[interface])
+    (instance,) = launched["Instances"]
+    zone = instance["Placement"]["AvailabilityZone"]
+    volume = cloud.ec2.create_volume(AvailabilityZone=zone, Size=1, **spec("volume", TAGS))["VolumeId"]
+    cloud.ec2.attach_volume(VolumeId=volume, InstanceId=instance["InstanceId"], Device="/dev/sdf")
+
+    left = cloud.tear_down()
+
+    assert all(instance["InstanceId"] in left[kind] for kind in ("volumes", "internet_gateways", "subnets"))
+    assert [cloud.requests[name] for name in ("DeleteVolume", "DetachInternetGateway", "DeleteSubnet")] == [1, 1, 1]
