@@ -39,7 +39,8 @@ from ansible.plugins.callback import CallbackBase
 
 # The fact in which a playbook identifies its deployment
 _FACT = "__lambdafs_billed_deployment"
-_STDOUT, _STDERR = 1, 2
+_STDOUT = 1
+_STDERR = 2
 
 
 class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no types
