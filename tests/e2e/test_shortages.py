@@ -11,6 +11,7 @@ from tests.e2e.api_only import CLUSTER, EKS_CLUSTER, await_settled, settled_reso
 from tests.e2e.api_operator import SET, client, deadline, policies, run, running
 from tests.e2e.lab_under_test import wait_for
 from tests.e2e.policies import released_policy
+from tests.e2e.polling import polling
 
 __all__ = ["client", "deadline", "policies", "run"]
 
@@ -97,6 +98,23 @@ def test_a_launch_a_start_and_a_group_name_the_zone_and_the_setting(run, client,
     with shortage(client, *ZONES):
         result = run(*settings, playbook="playbooks/start.yml", options=("--tags", "ndb"))
     assert "datanode" not in result.failed(ZONES[0], "lambdafs_ndb_mgmd_instance_type").errors
+
+
+def test_a_vm_that_stops_again_after_its_start_ends_the_wait_with_the_reason_of_ec2(run, account):
+    """EC2 accepts the start of a VM whose volume it cannot use, and then stops it."""
+    run(*ONE_VM, **PROVISION).succeeded()
+    (vm,) = running(account)
+    account.ec2.stop_instances(InstanceIds=[vm])
+
+    def stop_unless_stopped():
+        (instance,) = account.ec2.describe_instances(InstanceIds=[vm])["Reservations"][0]["Instances"]
+        if instance["State"]["Name"] in ("pending", "running"):
+            account.ec2.stop_instances(InstanceIds=[vm])
+
+    with polling(stop_unless_stopped, 0.05):
+        result = run(*ONE_VM, "lambdafs_instance_timeout=90", **PROVISION)
+    result.failed("zookeeper-0", "Client.UserInitiatedShutdown")
+    assert "attempts: 45" not in result.output
 
 
 def markets(account):

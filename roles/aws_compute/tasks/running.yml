@@ -1,4 +1,5 @@
 ---
+# A VM that is still listed as stopped after a fifteenth of the timeout has failed to start, which the next task reports
 - name: Wait until all VMs are running
   amazon.aws.ec2_instance_info:
     region: "{{ lambdafs_region }}"
@@ -8,7 +9,9 @@
       tag:Name: "{{ __aws_compute_names }}"
   register: __aws_compute_instances
   until: >-
-    __aws_compute_instances.instances | selectattr('state.name', 'in', ['pending', 'stopped', 'stopping']) | length == 0
+    __aws_compute_instances.instances | map(attribute='state.name')
+    | intersect(['pending', 'stopping'] if __aws_compute_instances.attempts | default(1) > lambdafs_instance_timeout | int // 30
+                else ['pending', 'stopping', 'stopped']) | length == 0
     and __aws_compute_unlisted | length == 0
   retries: "{{ (lambdafs_instance_timeout | int) // 2 }}"
   delay: 2
