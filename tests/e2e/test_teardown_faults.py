@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import subprocess
 from collections import Counter
 from itertools import chain, repeat
 from types import SimpleNamespace
@@ -97,6 +98,17 @@ def cloud(monkeypatch):
         yield Cloud()
 
 
+@pytest.fixture
+def certificate(cloud, tmp_path):
+    """The ARN of the deployment's server certificate."""
+    key, body = tmp_path / "key.pem", tmp_path / "certificate.pem"
+    request = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=api"]
+    subprocess.run([*request, "-keyout", key, "-out", body], capture_output=True, check=True)
+    files = {"PrivateKey": key.read_text("ascii"), "CertificateBody": body.read_text("ascii")}
+    uploaded = cloud.iam.upload_server_certificate(ServerCertificateName="api", Path=OWNER.path, **files)
+    return uploaded["ServerCertificateMetadata"]["Arn"]
+
+
 @pytest.mark.parametrize("code", ["InvalidNetworkInterfaceID.NotFound", "AuthFailure"])
 def test_an_address_is_released_although_ec2_still_knows_its_nat_gateway(cloud, code):
     cloud.fail("ec2", "ReleaseAddress", code, times=2)
@@ -161,8 +173,31 @@ def test_what_a_foreign_instance_uses_is_reported_without_a_wait(cloud):
     zone = instance["Placement"]["AvailabilityZone"]
     volume = cloud.ec2.create_volume(AvailabilityZone=zone, Size=1, **spec("volume", TAGS))["VolumeId"]
     cloud.ec2.attach_volume(VolumeId=volume, InstanceId=instance["InstanceId"], Device="/dev/sdf")
+    address = cloud.ec2.allocate_address(Domain="vpc", **spec("elastic-ip", TAGS))["AllocationId"]
+    cloud.ec2.associate_address(AllocationId=address, InstanceId=instance["InstanceId"])
 
     left = cloud.tear_down()
 
-    assert all(instance["InstanceId"] in left[kind] for kind in ("volumes", "internet_gateways", "subnets"))
+    kinds = ("volumes", "elastic_ips", "route_tables", "internet_gateways", "subnets")
+    assert [kind for kind in kinds if instance["InstanceId"] not in left.get(kind, "")] == []
     assert [cloud.requests[name] for name in ("DeleteVolume", "DetachInternetGateway", "DeleteSubnet")] == [1, 1, 1]
+
+
+def test_a_foreign_load_balancer_keeps_its_certificate_and_subnet_without_a_wait(cloud, certificate):
+    listener = {"Protocol": "ssl", "LoadBalancerPort": 443, "InstanceProtocol": "tcp", "InstancePort": 80}
+    cloud.clients["elb"].create_load_balancer(
+        LoadBalancerName="theirs",
+        Listeners=[listener | {"SSLCertificateId": certificate}],
+        Subnets=[cloud.network.subnet],
+        SecurityGroups=[cloud.network.group],
+    )
+
+    def as_on_aws(parsed, **_):
+        for interface in parsed["NetworkInterfaces"]:
+            if interface.get("Description") == "ELB theirs":
+                interface.update(Status="in-use", RequesterManaged=True)
+
+    cloud.ec2.meta.events.register("after-call.*.DescribeNetworkInterfaces", as_on_aws)
+    left = cloud.tear_down()
+    assert all("theirs" in left[kind] for kind in ("server_certificates", "subnets"))
+    assert (cloud.requests["DeleteServerCertificate"], cloud.requests["DeleteSubnet"]) == (0, 1)

@@ -20,6 +20,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.ki
     KINDS_BY_NAME,
     Owner,
     Resource,
+    Resources,
     belongs_to,
     to_resource,
 )
@@ -37,8 +38,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._end
     release_advice,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._order import NEEDED_BY, dependents
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._users import alive, has_live_service, users
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.calls import (
-    ENDING_STATES,
     Call,
     removal_phases,
     removals,
@@ -172,7 +173,12 @@ def _needed(removal: Removal, steps: Sequence[Step]) -> list[Leftover]:
     def read() -> list[tuple[Step, list[Holder]]]:
         listed = list_resources(removal.clients, kinds, removal.owner)
         remaining = {kind: [one for one in listed[kind] if one["id"] not in removal.deleted] for kind in listed}
-        return [(step, found) for step in steps if (found := dependents(step.kind, step.resource, remaining))]
+        return [(step, found) for step in steps if (found := holders_of(step, remaining))]
+
+    def holders_of(step: Step, remaining: Resources) -> list[Holder]:
+        found = dependents(step.kind, step.resource, remaining)
+        found = found or users(removal.clients, removal.owner, step.kind, step.resource)
+        return [holder for holder in found if holder.resource["id"] not in removal.deleted]
 
     def ids(found: Iterable[tuple[Step, list[Holder]]]) -> set[str]:
         return {holder.resource["id"] for _step, holders in found for holder in holders}
@@ -281,20 +287,16 @@ def classify_error(removal: Removal, kind: str, call: Call, error: Mapping[str, 
 
 
 def _is_lasting(removal: Removal, holder: Holder) -> bool:
-    """Whether waiting is useless. An attachment lasts as long as its instance or its VPC endpoint."""
+    """Whether waiting is useless. An attachment lasts as long as its instance, endpoint or other service."""
     if instance := attached_instance(holder.resource):
-        return _is_alive(removal, "instances", {"instance-id": instance})
+        return bool(alive(removal.clients, "instances", {"instance-id": instance}))
     if endpoints := endpoints_of([holder]):
-        return _is_alive(removal, "guardduty_endpoints", {"vpc-id": holder.resource["vpc_id"]}, endpoints)
+        found = alive(removal.clients, "guardduty_endpoints", {"vpc-id": holder.resource["vpc_id"]})
+        return any(one["id"] in endpoints for one in found)
+    if holder.kind == "network_interfaces" and has_live_service(removal.clients, removal.owner, holder.resource):
+        return True
     # A holder that is ours is deleted in the same stage, which releases the resource
     return holder.lasting and not is_own_security_group(removal.owner, holder)
-
-
-def _is_alive(removal: Removal, kind: str, filters: Mapping[str, str], ids: Sequence[str] = ()) -> bool:
-    """Whether a resource that matches, whoever owns it, is neither deleted nor being deleted."""
-    row = KINDS_BY_NAME[kind]
-    found = (to_resource(row, item) for item in list_items(removal.clients, row, filters))
-    return any(one["state"].lower() not in row.gone | ENDING_STATES for one in found if not ids or one["id"] in ids)
 
 
 def _advice(removal: Removal, kind: str, identifier: str, holders: Sequence[Holder]) -> list[str]:
