@@ -38,7 +38,7 @@ WAIT = {"lambdafs.cluster.zookeeper_info": {"servers": [{"host": "127.0.0.1", "p
 TAGS = [{"Key": "Cluster", "Value": "lambdafs"}, {"Key": "Project", "Value": "LambdaFS"}]
 
 # Modules with a timeout whose task does not reconnect
-_ON_THE_CONTROL_NODE = r"_deadline|_?openwhisk_.*|aws_.*|ec2_.*|eks_.*|helm_release|iam_.*|scaling_.*"
+_ON_THE_CONTROL_NODE = r"_deadline|_?openwhisk_.*|aws_.*|ec2_.*|_?eks_.*|helm_release|iam_.*|scaling_.*"
 _SHORT = r"_vm_diagnostics_info|hopsfs_probe|ndb_config|whisk_deployments_info|zookeeper_copy|zookeeper_tree"
 _NOT_REPEATABLE = "ndb_sql_password"  # two runs at once could discard the password that clients still use
 

@@ -58,7 +58,8 @@ IAM_PLAY = """
 - hosts: localhost
   gather_facts: false
   module_defaults:
-    amazon.aws.iam_role: {endpoint_url: "http://127.0.0.1:%d", access_key: a-key, secret_key: a-key, region: us-east-1}
+    group/lambdafs.cluster.aws:
+      {endpoint_url: "http://127.0.0.1:%d", access_key: a-key, secret_key: a-key, region: us-east-1}
   tasks:
     - ansible.builtin.set_fact:
         __aws_eks_pending_roles: [&role {name: a, description: a, trust: {}, policies: [], boundary: ""}, *role]
