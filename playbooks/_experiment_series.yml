@@ -63,7 +63,7 @@
       delegate_facts: true
       when: *on_driver
     # Ansible remembers an unreachable host for the rest of the playbook unless the same play clears it
-    - name: Let later plays use a driver that was unreachable
+    - name: Clear the driver's unreachable state
       ansible.builtin.meta: clear_host_errors
     - name: End the play before that driver resumes its tasks
       ansible.builtin.meta: end_play
