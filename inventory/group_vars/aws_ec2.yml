@@ -10,7 +10,7 @@ ansible_ssh_common_args: >-
   -o CheckHostIP=no
   -o ServerAliveInterval=30
   -o ServerAliveCountMax=10
-  {{ ((lambdafs_state_dir | lambdafs.cluster._local_path) ~ '/known_hosts') | lambdafs.cluster._ssh_file_options(
+  {{ ((lambdafs_state_dir | lambdafs.cluster._local_path) ~ '/known_hosts') | lambdafs.cluster._ssh_options(
        lambdafs_ssh_private_key_file | lambdafs.cluster._local_path,
        lambdafs_ssh_public_key_file | lambdafs.cluster._local_path,
        lambdafs_ssh_public_key | lambdafs.cluster._or_empty) }}

@@ -14,7 +14,7 @@ author: lambdafs.cluster developers (@lambdafs)
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_group, tagged
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_security_group, tagged
 from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_shortage import launch_shortage, start_shortage
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_text import failure_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import components
@@ -27,18 +27,18 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._powe
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tag_drift import tag_drift
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tier_settings import vm_tiers
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._volume_plan import volume_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import iam_policies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._role_plan import iam_role_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._plan import network_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._security_group_plan import (
     security_group_plan,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._pending import pending_sizing
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import still_valid
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import remembered_settings
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import (
     kept_tags,
-    record_additions,
-    removed_names,
+    removed_tags,
+    tag_record_additions,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._summary import teardown_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import (
@@ -46,7 +46,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._comple
     pending_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import cpu_facts
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._failure import failure_message
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._failure import benchmark_failure
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._queue_use import queue_outcome
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._results_dir import results_dir_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import deadline_policies
@@ -61,8 +61,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._cluster_plan
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._ingress_plan import eks_ingress_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._role_checks import (
-    binding_problems,
-    ownership_problems,
+    eks_role_binding_problems,
+    eks_role_ownership_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import node_stop_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._storage_class_plan import storage_class_plan
@@ -70,42 +70,48 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.health import
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import axis_problem, point_variables
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._build_parts import build_parts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import (
-    group_sizes,
+    experiment_group_sizes,
     memory_verdict,
     missing_hosts,
     peak_instances,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._forecast import forecast
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._forecast import experiment_forecast
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._lost_vms import compare_vms
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import deployment_tuning
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._configuration_files import (
-    configuration_drift,
-    configuration_files,
+    hadoop_drift,
+    hadoop_files,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._driver_plan import driver_steps
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._jar_source import jar_source
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._role_checks import (
     format_problems,
-    namenode_problems,
+    hopsfs_namenode_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._upstream_home import can_replace_home
-from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._refusals import is_refused
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._refusals import rollout_is_refused
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._apparmor import apparmor_rules
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._datanode_plan import datanode_plan, known_files
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._datanode_plan import (
+    datanode_tier_plan,
+    ndb_known_files,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._disk_fit import data_node_hosts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._memory_checks import stopped_resize_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._mgmd_plan import mgmd_steps
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._openpgp import key_listing
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._package_plan import package_plan, version_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._planned_size import planned_size_report
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks import key_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_plan import sql_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._verification import (
-    node_problems as ndb_node_problems,
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._openpgp import gpg_key_listing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._package_plan import (
+    ndb_version_problems,
+    package_plan,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._verification import schema_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file import _api_slots
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._api_host import api_host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._planned_size import planned_size_report
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks import repository_key_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_plan import sql_tier_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._verification import (
+    ndb_node_problems,
+    ndb_schema_problems,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_file import _ndb_api_slots
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._api_host import openwhisk_api_host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._balancer import scheme_problem, source_ranges
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._certificate import (
     address_in,
@@ -114,9 +120,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._certif
     certificate_names,
     certified_addresses,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._client_files import client_files
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._foreign_cluster import cluster_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import creator
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._client_files import openwhisk_client_files
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._foreign_cluster import (
+    foreign_cluster_problems,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import creator_annotation
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._image_digests import image_digests, is_pinned
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import invoker_nodes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._keys import installed_keys, select_keys
@@ -135,18 +143,17 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._restar
     restart_cutoff,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_checks import (
-    health_problems,
-    jar_problems,
-)
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_checks import (
-    settings_problems as openwhisk_settings_problems,
+    openwhisk_health_problems,
+    openwhisk_jar_problems,
+    openwhisk_settings_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connections import firewall_problems
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._plan import (
-    teardown_plan as own_teardown_plan,
-)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._plan import own_teardown_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import or_empty
-from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._duration import estimate_line, parse_duration
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._duration import (
+    deadline_estimate_line,
+    parse_duration,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import (
     kubeconfig_problems,
     output_problems,
@@ -161,16 +168,16 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.status._answers i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._inventory_freshness import inventory_is_current
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._members import excluded_hosts, scaled_hosts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._operator_keys import (
-    key_changes,
+    operator_key_changes,
     operator_keys,
-    user_data,
+    operator_user_data,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._ssh_config import login_commands
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._checks import (
-    ensemble_problems,
-    join_problems,
+    zookeeper_ensemble_problems,
+    zookeeper_join_problems,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._plan import zookeeper_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._plan import zookeeper_tier_plan
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._credentials_expiry import expiry_warning
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._run_filters import (
     command_of_this_run,
@@ -184,151 +191,154 @@ from ansible_collections.lambdafs.cluster.plugins.plugin_utils._run_filters impo
     unfinished_plan,
 )
 
+# Each filter has its function's name, with a leading underscore
+FUNCTIONS: list[Callable[..., Any]] = [
+    action_concurrency,
+    action_pod_selector,
+    address_in,
+    alternative_names,
+    apparmor_rules,
+    axis_problem,
+    benchmark_failure,
+    build_parts,
+    build_report,
+    can_replace_home,
+    certificate_is_current,
+    certificate_names,
+    certified_addresses,
+    client_problems,
+    command_of_this_run,
+    compare_vms,
+    components,
+    cpu_facts,
+    creator_annotation,
+    data_node_hosts,
+    datanode_tier_plan,
+    deadline_estimate_line,
+    deadline_policies,
+    decrypted,
+    deployment_tuning,
+    driver_steps,
+    eks_cluster_plan,
+    eks_ingress_plan,
+    eks_role_binding_problems,
+    eks_role_ownership_problems,
+    excluded_hosts,
+    experiment_forecast,
+    experiment_group_sizes,
+    expiry_warning,
+    failure_text,
+    firewall_problems,
+    first_values,
+    foreign_cluster_problems,
+    format_problems,
+    gpg_key_listing,
+    hadoop_drift,
+    hadoop_files,
+    has_replacement,
+    hopsfs_namenode_problems,
+    host_variables,
+    iam_policies,
+    iam_role_plan,
+    image_digests,
+    installed_keys,
+    instances_of,
+    inventory_is_current,
+    invoker_nodes,
+    is_pinned,
+    jar_source,
+    kept_tags,
+    kubeconfig_problems,
+    launch_shortage,
+    limit_changes,
+    local_path,
+    local_source,
+    log_keeper,
+    login_commands,
+    lost_namenode_problems,
+    memory_verdict,
+    mgmd_steps,
+    missing_hosts,
+    missing_requirements,
+    mysql_module,
+    _ndb_api_slots,
+    ndb_known_files,
+    ndb_node_problems,
+    ndb_schema_problems,
+    ndb_suspects,
+    ndb_version_problems,
+    network_plan,
+    node_group_plan,
+    node_group_subnets,
+    node_stop_plan,
+    openwhisk_api_host,
+    openwhisk_client_files,
+    openwhisk_health_problems,
+    openwhisk_jar_problems,
+    openwhisk_settings_problems,
+    operator_key_changes,
+    operator_keys,
+    operator_user_data,
+    or_empty,
+    outdated_pods,
+    output_problems,
+    own_state_files,
+    own_teardown_plan,
+    package_plan,
+    parse_duration,
+    peak_instances,
+    pending_problems,
+    pending_sizing,
+    plain_values,
+    planned_size_report,
+    point_variables,
+    queue_outcome,
+    recorded_software,
+    recorded_tags,
+    remembered_settings,
+    removed_tags,
+    renewal_plan,
+    repository_key_problems,
+    restart_cutoff,
+    results_dir_problem,
+    rollout_is_refused,
+    scaled_hosts,
+    scheme_problem,
+    scope_hosts,
+    secret_values,
+    security_group_plan,
+    select_keys,
+    select_security_group,
+    _small_node_groups,
+    source_ranges,
+    sql_tier_plan,
+    ssh_options,
+    start_shortage,
+    status_answers,
+    status_schema,
+    still_running,
+    stopped_resize_problems,
+    storable_settings,
+    storage_class_plan,
+    tag_drift,
+    tag_record_additions,
+    tagged,
+    teardown_plan,
+    tier_plan,
+    unfinished_plan,
+    upgrade_plan,
+    vm_tiers,
+    volume_plan,
+    zookeeper_ensemble_problems,
+    zookeeper_join_problems,
+    zookeeper_suspects,
+    zookeeper_tier_plan,
+]
+
 
 class FilterModule:
     """Ansible's entry point."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        """The function of each filter."""
-        return {
-            "_action_pod_selector": action_pod_selector,
-            "_address_in": address_in,
-            "_alternative_names": alternative_names,
-            "_benchmark_failure": failure_message,
-            "_build_parts": build_parts,
-            "_build_report": build_report,
-            "_can_replace_home": can_replace_home,
-            "_certificate_is_current": certificate_is_current,
-            "_certificate_names": certificate_names,
-            "_certified_addresses": certified_addresses,
-            "_client_problems": client_problems,
-            "_compare_vms": compare_vms,
-            "_components": components,
-            "_cpu_facts": cpu_facts,
-            "_deadline_estimate": estimate_line,
-            "_deadline_policies": deadline_policies,
-            "_deadline_seconds": parse_duration,
-            "_decrypted": decrypted,
-            "_deployment_tuning": deployment_tuning,
-            "_driver_steps": driver_steps,
-            "_eks_cluster_plan": eks_cluster_plan,
-            "_eks_ingress_plan": eks_ingress_plan,
-            "_eks_role_binding_problems": binding_problems,
-            "_eks_role_ownership_problems": ownership_problems,
-            "_excluded_hosts": excluded_hosts,
-            "_experiment_axis_problem": axis_problem,
-            "_experiment_forecast": forecast,
-            "_experiment_group_sizes": group_sizes,
-            "_experiment_point_variables": point_variables,
-            "_expiry_warning": expiry_warning,
-            "_failure_text": failure_text,
-            "_firewall_problems": firewall_problems,
-            "_format_problems": format_problems,
-            "_hadoop_drift": configuration_drift,
-            "_hadoop_files": configuration_files,
-            "_hopsfs_namenode_problems": namenode_problems,
-            "_host_variables": host_variables,
-            "_iam_policies": policies,
-            "_iam_role_plan": iam_role_plan,
-            "_instances_of": instances_of,
-            "_inventory_is_current": inventory_is_current,
-            "_invoker_nodes": invoker_nodes,
-            "_jar_source": jar_source,
-            "_kept_tags": kept_tags,
-            "_kubeconfig_problems": kubeconfig_problems,
-            "_launch_shortage": launch_shortage,
-            "_limit_changes": limit_changes,
-            "_local_path": local_path,
-            "_local_source": local_source,
-            "_lost_namenode_problems": lost_namenode_problems,
-            "_login_commands": login_commands,
-            "_memory_verdict": memory_verdict,
-            "_missing_hosts": missing_hosts,
-            "_missing_requirements": missing_requirements,
-            "_mysql_module": mysql_module,
-            "_ndb_api_slots": _api_slots,
-            "_ndb_apparmor_rules": apparmor_rules,
-            "_ndb_data_node_hosts": data_node_hosts,
-            "_ndb_datanode_tier_plan": datanode_plan,
-            "_ndb_key_listing": key_listing,
-            "_ndb_key_problems": key_problems,
-            "_ndb_known_files": known_files,
-            "_ndb_mgmd_steps": mgmd_steps,
-            "_ndb_node_problems": ndb_node_problems,
-            "_ndb_package_plan": package_plan,
-            "_ndb_planned_size_report": planned_size_report,
-            "_ndb_schema_problems": schema_problems,
-            "_ndb_sql_tier_plan": sql_plan,
-            "_ndb_stopped_resize_problems": stopped_resize_problems,
-            "_ndb_suspects": ndb_suspects,
-            "_ndb_version_problems": version_problems,
-            "_network_plan": network_plan,
-            "_node_group_plan": node_group_plan,
-            "_node_group_subnets": node_group_subnets,
-            "_node_stop_plan": node_stop_plan,
-            "_openwhisk_api_host": api_host,
-            "_openwhisk_client_files": client_files,
-            "_openwhisk_cluster_problems": cluster_problems,
-            "_openwhisk_concurrency": action_concurrency,
-            "_openwhisk_creator": creator,
-            "_openwhisk_first_values": first_values,
-            "_openwhisk_has_replacement": has_replacement,
-            "_openwhisk_health_problems": health_problems,
-            "_openwhisk_image_digests": image_digests,
-            "_openwhisk_installed_keys": installed_keys,
-            "_openwhisk_is_pinned": is_pinned,
-            "_openwhisk_is_refused": is_refused,
-            "_openwhisk_jar_problems": jar_problems,
-            "_openwhisk_log_keeper": log_keeper,
-            "_openwhisk_outdated_pods": outdated_pods,
-            "_openwhisk_plain_values": plain_values,
-            "_openwhisk_restart_cutoff": restart_cutoff,
-            "_openwhisk_secret_values": secret_values,
-            "_openwhisk_select_keys": select_keys,
-            "_openwhisk_settings_problems": openwhisk_settings_problems,
-            "_operator_key_changes": key_changes,
-            "_operator_keys": operator_keys,
-            "_operator_user_data": user_data,
-            "_or_empty": or_empty,
-            "_output_problems": output_problems,
-            "_own_group": select_group,
-            "_own_state_files": own_state_files,
-            "_own_teardown_plan": own_teardown_plan,
-            "_peak_instances": peak_instances,
-            "_pending_problems": pending_problems,
-            "_queue_outcome": queue_outcome,
-            "_pending_sizing": pending_sizing,
-            "_playbook_command": command_of_this_run,
-            "_public_settings": storable_settings,
-            "_recorded_software": recorded_software,
-            "_recorded_tags": recorded_tags,
-            "_remembered_settings": still_valid,
-            "_removed_tags": removed_names,
-            "_renewal_plan": renewal_plan,
-            "_results_dir_problem": results_dir_problem,
-            "_scaled_hosts": scaled_hosts,
-            "_scheme_problem": scheme_problem,
-            "_scope_hosts": scope_hosts,
-            "_security_group_plan": security_group_plan,
-            "_small_node_groups": _small_node_groups,
-            "_source_ranges": source_ranges,
-            "_ssh_file_options": ssh_options,
-            "_start_shortage": start_shortage,
-            "_status_answers": status_answers,
-            "_status_schema": status_schema,
-            "_still_running": still_running,
-            "_storage_class_plan": storage_class_plan,
-            "_tag_drift": tag_drift,
-            "_tag_record_additions": record_additions,
-            "_tagged": tagged,
-            "_teardown_plan": teardown_plan,
-            "_tier_plan": tier_plan,
-            "_unfinished_plan": unfinished_plan,
-            "_upgrade_plan": upgrade_plan,
-            "_vm_tiers": vm_tiers,
-            "_volume_plan": volume_plan,
-            "_zookeeper_ensemble_problems": ensemble_problems,
-            "_zookeeper_join_problems": join_problems,
-            "_zookeeper_tier_plan": zookeeper_plan,
-            "_zookeeper_suspects": zookeeper_suspects,
-        }
+        """Return the functions by filter name."""
+        return {f"_{function.__name__.lstrip('_')}": function for function in FUNCTIONS}

@@ -59,8 +59,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.ki
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import (
     SIZE,
     remembered,
+    remembered_settings,
     sizing_tags,
-    still_valid,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._nodes import NODE_COMPONENTS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import blank_problem
@@ -172,7 +172,7 @@ class InventoryModule(BaseInventoryPlugin):  # type: ignore[misc] # ansible-core
             return
         # Plays have all defaults from a role, `ansible HOST -m MODULE` has not
         implied = {name: defaults[name] for name in CONNECTION_SETTINGS if name not in inventory.groups["all"].vars}
-        implied |= still_valid(sizing, given, _value(settings, SIZE))
+        implied |= remembered_settings(sizing, given, _value(settings, SIZE))
         for name, value in implied.items():
             inventory.set_variable("all", name, value)
         # So that awx.yml does not take them for the user's settings

@@ -30,7 +30,7 @@ def group_names(name: str, cluster_name: str) -> tuple[str, str]:
     return name, f"{name}-{cluster_name}"
 
 
-def select_group(groups: Iterable[Resource], name: str, cluster_name: str) -> Resource:
+def select_security_group(groups: Iterable[Resource], name: str, cluster_name: str) -> Resource:
     """Return the group of the VMs among the deployment's security groups, or an empty mapping."""
     by_name = {group["group_name"]: group for group in groups}
     return next((by_name[one] for one in group_names(name, cluster_name) if one in by_name), {})

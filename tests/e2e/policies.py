@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import iam_policies
 
 from lab.moto_fixes.identities import OPERATOR
 from tests.e2e.site import CHECKOUT
@@ -41,7 +41,7 @@ def attached(iam: Any, document: str) -> Iterator[None]:
 def generated_policy(iam: Any, **settings: str) -> Iterator[None]:
     """The operator has the policy for these settings, and its boundary exists."""
     scope = DEFAULTS | settings
-    documents = policies(scope)
+    documents = iam_policies(scope)
     with suppress(iam.exceptions.EntityAlreadyExistsException):
         iam.create_policy(
             Path=f"/{scope['project']}/",

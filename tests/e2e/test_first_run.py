@@ -14,7 +14,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks import
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import Tier
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import KINDS_BY_NAME, Owner
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_kind
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import iam_policies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown import removal as deployment_removal
 
 from lab.api import LIMITED_KEY
@@ -34,7 +34,7 @@ WANTED = preflight_api.Wanted(
     cluster_name=CLUSTER,
     tiers=[Tier("zookeeper", 1, "t3.small", "ubuntu"), Tier("eks_core", 1, "t3.small", managed=True)],
     eks_cluster=DEFAULTS["eks_cluster"],
-    policy=policies(DEFAULTS)["permissions"],
+    policy=iam_policies(DEFAULTS)["permissions"],
 )
 
 
@@ -62,13 +62,13 @@ def check_account(endpoint: str, account: Account) -> Callable[..., tuple[str, s
 
 def managed(*more: dict[str, Any], without: str = "") -> str:
     """The generated policy, with further statements or without an action."""
-    policy = json.loads(json.dumps(policies(DEFAULTS)["managed"]).replace(f'"{without}", ', ""))
+    policy = json.loads(json.dumps(iam_policies(DEFAULTS)["managed"]).replace(f'"{without}", ', ""))
     return json.dumps({**policy, "Statement": [*policy["Statement"], *more]})
 
 
 @pytest.mark.parametrize("settings", [{}, {"vpc_id": "vpc-0123456789abcdef0"}], ids=["new VPC", "existing VPC"])
 def test_administrators_and_operators_pass(client: Any, check_account: Any, settings: dict[str, str]) -> None:
-    policy = policies(DEFAULTS | settings)["permissions"]
+    policy = iam_policies(DEFAULTS | settings)["permissions"]
     with generated_policy(client("iam"), **settings):
         assert [check_account(key, policy=policy) for key in (ADMINISTRATOR, LIMITED_KEY)] == [("", "")] * 2
 

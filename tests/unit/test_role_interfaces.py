@@ -17,7 +17,7 @@ import yaml
 
 from tests.repository import ROOT
 
-# The lookbehind skips private plugins, such as lambdafs.cluster._ndb_sql_tier_plan
+# The lookbehind skips private plugins, such as lambdafs.cluster._sql_tier_plan
 VARIABLE = re.compile(r"(?<!\w)(?<!lambdafs\.cluster\.)_\w+\b(?!\.yml)")
 SETTERS = ("vars", "ansible.builtin.set_fact")
 PLAYBOOKS = "a playbook"

@@ -17,7 +17,7 @@ _MAX_QUOTES = 3
 _MAX_LENGTH = 300
 
 
-def failure_message(outcome: Mapping[str, Any], benchmark: str, directory: str) -> str:
+def benchmark_failure(outcome: Mapping[str, Any], benchmark: str, directory: str) -> str:
     """Describe a run's problems. If they concern followers, quote the logs that look worst."""
     problems = outcome.get("problems") or [f"systemd stopped it in phase {outcome['phase']}"]
     blames_followers = any("follower" in problem.lower() for problem in problems)

@@ -12,7 +12,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources im
     PLACEHOLDER_ID,
     Resource,
     has_tags,
-    select_group,
+    select_security_group,
     subnet_ids,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
@@ -40,7 +40,9 @@ def eks_cluster_plan(
         "control_subnets": private + public,
         # Nodes need internet access to pull images and to call AWS APIs
         "node_subnets": private if wanted["nat_gateway"] else public,
-        "vm_group": select_group(groups, wanted["security_group"], wanted["cluster_name"]).get("id", PLACEHOLDER_ID),
+        "vm_group": select_security_group(groups, wanted["security_group"], wanted["cluster_name"]).get(
+            "id", PLACEHOLDER_ID
+        ),
         "problem": _problem(clusters[0], wanted) if clusters else "",
     }
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 
-def ownership_problems(roles: Sequence[Mapping[str, Any]], path: str) -> Iterator[str]:
+def eks_role_ownership_problems(roles: Sequence[Mapping[str, Any]], path: str) -> Iterator[str]:
     """Check that the existing roles with the deployment's names are below its path."""
     if foreign := [role["arn"] for role in roles if role["path"] != path]:
         yield (
@@ -17,7 +17,9 @@ def ownership_problems(roles: Sequence[Mapping[str, Any]], path: str) -> Iterato
         )
 
 
-def binding_problems(accounts: Sequence[Mapping[str, Any]], account: str, path: str, role: str) -> Iterator[str]:
+def eks_role_binding_problems(
+    accounts: Sequence[Mapping[str, Any]], account: str, path: str, role: str
+) -> Iterator[str]:
     """Check that a service account, if Kubernetes has listed it, is bound to the role."""
     bound = accounts[0]["metadata"].get("annotations", {}).get("eks.amazonaws.com/role-arn", "") if accounts else ""
     if not bound.endswith(f":role{path}{role}"):

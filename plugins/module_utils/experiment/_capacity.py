@@ -57,7 +57,7 @@ def missing_hosts(plan: Mapping[str, Any], sizes: Mapping[str, int]) -> list[str
     ]
 
 
-def group_sizes(point: Mapping[str, Any], system: str, original: Mapping[str, int]) -> dict[str, int]:
+def experiment_group_sizes(point: Mapping[str, Any], system: str, original: Mapping[str, int]) -> dict[str, int]:
     """Return the size of each inventory group while a system is measured at a point of the plan."""
     namenodes = {"namenode_hopsfs": point["hopsfs_namenodes"]} if PLATFORMS[system] == HOPSFS else {}
     return {**original, f"client_{PLATFORMS[system]}": point["clients"], **namenodes}
@@ -65,7 +65,11 @@ def group_sizes(point: Mapping[str, Any], system: str, original: Mapping[str, in
 
 def _points(plan: Mapping[str, Any], sizes: Mapping[str, int]) -> list[dict[str, int]]:
     """Return the sizes of the groups at each point."""
-    points = [group_sizes(point, system, sizes) for system, part in plan["systems"].items() for point in part["sizes"]]
+    points = [
+        experiment_group_sizes(point, system, sizes)
+        for system, part in plan["systems"].items()
+        for point in part["sizes"]
+    ]
     return points or [dict(sizes)]
 
 

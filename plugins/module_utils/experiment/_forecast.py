@@ -11,7 +11,7 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._duration import parse_duration
 
 
-def forecast(
+def experiment_forecast(
     experiment: Mapping[str, Any], hourly_usd: float | None, stop_after: str = "", moves_deadline: bool = True
 ) -> str:
     """Describe a result of `experiment_info`.

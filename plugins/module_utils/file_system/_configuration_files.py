@@ -16,7 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
 NAMES = {"hdfs_site": "hdfs-site.xml", "core_site": "core-site.xml", "ndb_config": NDB_CONFIG}
 
 
-def configuration_files(
+def hadoop_files(
     facts: dict[str, Any], role: str, directory: str, extra: Mapping[str, Any], group: str = ""
 ) -> list[dict[str, Any]]:
     """Return the `path`, `format` and `properties` of each file.
@@ -43,6 +43,6 @@ def configuration_files(
     return files
 
 
-def configuration_drift(differing: Mapping[str, Sequence[str]]) -> list[str]:
+def hadoop_drift(differing: Mapping[str, Sequence[str]]) -> list[str]:
     """Return one message for each file that has drifted, given the names of the differing properties by path."""
     return [f"{path} differs from the deployment in {', '.join(names)}" for path, names in differing.items() if names]

@@ -77,7 +77,7 @@ def installation_problems(plan: SoftwarePlan, found: Mapping[str, Any], query: M
         yield "no Java and no apt-get found, expected Debian or Ubuntu, or driver_vm_jdk_archive"
 
 
-def namenode_problems(host: str, namenodes: Sequence[str], sql_hosts: Sequence[str]) -> Iterator[str]:
+def hopsfs_namenode_problems(host: str, namenodes: Sequence[str], sql_hosts: Sequence[str]) -> Iterator[str]:
     """Check the host lists of the role hopsfs_namenode."""
     if host not in namenodes:
         yield f"hopsfs_namenode_hosts is {', '.join(namenodes) or 'empty'}, expected {host} among them"

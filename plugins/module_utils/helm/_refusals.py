@@ -79,7 +79,7 @@ def obstacles(objects: Iterable[Object], events: Sequence[Object]) -> Iterator[O
                 yield Obstacle("", f"{subject} lacks its {lacking}: {one_line(event)}", None)
 
 
-def is_refused(objects: Sequence[Object], events: Sequence[Object]) -> bool:
+def rollout_is_refused(objects: Sequence[Object], events: Sequence[Object]) -> bool:
     """Whether one of the objects has an obstacle that is a refusal at once."""
     return any(one.seconds == 0 for one in obstacles(objects, events))
 

@@ -87,7 +87,7 @@ def _host_steps(plan: DataNodePlan, known: Collection[int]) -> dict[str, Any]:
     }
 
 
-def datanode_plan(
+def datanode_tier_plan(
     plans: Sequence[DataNodePlan],
     cluster: Mapping[str, Any],
     managers: Sequence[Mapping[str, Any]],
@@ -146,7 +146,7 @@ def datanode_plan(
     }
 
 
-def known_files(ids: Sequence[int], path: str) -> list[dict[str, Any]]:
+def ndb_known_files(ids: Sequence[int], path: str) -> list[dict[str, Any]]:
     """Return the entries for vm_files that record which nodes have ever been started."""
     directory = {"path": posixpath.dirname(path), "state": "directory", "mode": "0755", "force": False}
     return [directory, *([public_file(path, f"{json.dumps(list(ids))}\n")] if ids else [])]

@@ -45,7 +45,7 @@ class _Key:
         return "r" if self.is_revoked else "e" if self.lifetime and self.created + self.lifetime <= now else "-"
 
 
-def key_listing(armored: str) -> str:
+def gpg_key_listing(armored: str) -> str:
     """The validity and fingerprint of each primary key in GnuPG's colon format; empty for any other text."""
     keys: list[_Key] = []
     try:

@@ -89,7 +89,7 @@ def _offered(index: str, package: str) -> set[str]:
     return {upstream_version(record.get("Version")) for record in records if record.get("Package") == package}
 
 
-def version_problems(plan: Mapping[str, Any], index: str) -> Iterator[str]:
+def ndb_version_problems(plan: Mapping[str, Any], index: str) -> Iterator[str]:
     """Why the servers of a plan cannot be installed.
 
     Args:

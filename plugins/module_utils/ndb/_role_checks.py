@@ -33,7 +33,7 @@ def is_valid_key(listing: str, fingerprint: str) -> bool:
     return bool(re.search(rf"^pub:[^er]?:.*\nfpr:+{re.escape(fingerprint)}:", listing, re.MULTILINE))
 
 
-def key_problems(listing: str, fingerprint: str, url: str, repository: str) -> Iterator[str]:
+def repository_key_problems(listing: str, fingerprint: str, url: str, repository: str) -> Iterator[str]:
     """Check the downloaded key of the repository. Each primary key (pub) is followed by its fingerprint (fpr)."""
     found = re.findall("^pub:.*\nfpr:+([0-9A-F]{40}):", listing, re.MULTILINE)
     url, repository = without_secrets(url), without_secrets(repository)

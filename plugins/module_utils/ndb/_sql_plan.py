@@ -97,7 +97,7 @@ def _host_steps(host: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def sql_plan(hosts: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
+def sql_tier_plan(hosts: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
     """Plan the work on the hosts of a play. It fails if one of them was not inspected.
 
     Args:

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from typing import Any
 
 
-def node_problems(data_nodes: Mapping[str, Any], others: Mapping[str, Any]) -> list[str]:
+def ndb_node_problems(data_nodes: Mapping[str, Any], others: Mapping[str, Any]) -> list[str]:
     """What is wrong with the nodes, by two results of ndb_cluster_info, of which the second may have been skipped."""
     return [
         *(result["msg"] for result in (data_nodes, others) if not result.get("skipped") and not result.get("met")),
@@ -20,7 +20,7 @@ def node_problems(data_nodes: Mapping[str, Any], others: Mapping[str, Any]) -> l
     ]
 
 
-def schema_problems(schema: Mapping[str, Any]) -> list[str]:
+def ndb_schema_problems(schema: Mapping[str, Any]) -> list[str]:
     """What is wrong with a database, by the result of ndb_schema_info."""
     tables = schema["tables"]
     problems = [

@@ -66,7 +66,7 @@ def api_ids(nodes: Sequence[Mapping[str, Any]], layout: Layout) -> list[int]:
     return [*beyond, *range(last_sql + 1, MAX_ID + 1)]
 
 
-def _api_slots(sql_nodes: int, reserved_data_nodes: int | str | None = None) -> int:
+def _ndb_api_slots(sql_nodes: int, reserved_data_nodes: int | str | None = None) -> int:
     """The number of API slots of a cluster that does not exist yet."""
     reserved = Layout.reserved_data_nodes if reserved_data_nodes is None else int(reserved_data_nodes)
     return MAX_ID - LAST_ID[MGMD] - reserved - sql_nodes

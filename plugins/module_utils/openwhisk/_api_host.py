@@ -15,7 +15,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._networ
 _INVOKER_GROUP = "invoker-nodes"
 
 
-def api_host(services: Sequence[Mapping[str, Any]], cluster: Mapping[str, Any]) -> str:
+def openwhisk_api_host(services: Sequence[Mapping[str, Any]], cluster: Mapping[str, Any]) -> str:
     """The load balancer's name or address, or a node's address and port. Empty while there is none.
 
     Args:

@@ -9,7 +9,7 @@ from pathlib import PurePosixPath
 from typing import Any
 
 
-def client_files(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
+def openwhisk_client_files(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the files as the module vm_files takes them.
 
     Args:

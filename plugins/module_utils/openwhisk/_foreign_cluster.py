@@ -10,7 +10,7 @@ from typing import Any
 _DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
 
 
-def cluster_problems(found: Mapping[str, Any]) -> Iterator[str]:
+def foreign_cluster_problems(found: Mapping[str, Any]) -> Iterator[str]:
     """One message for each obstacle.
 
     Args:

@@ -57,10 +57,13 @@ class Deployment:
     def has_created_namespace(self, release: Release) -> bool:
         """Whether the namespace of the release exists, and has this deployment's mark."""
         namespace = release.get(f"/api/v1/namespaces/{release.namespace}") or {"metadata": {}}
-        return bool(self.key) and creator(self.key).items() <= namespace["metadata"].get("annotations", {}).items()
+        return (
+            bool(self.key)
+            and creator_annotation(self.key).items() <= namespace["metadata"].get("annotations", {}).items()
+        )
 
 
-def creator(key: str) -> dict[str, str]:
+def creator_annotation(key: str) -> dict[str, str]:
     """The annotation that marks a namespace as created by the deployment with this API key."""
     return {"lambdafs.cluster/created-by": hashlib.sha256(key.encode()).hexdigest()[:32]}
 

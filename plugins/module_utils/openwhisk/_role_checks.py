@@ -15,7 +15,7 @@ _KEY = re.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}:[A-Za-z0-9
 _PUBLIC_KEYS = ("789c46b1-71f6-4ed5-8c54-816aa4f8c502", "23bc46b1-71f6-4ed5-8c54-816aa4f8c502")
 
 
-def settings_problems(given: Mapping[str, Any]) -> Iterator[str]:
+def openwhisk_settings_problems(given: Mapping[str, Any]) -> Iterator[str]:
     """Check the role's settings.
 
     Args:
@@ -80,7 +80,7 @@ def _key_problems(keys: Sequence[str], values: Mapping[str, Any]) -> Iterator[st
         )
 
 
-def jar_problems(
+def openwhisk_jar_problems(
     found: Mapping[str, str], selected: Mapping[str, str], main_class: str, host: str, check_mode: bool
 ) -> Iterator[str]:
     """Compare the jar that namenode_jar_info has found on a host with the selected one."""
@@ -100,7 +100,7 @@ def jar_problems(
         )
 
 
-def health_problems(
+def openwhisk_health_problems(
     deployments: Sequence[Mapping[str, Any]],
     wanted: Sequence[str],
     claims: Sequence[Mapping[str, Any]],

@@ -17,7 +17,7 @@ _ON_EVERY_HOST = "other packages that site.yml has installed, system users such 
 _RESULTS = ("backup_passphrase", "benchmarks", "experiments", "monitoring", "support")
 
 
-def teardown_plan(
+def own_teardown_plan(
     inspected: Mapping[str, Mapping[str, Any]],
     hosts_plan: Mapping[str, Any],
     has_kubeconfig: bool,

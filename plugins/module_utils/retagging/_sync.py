@@ -13,7 +13,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._o
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import tags_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import (
     record_changes,
-    removed_names,
+    removed_tags,
     updated,
     user_tags,
 )
@@ -37,7 +37,7 @@ def sync_tags(task: Any) -> dict[str, Any]:
     if group is None:
         return {"changed": False}
     tags = user_tags(task.params["tags"])
-    removed = removed_names(group["tags"], tags)
+    removed = removed_tags(group["tags"], tags)
     listing, sync = Listing(task), _Sync(task, tags, removed)
     for label, source in listing.sources().items():
         try:

@@ -13,7 +13,7 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils._spot import MARKET, SPOT_REQUEST, has_own_spot_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import root_volume
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import updated
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._operator_keys import marked_keys, user_data
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._operator_keys import marked_keys, operator_user_data
 
 Resource = Mapping[str, Any]
 Tier = Mapping[str, Any]
@@ -41,7 +41,7 @@ def template_data(tier: Tier, network: Mapping[str, Any], tags: Mapping[str, str
         tags: tags of the instances and their volumes, without Component.
     """
     tagged = {**tags, "Component": tier["component"]}
-    keys = user_data(network.get("operator_keys", ()))
+    keys = operator_user_data(network.get("operator_keys", ()))
     return {
         **({"user_data": base64.b64encode(keys.encode()).decode()} if keys else {}),
         **(SPOT_REQUEST if tier.get("spot") else {}),
@@ -331,7 +331,7 @@ def _user_data_problems(templates: Mapping[str, Resource], keys: Sequence[str]) 
                 "lambdafs_operator_keys, which is empty: set it to those that keep their access, at least your own. "
                 f"They are: {', '.join(found)}"
             )
-        elif keys and text != user_data(found):
+        elif keys and text != operator_user_data(found):
             problems.append(
                 f"Found user data in launch template {name} that someone else has added, expected none, because "
                 "lambdafs_operator_keys would replace it: create a version without it."

@@ -57,7 +57,7 @@ def duration_problems(settings: Mapping[str, Any]) -> list[str]:
     return []
 
 
-def estimate_line(setting: object) -> str:
+def deadline_estimate_line(setting: object) -> str:
     """Return what the cost estimate says about the setting."""
     seconds = parse_duration(setting)
     if seconds is None:

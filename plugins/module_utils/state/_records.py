@@ -16,7 +16,7 @@ from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_group
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_security_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import once_known
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import (
     GROUP_SPEC,
@@ -59,7 +59,7 @@ def recorded_tags(store: Mapping[str, str], groups: Sequence[Mapping[str, Any]] 
     """The records in a store without a request to AWS, given the security groups that the run has listed."""
     if store["file"]:
         return in_file(store["file"]).tags
-    return dict(select_group(groups, store["group_name"], store["cluster_name"]).get("tags", {}))
+    return dict(select_security_group(groups, store["group_name"], store["cluster_name"]).get("tags", {}))
 
 
 def in_group(ec2: Any, group: Mapping[str, Any]) -> Records:

@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_group
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_security_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import Records, in_file, in_group
@@ -33,7 +33,9 @@ def check_release(task: Any) -> dict[str, Any]:
     ec2 = task.client("ec2")
     resources = list_resources({"ec2": ec2}, ["security_groups"], Owner(name, store["project"]))
     groups = resources["security_groups"]
-    group = next((one for one in groups if TAG in one["tags"]), select_group(groups, store["group_name"], name))
+    group = next(
+        (one for one in groups if TAG in one["tags"]), select_security_group(groups, store["group_name"], name)
+    )
     if not group:
         return {"changed": False, "resources": resources, "pending_tags": {TAG: params["release"]}}
     result = _check(task, in_group(ec2, group))

@@ -69,7 +69,7 @@ def operator_key_problems(value: Any, public_key: str) -> list[str]:
             f"{_SETTING} lacks the SSH key of this run, which would be locked out; expected the keys of all operators; "
             f"add {own}"
         ]
-    if len(user_data(keys)) > _MAX_USER_DATA:
+    if len(operator_user_data(keys)) > _MAX_USER_DATA:
         return [
             f"{_SETTING} has {len(keys)} keys; expected no more than fit into {_MAX_USER_DATA} bytes of EC2's user "
             "data; remove some, or replace RSA keys with Ed25519 keys"
@@ -82,7 +82,7 @@ def _has_second_key(line: str) -> bool:
     return any(_key_of(f"{words[at - 1].rpartition(',')[2]} {words[at]}") for at in range(3, len(words)))
 
 
-def user_data(keys: Sequence[str]) -> str:
+def operator_user_data(keys: Sequence[str]) -> str:
     """The configuration with which cloud-init authorizes the keys at a VM's first boot; empty if there are none."""
     lines = "".join(f"- {key} {_MARK}\n" for key in keys)
     return f"#cloud-config\nssh_authorized_keys:\n{lines}" if keys else ""
@@ -93,7 +93,7 @@ def marked_keys(text: str) -> list[str]:
     return sorted(set(_MARKED.findall(text.replace("\r", ""))))
 
 
-def key_changes(authorized_keys: str, keys: Sequence[str]) -> dict[str, list[str]]:
+def operator_key_changes(authorized_keys: str, keys: Sequence[str]) -> dict[str, list[str]]:
     """The lines to `add` to a VM's authorized_keys, and the keys to `revoke`."""
     marked = marked_keys(authorized_keys)
     return {

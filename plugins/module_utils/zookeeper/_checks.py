@@ -85,7 +85,9 @@ def host_problems(server: Mapping[str, Any], given: Mapping[str, Any]) -> Iterat
         )
 
 
-def join_problems(server: Mapping[str, Any], live: Mapping[str, Any], given: Mapping[str, Any]) -> Iterator[str]:
+def zookeeper_join_problems(
+    server: Mapping[str, Any], live: Mapping[str, Any], given: Mapping[str, Any]
+) -> Iterator[str]:
     """Check a new server before its first start.
 
     Args:
@@ -112,7 +114,7 @@ def join_problems(server: Mapping[str, Any], live: Mapping[str, Any], given: Map
         )
 
 
-def ensemble_problems(live: Mapping[str, Any], ids: Sequence[int], tree: Mapping[str, Any]) -> Iterator[str]:
+def zookeeper_ensemble_problems(live: Mapping[str, Any], ids: Sequence[int], tree: Mapping[str, Any]) -> Iterator[str]:
     """Compare the members with the inventory's `ids`. `tree` is the result of zookeeper_tree in check mode."""
     if list(live["member_ids"]) != list(ids):
         found, wanted = (", ".join(map(str, numbers)) for numbers in (live["member_ids"], ids))

@@ -54,7 +54,7 @@ def _host_steps(plan: ServerPlan, is_established: bool, serves: bool, metrics: b
     }
 
 
-def zookeeper_plan(
+def zookeeper_tier_plan(
     servers: Sequence[Mapping[str, Any]],
     hosts: Mapping[str, Mapping[str, Any]],
     live: Mapping[str, Any],

@@ -5,5 +5,5 @@
     fail_msg: |-
       {{ __aws_compute_deferred.values() | join(' ') }}
       Everything else is done. To finish, run this at that time:
-        {{ 'site' | lambdafs.cluster._playbook_command({}) }}
+        {{ 'site' | lambdafs.cluster._command_of_this_run({}) }}
     quiet: true

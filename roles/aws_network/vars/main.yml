@@ -5,7 +5,8 @@ __aws_network_lacks_subnets: >-
   {{ (__lambdafs_public_subnet_cidrs + __lambdafs_private_subnet_cidrs)
      is not subset(__aws_network_resources.subnets | map(attribute='cidr_block')) }}
 __aws_network_own_group: >-
-  {{ __aws_network_resources.security_groups | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name) }}
+  {{ __aws_network_resources.security_groups
+     | lambdafs.cluster._select_security_group(lambdafs_security_group_name, lambdafs_cluster_name) }}
 __aws_network_lacks_group: "{{ __aws_network_own_group | length == 0 }}"
 __aws_network_plan: >-
   {{ __aws_network_resources | lambdafs.cluster._network_plan(__aws_network_vpcs, __aws_network_wanted, __aws_network_created) }}

@@ -54,7 +54,8 @@ __aws_scaling_network:
   operator_keys: "{{ lambdafs_operator_keys | lambdafs.cluster._operator_keys }}"
   removed_tags: "{{ __aws_scaling_group.tags | default({}) | lambdafs.cluster._removed_tags(__lambdafs_tags) }}"
 __aws_scaling_group: >-
-  {{ __aws_scaling_resources.security_groups | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name) }}
+  {{ __aws_scaling_resources.security_groups
+     | lambdafs.cluster._select_security_group(lambdafs_security_group_name, lambdafs_cluster_name) }}
 __aws_scaling_tag_record: >-
   {{ __aws_scaling_group.tags | default({}) | lambdafs.cluster._tag_record_additions(__lambdafs_tags) }}
 __aws_scaling_is_planned: >-

@@ -87,13 +87,13 @@ __backup_note: >-
   {{ __backup_rollback_hint
      or {'backup_name': _backup_source.name, 'backup_location': __backup_location, 'backup_cluster': backup_cluster} }}
 __backup_command: >-
-  {{ 'restore' | lambdafs.cluster._playbook_command(__backup_note | combine({'confirm_restore': lambdafs_cluster_name})) }}
+  {{ 'restore' | lambdafs.cluster._command_of_this_run(__backup_note | combine({'confirm_restore': lambdafs_cluster_name})) }}
 # Each command has a line of its own, which Ansible does not wrap
 __backup_advice:
   live: The data was not changed and is in service.
   blocked: |-
     The data is unchanged. If the NameNodes stay blocked, unblock them with:
-      {{ 'restore' | lambdafs.cluster._playbook_command({}) }} --tags namenodes
+      {{ 'restore' | lambdafs.cluster._command_of_this_run({}) }} --tags namenodes
   dropped: |-
     The NameNodes stay blocked until a restore has finished.
     {{ 'To recover the data from before the restore' if __backup_rollback_hint else 'To finish the restore' }}, run:

@@ -13,7 +13,7 @@
       until: >-
         not __eks_openwhisk_lacks_host
         or __eks_openwhisk_balancer.resources is defined
-           and __eks_openwhisk_services | lambdafs.cluster._openwhisk_is_refused(__eks_openwhisk_listed.events)
+           and __eks_openwhisk_services | lambdafs.cluster._rollout_is_refused(__eks_openwhisk_listed.events)
       failed_when: __eks_openwhisk_balancer is failed or __eks_openwhisk_lacks_host
       vars:
         __eks_openwhisk_lacks_host: "{{ not (ansible_check_mode or eks_openwhisk_api_host or _eks_openwhisk_found_host) }}"

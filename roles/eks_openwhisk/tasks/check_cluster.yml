@@ -31,7 +31,7 @@
     quiet: true
   vars:
     __eks_openwhisk_problems: >-
-      {{ __eks_openwhisk_given | lambdafs.cluster._openwhisk_cluster_problems | list + __eks_openwhisk_admission.problems }}
+      {{ __eks_openwhisk_given | lambdafs.cluster._foreign_cluster_problems | list + __eks_openwhisk_admission.problems }}
     __eks_openwhisk_given:
       nodes: "{{ __eks_openwhisk_listed.nodes }}"
       classes: "{{ __eks_openwhisk_classes.resources | default([]) }}"

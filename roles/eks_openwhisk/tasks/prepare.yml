@@ -20,7 +20,7 @@
     name: "{{ lambdafs_openwhisk_namespace }}"
     definition:
       metadata:
-        annotations: "{{ __eks_openwhisk_keys.system | lambdafs.cluster._openwhisk_creator }}"
+        annotations: "{{ __eks_openwhisk_keys.system | lambdafs.cluster._creator_annotation }}"
   when: not __eks_openwhisk_cluster.has_namespace
 
 - name: Create the TLS Secret so that the chart does not generate one

@@ -13,6 +13,6 @@
   ansible.builtin.include_tasks: restart_pod.yml
   loop: >-
     {{ __eks_openwhisk_pods.resources | default([])
-       | lambdafs.cluster._openwhisk_outdated_pods(__eks_openwhisk_oldest, __eks_openwhisk_invoker) }}
+       | lambdafs.cluster._outdated_pods(__eks_openwhisk_oldest, __eks_openwhisk_invoker) }}
   loop_control:
     loop_var: __eks_openwhisk_old_pod

@@ -21,7 +21,7 @@
       delay: 5
       until: >-
         __eks_openwhisk_successor.resources | default([])
-        | lambdafs.cluster._openwhisk_has_replacement(__eks_openwhisk_pods.resources)
+        | lambdafs.cluster._has_replacement(__eks_openwhisk_pods.resources)
       when: not ansible_check_mode
   rescue:
     - name: Diagnose the failure

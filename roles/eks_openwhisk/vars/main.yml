@@ -122,14 +122,14 @@ __eks_openwhisk_settings:
   docker_registry: "{{ __eks_openwhisk_docker_registry }}"
   images_pinned: >-
     {{ eks_openwhisk_runtimes
-      | lambdafs.cluster._openwhisk_is_pinned(eks_openwhisk_namenode_kind, __eks_openwhisk_image_digests) }}
+      | lambdafs.cluster._is_pinned(eks_openwhisk_namenode_kind, __eks_openwhisk_image_digests) }}
 __eks_openwhisk_docker_registry: "{{ eks_openwhisk_values.docker.registry | default({}) }}"
 # It moves from the values, which modules log, to the secret values
 __eks_openwhisk_registry_password: "{{ __eks_openwhisk_docker_registry.password | default('', true) | string }}"
 # The configured digests, and those that the preflight checks resolved for the NameNodes' images
 __eks_openwhisk_image_digests: >-
   {{ (eks_openwhisk_runtimes
-      | lambdafs.cluster._openwhisk_image_digests(eks_openwhisk_image_registry | lambdafs.cluster._or_empty,
+      | lambdafs.cluster._image_digests(eks_openwhisk_image_registry | lambdafs.cluster._or_empty,
                                                   __eks_openwhisk_images.images | default([]),
                                                   __eks_openwhisk_cluster.runtime_images | default([]),
                                                   __eks_openwhisk_docker_registry)
@@ -137,7 +137,7 @@ __eks_openwhisk_image_digests: >-
      | combine(eks_openwhisk_image_digests) }}
 __eks_openwhisk_values: >-
   {{ __eks_openwhisk_settings | lambdafs.cluster.openwhisk_values(eks_openwhisk_values)
-     | lambdafs.cluster._openwhisk_plain_values }}
+     | lambdafs.cluster._plain_values }}
 __eks_openwhisk_sources: >-
   {{ __eks_openwhisk_callers.resources | default({})
      | lambdafs.cluster._source_ranges(eks_openwhisk_source_cidrs | lambdafs.cluster.as_list) }}
@@ -145,7 +145,7 @@ __eks_openwhisk_puller: >-
   {{ eks_openwhisk_runtimes | lambdafs.cluster.openwhisk_image_puller(__eks_openwhisk_settings) }}
 __eks_openwhisk_log_keeper: >-
   {{ __eks_openwhisk_settings
-     | lambdafs.cluster._openwhisk_log_keeper(lookup('ansible.builtin.file', 'keep_logs.sh'), eks_openwhisk_kept_logs_mb | int,
+     | lambdafs.cluster._log_keeper(lookup('ansible.builtin.file', 'keep_logs.sh'), eks_openwhisk_kept_logs_mb | int,
                                               eks_openwhisk_values.busybox | default({})) }}
 __eks_openwhisk_json_files:
   - name: runtimes-lambdafs.json
@@ -159,7 +159,7 @@ __eks_openwhisk_chart_path: >-
 
 # The state of the cluster, as read by inspect.yml and inspect_cluster.yml
 __eks_openwhisk_has_cluster: "{{ __lambdafs_kubeconfig is file }}"
-__eks_openwhisk_live: "{{ __eks_openwhisk_secrets.resources | default([]) | lambdafs.cluster._openwhisk_installed_keys }}"
+__eks_openwhisk_live: "{{ __eks_openwhisk_secrets.resources | default([]) | lambdafs.cluster._installed_keys }}"
 __eks_openwhisk_database: "{{ __eks_openwhisk_cluster.database | default('unknown') }}"
 __eks_openwhisk_found_empty: "{{ __eks_openwhisk_recovery.database | default('') == 'empty' }}"
 __eks_openwhisk_was_initialized: false
@@ -176,7 +176,7 @@ __eks_openwhisk_invoker: "{{ lambdafs_openwhisk_release }}-invoker"
 __eks_openwhisk_restarting: ["{{ __eks_openwhisk_invoker }}"]
 __eks_openwhisk_oldest: >-
   {{ now().timestamp()
-     | lambdafs.cluster._openwhisk_restart_cutoff(eks_openwhisk_invoker_days | int, eks_openwhisk_restart_asked | int) }}
+     | lambdafs.cluster._restart_cutoff(eks_openwhisk_invoker_days | int, eks_openwhisk_restart_asked | int) }}
 __eks_openwhisk_has_old_invokers: >-
   {{ __eks_openwhisk_cluster.invokers_created | select('lt', __eks_openwhisk_oldest) | length > 0 }}
 # Nodes that can run an invoker
@@ -214,7 +214,7 @@ __eks_openwhisk_api_slots: >-
 __eks_openwhisk_concurrency: >-
   {{ (_eks_openwhisk_capacity if _eks_openwhisk_release.has_queue | default(false) else __eks_openwhisk_cluster.queue)
      | default({})
-     | lambdafs.cluster._openwhisk_concurrency(eks_openwhisk_namenode_concurrency | int,
+     | lambdafs.cluster._action_concurrency(eks_openwhisk_namenode_concurrency | int,
                                                eks_openwhisk_concurrency_limits.max | int) }}
 __eks_openwhisk_responds: "{{ (__eks_openwhisk_api.status | default(0)) == 200 }}"
 _eks_openwhisk_jar_is_url: "{{ eks_openwhisk_namenode_jar | lambdafs.cluster._or_empty is match('https?://') }}"

@@ -57,7 +57,7 @@
     quiet: true
   vars:
     __experiment_axis_problem: >-
-      {{ __experiment.definition | lambdafs.cluster._experiment_axis_problem(
+      {{ __experiment.definition | lambdafs.cluster._axis_problem(
            deployments=lambdafs_namenode_deployments | int,
            allows_scheduler=eks_openwhisk_values.scheduler.enabled | default(true) | bool,
            overrides_limit=eks_openwhisk_values.whisk.limits.actionsInvokesConcurrent is defined) }}

@@ -45,7 +45,7 @@
         --policy-document {{ ('file://' ~ __iam_policy_dir ~ '/operator-policy.json') | quote }}
 
 - name: Generate the policies of the deadline
-  when: lambdafs_stop_after | lambdafs.cluster._or_empty | lambdafs.cluster._deadline_seconds is truthy
+  when: lambdafs_stop_after | lambdafs.cluster._or_empty | lambdafs.cluster._parse_duration is truthy
   block:
     - name: Write the deadline's policy and permissions boundary
       lambdafs.cluster.vm_files:

@@ -35,7 +35,7 @@
         quiet: true
       vars:
         __ndb_common_problems: >-
-          {{ __ndb_common_downloaded.stdout | lambdafs.cluster._ndb_key_problems(
+          {{ __ndb_common_downloaded.stdout | lambdafs.cluster._repository_key_problems(
                ndb_common_apt_key_fingerprint, ndb_common_apt_key, ndb_common_apt_repository) }}
 
     - name: Install the MySQL repository key

@@ -14,6 +14,7 @@
     quiet: true
   vars:
     __ndb_common_problems: >-
-      {{ __ndb_common_published_key.content | lambdafs.cluster._ndb_key_listing
-         | lambdafs.cluster._ndb_key_problems(ndb_common_apt_key_fingerprint, ndb_common_apt_key, ndb_common_apt_repository) }}
+      {{ __ndb_common_published_key.content | lambdafs.cluster._gpg_key_listing
+         | lambdafs.cluster._repository_key_problems(
+             ndb_common_apt_key_fingerprint, ndb_common_apt_key, ndb_common_apt_repository) }}
   when: __ndb_common_published_key.content is defined

@@ -22,5 +22,5 @@
       vars:
         __ndb_common_host: "{{ __ndb_common_member | combine({'missing': ['ndbmtd'], 'server_packages': {}}) }}"
         __ndb_common_apt: >-
-          {{ __ndb_common_host | lambdafs.cluster._ndb_package_plan(ndb_common_package_version | lambdafs.cluster._or_empty) }}
+          {{ __ndb_common_host | lambdafs.cluster._package_plan(ndb_common_package_version | lambdafs.cluster._or_empty) }}
       when: __ndb_common_member.package_version | default('') | length > 0

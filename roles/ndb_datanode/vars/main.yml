@@ -8,7 +8,7 @@ __ndb_datanode_files:
 
 # What is to be done on the hosts of the play, given the latest status of the cluster
 __ndb_datanode_tier: >-
-  {{ ansible_play_hosts | map('extract', hostvars, '_ndb_datanode_plan') | lambdafs.cluster._ndb_datanode_tier_plan(
+  {{ ansible_play_hosts | map('extract', hostvars, '_ndb_datanode_plan') | lambdafs.cluster._datanode_tier_plan(
        _ndb_datanode_cluster, __ndb_datanode_manager_disks.results, ndb_common_replicas, ndb_common_datanode_data_dir) }}
 _ndb_datanode_steps: "{{ __ndb_datanode_tier.steps }}"
 __ndb_datanode_is_new: "{{ _ndb_datanode_plan.id in __ndb_datanode_tier.new_ids }}"

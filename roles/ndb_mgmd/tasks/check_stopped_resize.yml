@@ -6,4 +6,4 @@
     fail_msg: "{{ __ndb_mgmd_problems | join('; ') }}"
     quiet: true
   vars:
-    __ndb_mgmd_problems: "{{ __ndb_mgmd_saved_config | lambdafs.cluster._ndb_stopped_resize_problems(_ndb_mgmd_vm.memory_mib) }}"
+    __ndb_mgmd_problems: "{{ __ndb_mgmd_saved_config | lambdafs.cluster._stopped_resize_problems(_ndb_mgmd_vm.memory_mib) }}"

@@ -13,7 +13,7 @@
       root_gib: "{{ [lambdafs_ndb_datanode_root_volume_gib | int, _ndb_mgmd_image.root_volume_gib] | max }}"
     __ndb_mgmd_size_report: >-
       {{ __ndb_mgmd_parameters | combine(ndb_mgmd_extra_parameters)
-         | lambdafs.cluster._ndb_planned_size_report(__ndb_mgmd_planned, _ndb_mgmd_vm) }}
+         | lambdafs.cluster._planned_size_report(__ndb_mgmd_planned, _ndb_mgmd_vm) }}
   block:
     - name: Check that new data nodes have the memory, and room for checkpoints and redo log
       ansible.builtin.assert:

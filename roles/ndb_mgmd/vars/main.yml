@@ -12,12 +12,12 @@ __ndb_mgmd_files:
 __ndb_mgmd_steps: >-
   {{ ansible_play_hosts
      | lambdafs.cluster._host_variables(hostvars, {'plan': '_ndb_mgmd_plan', 'configuration': '__ndb_mgmd_configuration'})
-     | lambdafs.cluster._ndb_mgmd_steps }}
+     | lambdafs.cluster._mgmd_steps }}
 # True while the configuration is only validated, which is not reported as a change
 __ndb_mgmd_check: false
 # The size, the disks and the data of the data node hosts
 __ndb_mgmd_found: >-
-  {{ _ndb_mgmd_plan.data_nodes | lambdafs.cluster._ndb_data_node_hosts(
+  {{ _ndb_mgmd_plan.data_nodes | lambdafs.cluster._data_node_hosts(
        __ndb_mgmd_inspected.results | default([]), __ndb_mgmd_data.results | default([]),
        hostvars['localhost']._preflight_account.account_id is defined,
        hostvars['localhost']._aws_compute_changes | default({}) if ansible_check_mode else {}) }}

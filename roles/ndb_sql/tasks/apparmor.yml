@@ -12,7 +12,7 @@
   ansible.builtin.blockinfile:
     path: /etc/apparmor.d/local/{{ _ndb_sql_plan.apparmor_profile }}
     block: "{{ _ndb_sql_plan.apparmor_paths
-      | lambdafs.cluster._ndb_apparmor_rules(__ndb_sql_resolved.stdout_lines) | join('\n') }}"
+      | lambdafs.cluster._apparmor_rules(__ndb_sql_resolved.stdout_lines) | join('\n') }}"
     marker: "# {mark} of what Ansible manages for ndb-sql.service"
     create: true
     owner: root

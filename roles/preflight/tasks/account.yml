@@ -94,7 +94,7 @@
     msg: >-
       {{ __preflight_paid | lambdafs.cluster.aws_planned_costs(lambdafs_region, aws_prices_found)
          | lambdafs.cluster.cost_lines
-         + [lambdafs_stop_after | lambdafs.cluster._or_empty | lambdafs.cluster._deadline_estimate]
+         + [lambdafs_stop_after | lambdafs.cluster._or_empty | lambdafs.cluster._deadline_estimate_line]
          + [_preflight_account.vcpu_quota] | select | difference(_preflight_account.problems) }}
 
 - name: Report that the vCPU quota is too low

@@ -82,7 +82,7 @@ __lambdafs_user_tags: >-
 __lambdafs_kept_tags: >-
   {{ ((_state_release if _state_release is defined else hostvars.localhost._state_release).resources.security_groups
       | default(__lambdafs_listed.security_groups) | default([])
-      | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name)).tags
+      | lambdafs.cluster._select_security_group(lambdafs_security_group_name, lambdafs_cluster_name)).tags
      | default({}) | lambdafs.cluster._kept_tags }}
 
 # Most AWS tasks read these, and they are costly to compute. The role preflight therefore stores them as facts of localhost
@@ -179,7 +179,7 @@ __lambdafs_has_network: >-
      and __lambdafs_security_group | length > 0 }}
 __lambdafs_security_group: >-
   {{ __lambdafs_listed.security_groups | default([])
-     | lambdafs.cluster._own_group(lambdafs_security_group_name, lambdafs_cluster_name) }}
+     | lambdafs.cluster._select_security_group(lambdafs_security_group_name, lambdafs_cluster_name) }}
 __lambdafs_offers_file: "{{ __lambdafs_state_dir }}/offers.json"
 
 # What the IAM policies of this deployment depend on

@@ -122,7 +122,7 @@
       Expected everything to be stopped. Still running and billed: {{ __stop_running | join('; ') or 'no instance' }}.
       Failed steps: {{ __stop_failures | default(['none']) | join('; ') }}.
       Fix the cause, and run:
-        {{ 'stop' | lambdafs.cluster._playbook_command({}) }} {{ __stop_selection | select | join(' ') }}
+        {{ 'stop' | lambdafs.cluster._command_of_this_run({}) }} {{ __stop_selection | select | join(' ') }}
     quiet: true
   vars:
     __stop_selection:

@@ -24,4 +24,4 @@ __upgrade_archive_names: >-
 __upgrade_archives: >-
   {{ dict(__upgrade_archive_names
           | zip(query('ansible.builtin.vars', *__upgrade_archive_names) | map('lambdafs.cluster._or_empty')))
-     | lambdafs.cluster._public_settings }}
+     | lambdafs.cluster._storable_settings }}

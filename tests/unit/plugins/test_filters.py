@@ -8,6 +8,13 @@ from ansible_collections.lambdafs.cluster.plugins.filter import _private, public
 from tests.repository import ROOT, project_files
 
 DIRECTORY = ROOT / "plugins/filter"
+USE = re.compile(r"(?:\|\s*|map\(['\"])lambdafs\.cluster\.(\w+)")
+
+
+def used_in(*directories: str) -> set[str]:
+    """Return the names of the collection's filters that the files in these directories use."""
+    files = [path for path in project_files() if path.parts[0] in directories and path.suffix in {".yml", ".j2"}]
+    return {name for path in files for name in USE.findall((ROOT / path).read_text("utf-8"))}
 
 
 def test_ansible_has_only_two_files_to_search():
@@ -21,8 +28,14 @@ def test_each_public_filter_has_its_documentation():
     assert documented == {name: name for name in public.FilterModule().filters()}
 
 
-def test_the_private_filters_are_those_that_templates_use():
-    files = [path for path in project_files() if path.parts[0] in {"roles", "playbooks", "inventory"}]
-    text = "".join((ROOT / path).read_text("utf-8") for path in files if path.suffix in {".yml", ".j2"})
-    used = set(re.findall(r"(?:\|\s*|map\(')lambdafs\.cluster\.(_\w+)", text))
-    assert used == set(_private.FilterModule().filters())
+def test_each_filter_that_a_template_names_exists():
+    used = used_in("roles", "playbooks", "inventory", "group_vars", "examples", "molecule", "bench", "lab", "tests")
+    assert used - {*_private.FilterModule().filters(), *public.FilterModule().filters()} == set()
+
+
+def test_the_collection_uses_each_private_filter():
+    assert set(_private.FilterModule().filters()) - used_in("roles", "playbooks", "inventory") == set()
+
+
+def test_no_two_private_filters_have_the_same_name():
+    assert len(_private.FilterModule().filters()) == len(_private.FUNCTIONS)

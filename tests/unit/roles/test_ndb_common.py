@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import pytest
 from ansible.parsing.dataloader import DataLoader
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks import is_valid_key, key_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks import (
+    is_valid_key,
+    repository_key_problems,
+)
 
 from tests.repository import ROOT
 from tests.unit.roles.role_templates import Roles
@@ -36,11 +39,13 @@ Description: x
 )
 def test_a_key_is_valid_until_it_expires(listed: str, good: bool) -> None:
     assert is_valid_key(listed, KEY) is good
-    assert len(list(key_problems(listed, KEY, "https://a/key", "https://a/apt"))) == (not good)
+    assert len(list(repository_key_problems(listed, KEY, "https://a/key", "https://a/apt"))) == (not good)
 
 
 def test_a_download_with_a_further_key_is_rejected() -> None:
-    (problem,) = key_problems(LISTED.format("-", KEY) + LISTED.format("-", KEY[::-1]), KEY, "https://a/key", "")
+    (problem,) = repository_key_problems(
+        LISTED.format("-", KEY) + LISTED.format("-", KEY[::-1]), KEY, "https://a/key", ""
+    )
     assert KEY[::-1] in problem
 
 

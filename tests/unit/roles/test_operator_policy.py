@@ -13,7 +13,7 @@ from typing import Any
 
 import botocore.session
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import iam_policies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissions import (
     permissions_problem,
     permissions_warning,
@@ -28,9 +28,9 @@ from tests.e2e.policies import released_policy
 
 ROOT = Path(__file__).parents[3]
 SETTINGS = {"project": "LambdaFS", "region": "us-east-1", "eks_cluster": "lambda-fs-eks-cluster"}
-DEFAULT = policies(SETTINGS)
+DEFAULT = iam_policies(SETTINGS)
 DEFAULT |= {f"deadline {name}": policy for name, policy in deadline_policies(SETTINGS, "lambdafs").items()}
-LONGEST = policies(
+LONGEST = iam_policies(
     {
         "project": "Storage-Research",
         "region": "us-gov-west-1",
@@ -271,7 +271,7 @@ def test_every_action_is_simulated_on_a_well_formed_arn_of_its_own_type(policy: 
 
 def test_preflight_only_warns_the_holder_of_the_released_policy() -> None:
     released = json.loads(released_policy())
-    needed = simulations(policies(SETTINGS | {"vpc_id": "vpc-1"})["permissions"], "1", "us-east-1", with_eks=True)
+    needed = simulations(iam_policies(SETTINGS | {"vpc_id": "vpc-1"})["permissions"], "1", "us-east-1", with_eks=True)
     denied = [
         action
         for one in needed
@@ -313,7 +313,7 @@ def test_the_boundary_confines_roles_to_their_cluster(action: str, kind: str) ->
     [("s3://bucket", "bucket/*"), ("s3://bucket/", "bucket/*"), ("s3://bucket/a/b/", "bucket/a/b/*")],
 )
 def test_a_backup_bucket_as_people_type_it(location: str, objects: str) -> None:
-    *_, bucket, content = policies(SETTINGS | {"backup_location": location})["permissions"]["Statement"]
+    *_, bucket, content = iam_policies(SETTINGS | {"backup_location": location})["permissions"]["Statement"]
     assert (bucket["Resource"], content["Resource"]) == ("arn:aws:s3:::bucket", f"arn:aws:s3:::{objects}")
 
 
@@ -328,4 +328,4 @@ def test_a_backup_bucket_as_people_type_it(location: str, objects: str) -> None:
 )
 def test_a_value_that_would_widen_the_policy_is_rejected(given: dict[str, str], setting: str) -> None:
     with pytest.raises(ValueError, match=f"{setting} is"):
-        policies(SETTINGS | given)
+        iam_policies(SETTINGS | given)

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_group
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_security_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import OWNER_SPEC, Owner, Resource
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import LISTING_TIMEOUT
@@ -28,6 +28,6 @@ def own_group(ec2: Any, params: Mapping[str, Any], may_be_new: bool = False) -> 
 
     def read() -> Resource:
         found = list_resources({"ec2": ec2}, ["security_groups"], owner)["security_groups"]
-        return dict(select_group(found, params["group_name"], params["cluster_name"]))
+        return dict(select_security_group(found, params["group_name"], params["cluster_name"]))
 
     return poll(read, bool, LISTING_TIMEOUT if may_be_new else 0) or None

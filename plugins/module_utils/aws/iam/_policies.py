@@ -93,7 +93,7 @@ def document(statements: list[Statement]) -> Policy:
     return {"Version": "2012-10-17", "Statement": statements}
 
 
-def policies(settings: Mapping[str, str]) -> dict[str, Policy]:
+def iam_policies(settings: Mapping[str, str]) -> dict[str, Policy]:
     """The `permissions` that an operator needs, the same as a `managed` policy, and the `boundary` of the roles.
 
     Args:

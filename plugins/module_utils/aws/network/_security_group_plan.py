@@ -10,7 +10,7 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import (
     group_names,
     has_tags,
-    select_group,
+    select_security_group,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_access import (
     DESCRIPTION,
@@ -18,7 +18,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_
     ssh_rules,
     today,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import record_additions
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import tag_record_additions
 
 _SOURCES = {
     "ip_ranges": "cidr_ip",
@@ -40,9 +40,9 @@ def security_group_plan(groups: Sequence[Mapping[str, Any]], wanted: Mapping[str
             the `others` of the VPC and the deployment's `instances`.
     """
     own = [one for one in groups if one["vpc_id"] == wanted["vpc_id"]]
-    group = select_group(own, wanted["name"], wanted["cluster_name"])
+    group = select_security_group(own, wanted["name"], wanted["cluster_name"])
     name, problems = (group["group_name"], []) if group else _unused_name(wanted)
-    tags = {**wanted["tags"], "Name": name, **record_additions(group.get("tags", {}), wanted["tags"])}
+    tags = {**wanted["tags"], "Name": name, **tag_record_additions(group.get("tags", {}), wanted["tags"])}
     ssh = dict.fromkeys(wanted["cidrs"], DESCRIPTION) or rules_with_address(
         ssh_rules(group), wanted["address"], today(), dates_all=True
     )

@@ -124,7 +124,7 @@ def remembered(stored: Sizing, default: Callable[[str, str], Any]) -> dict[str, 
     return {"settings": stored, "from_size": sized}
 
 
-def still_valid(sizing: Mapping[str, Any], given: Collection[str], size: str | None) -> Sizing:
+def remembered_settings(sizing: Mapping[str, Any], given: Collection[str], size: str | None) -> Sizing:
     """The stored values that take the place of defaults.
 
     Args:

@@ -34,7 +34,7 @@ def kept_tags(group_tags: Mapping[str, str]) -> dict[str, str]:
     return {name: group_tags[name] for name in recorded_names(group_tags) if name in group_tags}
 
 
-def removed_names(group_tags: Mapping[str, str], tags: Mapping[str, str]) -> list[str]:
+def removed_tags(group_tags: Mapping[str, str], tags: Mapping[str, str]) -> list[str]:
     """The recorded names that the deployment's tags no longer have."""
     return [name for name in recorded_names(group_tags) if name not in tags]
 
@@ -48,7 +48,7 @@ def record_changes(group_tags: Mapping[str, str], names: Iterable[str]) -> dict[
     return {name: value for name, value in wanted.items() if group_tags.get(name) != value}
 
 
-def record_additions(group_tags: Mapping[str, str], tags: Mapping[str, str]) -> dict[str, str]:
+def tag_record_additions(group_tags: Mapping[str, str], tags: Mapping[str, str]) -> dict[str, str]:
     """The tags to write before any resource gets the deployment's tags."""
     return record_changes(group_tags, [*recorded_names(group_tags), *user_tags(tags)])
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._failure import failure_message
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._failure import benchmark_failure
 
 FATAL = 'Exception in thread "main" java.lang.OutOfMemoryError: Java heap space'
 
@@ -11,7 +11,7 @@ def test_the_failed_follower_among_many_is_quoted(tmp_path):
     for number in range(9):
         (tmp_path / f"follower-{number}.log").write_text("INFO connected\n", encoding="utf-8")
     (tmp_path / "follower-9.log").write_text(f"{FATAL}\n\tat Main.error\n\nERROR closing\n", encoding="utf-8")
-    message = failure_message({"problems": ["9 of 10 followers connected, expected all"]}, "write", str(tmp_path))
+    message = benchmark_failure({"problems": ["9 of 10 followers connected, expected all"]}, "write", str(tmp_path))
     assert f'follower-9.log: "{FATAL}"' in message
     assert (message.count("expected"), message.count("follower-")) == (1, 3)
-    assert "follower" not in failure_message({"phase": "running"}, "write", str(tmp_path)).replace(str(tmp_path), "")
+    assert "follower" not in benchmark_failure({"phase": "running"}, "write", str(tmp_path)).replace(str(tmp_path), "")

@@ -5,8 +5,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._duratio
     LONGEST,
     NEVER,
     SHORTEST,
+    deadline_estimate_line,
     duration_problems,
-    estimate_line,
     format_duration,
     parse_duration,
 )
@@ -53,4 +53,4 @@ def test_any_text_is_in_range_or_rejected_by_name(text):
 
 @pytest.mark.parametrize(("value", "words"), [("", "not set"), (False, "never"), ("480m", "8h")])
 def test_the_estimate_says_whether_it_is_set(value, words):
-    assert words in estimate_line(value)
+    assert words in deadline_estimate_line(value)

@@ -3,8 +3,8 @@
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._cluster_plan import node_group_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._role_checks import (
-    binding_problems,
-    ownership_problems,
+    eks_role_binding_problems,
+    eks_role_ownership_problems,
 )
 
 from tests.unit.problems import assert_names
@@ -12,15 +12,15 @@ from tests.unit.problems import assert_names
 
 def test_a_role_outside_the_path_is_foreign():
     roles = [{"arn": "arn:ours", "path": "/ours/"}, {"arn": "arn:theirs", "path": "/"}]
-    assert_names(ownership_problems(roles[:1], "/ours/"))
-    assert_names(ownership_problems(roles, "/ours/"), "arn:theirs")
+    assert_names(eks_role_ownership_problems(roles[:1], "/ours/"))
+    assert_names(eks_role_ownership_problems(roles, "/ours/"), "arn:theirs")
 
 
 def test_the_service_account_needs_the_deployments_role():
     bound = [{"metadata": {"annotations": {"eks.amazonaws.com/role-arn": "arn:role/ours/csi"}}}]
-    assert_names(binding_problems(bound, "ebs", "/ours/", "csi"))
+    assert_names(eks_role_binding_problems(bound, "ebs", "/ours/", "csi"))
     for accounts in (bound, [{"metadata": {}}], []):
-        assert_names(binding_problems(accounts, "ebs", "/other/", "csi"), "kube-system/ebs")
+        assert_names(eks_role_binding_problems(accounts, "ebs", "/other/", "csi"), "kube-system/ebs")
 
 
 @pytest.mark.parametrize(

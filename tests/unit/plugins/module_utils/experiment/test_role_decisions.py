@@ -6,8 +6,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
     axis_problem,
     point_variables,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import group_sizes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._forecast import forecast
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import experiment_group_sizes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._forecast import experiment_forecast
 
 
 @pytest.mark.parametrize(
@@ -15,7 +15,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._forec
 )
 def test_a_point_scales_only_the_groups_of_its_system(system, expected):
     original = {"client_lambdafs": 1, "client_hopsfs": 2, "namenode_hopsfs": 3}
-    assert group_sizes({"clients": 8, "hopsfs_namenodes": 5}, system, original) == dict(
+    assert experiment_group_sizes({"clients": 8, "hopsfs_namenodes": 5}, system, original) == dict(
         zip(original, expected, strict=True)
     )
 
@@ -62,7 +62,7 @@ def planned(*, measured=True):
 )
 def test_the_forecast_has_a_cost_only_on_aws(measured, hourly_usd, end):
     start = "x: 3 of 4 runs are left, plus 1 warm-ups and 2 preparations; about 31 minutes"
-    first, *afterwards = forecast(planned(measured=measured), hourly_usd).split(". ")
+    first, *afterwards = experiment_forecast(planned(measured=measured), hourly_usd).split(". ")
     assert (first, bool(afterwards)) == (start + end, bool(hourly_usd))
 
 
@@ -71,5 +71,5 @@ def test_the_forecast_has_a_cost_only_on_aws(measured, hourly_usd, end):
     [("8h", True, ["stops 8h", "$155.20"]), ("", True, ["$465.60 a day"]), ("8h", False, ["deadline_extend"])],
 )
 def test_the_forecast_has_the_stop_and_the_cost_until_then(stop_after, moves_deadline, parts):
-    line = forecast(planned(), 19.4, stop_after, moves_deadline)
+    line = experiment_forecast(planned(), 19.4, stop_after, moves_deadline)
     assert [part for part in [*parts, "lambdafs_stop_after"] if part not in line] == []

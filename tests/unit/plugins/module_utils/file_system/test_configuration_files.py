@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._configuration_files import (
-    configuration_drift,
-    configuration_files,
+    hadoop_drift,
+    hadoop_files,
 )
 
 FACTS = {
@@ -20,7 +20,7 @@ FACTS = {
 
 
 def test_only_the_given_group_may_read_the_password():
-    files = configuration_files(FACTS, "hopsfs", "/etc/hadoop", {}, "ubuntu")
+    files = hadoop_files(FACTS, "hopsfs", "/etc/hadoop", {}, "ubuntu")
     assert [(file["path"], file["format"], file["group"], file["mode"]) for file in files] == [
         ("/etc/hadoop/hdfs-site.xml", "xml", "root", "0644"),
         ("/etc/hadoop/core-site.xml", "xml", "root", "0644"),
@@ -30,7 +30,7 @@ def test_only_the_given_group_may_read_the_password():
 
 
 def test_without_a_group_the_task_sets_the_permissions():
-    assert {key for file in configuration_files(FACTS, "hopsfs", "/c", {}) for key in file} == {
+    assert {key for file in hadoop_files(FACTS, "hopsfs", "/c", {}) for key in file} == {
         "path",
         "format",
         "properties",
@@ -38,9 +38,9 @@ def test_without_a_group_the_task_sets_the_permissions():
 
 
 def test_extra_properties_go_into_their_own_file():
-    files = configuration_files(FACTS, "hopsfs", "/c", {"core_site": {"mine": 1}, "hdfs_site": None})
+    files = hadoop_files(FACTS, "hopsfs", "/c", {"core_site": {"mine": 1}, "hdfs_site": None})
     assert [file["properties"].get("mine") for file in files] == [None, "1", None]
 
 
 def test_drift_names_each_file_that_differs_and_its_properties():
-    assert configuration_drift({"/a": [], "/b": ["x", "y"]}) == ["/b differs from the deployment in x, y"]
+    assert hadoop_drift({"/a": [], "/b": ["x", "y"]}) == ["/b differs from the deployment in x, y"]

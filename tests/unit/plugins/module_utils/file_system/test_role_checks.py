@@ -4,7 +4,7 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._role_checks import (
     driver_problems,
     format_problems,
-    namenode_problems,
+    hopsfs_namenode_problems,
 )
 
 from tests.unit.problems import assert_names
@@ -44,8 +44,8 @@ def test_a_checksum_needs_its_algorithm(checksum):
 
 
 def test_namenode():
-    assert_names(namenode_problems("a", ["a"], ["sql"]))
-    assert_names(namenode_problems("a", ["b"], []), "hopsfs_namenode_hosts", "hopsfs_namenode_ndb_sql_hosts")
+    assert_names(hopsfs_namenode_problems("a", ["a"], ["sql"]))
+    assert_names(hopsfs_namenode_problems("a", ["b"], []), "hopsfs_namenode_hosts", "hopsfs_namenode_ndb_sql_hosts")
 
 
 def test_format():

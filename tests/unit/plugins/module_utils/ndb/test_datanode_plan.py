@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._datanode_plan import datanode_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._datanode_plan import datanode_tier_plan
 
 IDS = [3, 4, 5, 6]
 NODES = [{"id": number, "name": name, "kind": "datanode"} for number, name in zip(IDS, "abcd", strict=True)]
@@ -22,7 +22,7 @@ def plan(hosts, started=(), recorded=IDS, outdated=(), replicas=2):
         "newcomer_ids": [],
     }
     plans = [{**one, "id": IDS["abcd".index(name)]} for name, one in hosts.items()]
-    return datanode_plan(plans, cluster, [{"known_ids": recorded}], replicas, "/data")
+    return datanode_tier_plan(plans, cluster, [{"known_ids": recorded}], replicas, "/data")
 
 
 def test_a_first_start_has_no_new_nodes_and_depends_on_every_host():

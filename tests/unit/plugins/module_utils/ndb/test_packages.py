@@ -5,7 +5,10 @@ import shutil
 import subprocess
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._package_plan import package_plan, version_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._package_plan import (
+    ndb_version_problems,
+    package_plan,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import (
     UPGRADED,
     compare_packages,
@@ -86,7 +89,7 @@ def test_a_data_node_gets_ndb_restore_and_keeps_its_server_after_the_repository_
     installed = {DATA: "8.4.6"}
     planned = plan("ndb_restore", installed=installed, setting=setting)
     assert apt(planned, ["8.4.7"], installed) == dict.fromkeys([CLIENT, f"{CLIENT}-core", "mysql-common"], "8.4.7")
-    assert list(version_problems(planned, index("8.4.7"))) == []
+    assert list(ndb_version_problems(planned, index("8.4.7"))) == []
 
 
 def test_a_second_server_on_a_host_does_not_upgrade_the_first(apt):
@@ -116,7 +119,7 @@ def test_only_an_upgrade_replaces_a_server(apt, setting):
     ],
 )
 def test_a_version_that_cannot_be_installed_is_named(planned, offered, words):
-    (problem,) = version_problems(planned, index(*offered))
+    (problem,) = ndb_version_problems(planned, index(*offered))
     assert [word for word in words if word not in problem] == []
 
 
@@ -124,7 +127,7 @@ def test_a_version_that_cannot_be_installed_is_named(planned, offered, words):
     "planned", [plan("ndbmtd", cluster=()), plan("ndbmtd", setting="8.4.7"), plan("mysqld", cluster=("8.4.7", "8.4.6"))]
 )
 def test_a_version_that_the_repository_has_is_accepted(planned):
-    assert list(version_problems(planned, index("8.4.7"))) == []
+    assert list(ndb_version_problems(planned, index("8.4.7"))) == []
 
 
 def test_an_upgrade_restarts_a_server_whose_binary_was_replaced(tmp_path):

@@ -7,9 +7,9 @@ import time
 from datetime import UTC, datetime
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._openpgp import key_listing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._openpgp import gpg_key_listing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import is_repository_disabled
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks import key_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._role_checks import repository_key_problems
 
 from tests.unit.problems import assert_names
 
@@ -53,15 +53,15 @@ def keys(request, tmp_path_factory):
 def test_a_key_is_valid_until_its_last_renewal_ends(keys, monkeypatch, text, year, is_valid):
     fingerprint, texts = keys
     monkeypatch.setattr(time, "time", datetime(year, 1, 1, tzinfo=UTC).timestamp)
-    listing = key_listing(texts[text])
+    listing = gpg_key_listing(texts[text])
     assert fingerprint in listing
-    problems = key_problems(listing, fingerprint, "https://a/key", "https://a/apt")
+    problems = repository_key_problems(listing, fingerprint, "https://a/key", "https://a/apt")
     assert_names(problems, *([] if is_valid else ["ndb_common_apt_key_fingerprint"]))
 
 
 @pytest.mark.parametrize("text", ["", "<html>Not found</html>", "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nmQ\n=AAAA\n"])
 def test_other_text_has_no_key(text):
-    assert key_listing(text) == ""
+    assert gpg_key_listing(text) == ""
 
 
 def test_a_disabled_repository_is_recognized(tmp_path):

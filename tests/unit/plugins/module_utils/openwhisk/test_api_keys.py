@@ -26,7 +26,7 @@ def test_each_key_comes_from_the_first_source_that_has_it():
 
 def test_a_damaged_file_does_not_matter_while_the_release_has_the_keys():
     roles = Roles(sources=[KEYS, trust_as_template("{{ 'damaged' | from_json }}")])
-    assert roles.value("sources | lambdafs.cluster._openwhisk_select_keys") == KEYS
+    assert roles.value("sources | lambdafs.cluster._select_keys") == KEYS
 
 
 def test_generated_keys_are_valid_and_differ():

@@ -6,13 +6,15 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._admission import exposure, network_findings
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._api_host import api_host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._api_host import openwhisk_api_host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._certificate import (
     address_in,
     alternative_names,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._cluster_nodes import cluster_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._foreign_cluster import cluster_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._foreign_cluster import (
+    foreign_cluster_problems,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.invoker import invoker_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.puller import image_puller
 
@@ -41,14 +43,18 @@ def node(number, cpu="8", memory="64Gi", ready=True, role=None, taint=None, arch
     [([], ""), ([{"ip": "10.0.0.200"}], "10.0.0.200"), ([{"hostname": "lb.example"}], "lb.example")],
 )
 def test_a_load_balancer_has_a_name_or_an_address(ingress, host):
-    assert api_host([{"spec": {"type": "LoadBalancer"}, "status": {"loadBalancer": {"ingress": ingress}}}], {}) == host
+    assert (
+        openwhisk_api_host([{"spec": {"type": "LoadBalancer"}, "status": {"loadBalancer": {"ingress": ingress}}}], {})
+        == host
+    )
 
 
 def test_a_node_port_stays_on_its_node_while_that_is_ready():
-    assert api_host([NODE_PORT], {"nodes": [node(2), node(1)], "certified": []}) == "10.0.0.1:31001"
-    assert api_host([NODE_PORT], {"nodes": [node(2), node(1)], "certified": ["10.0.0.2"]}) == "10.0.0.2:31001"
+    assert openwhisk_api_host([NODE_PORT], {"nodes": [node(2), node(1)], "certified": []}) == "10.0.0.1:31001"
+    assert openwhisk_api_host([NODE_PORT], {"nodes": [node(2), node(1)], "certified": ["10.0.0.2"]}) == "10.0.0.2:31001"
     assert (
-        api_host([NODE_PORT], {"nodes": [node(2, ready=False), node(3)], "certified": ["10.0.0.2"]}) == "10.0.0.3:31001"
+        openwhisk_api_host([NODE_PORT], {"nodes": [node(2, ready=False), node(3)], "certified": ["10.0.0.2"]})
+        == "10.0.0.3:31001"
     )
 
 
@@ -56,8 +62,8 @@ def test_on_eks_a_node_port_avoids_invoker_nodes_and_those_that_are_drained():
     nodes = [node(1), node(2, cordoned=True), node(3)]
     for one, group in zip(nodes, ("invoker-nodes", "core-nodes", "core-nodes"), strict=True):
         one["metadata"]["labels"]["eks.amazonaws.com/nodegroup"] = group
-    assert api_host([NODE_PORT], {"nodes": nodes, "certified": ["10.0.0.2"]}) == "10.0.0.3:31001"
-    assert api_host([NODE_PORT], {"nodes": nodes[:1], "certified": []}) == "10.0.0.1:31001"
+    assert openwhisk_api_host([NODE_PORT], {"nodes": nodes, "certified": ["10.0.0.2"]}) == "10.0.0.3:31001"
+    assert openwhisk_api_host([NODE_PORT], {"nodes": nodes[:1], "certified": []}) == "10.0.0.1:31001"
 
 
 def test_an_address_is_certified_as_one():
@@ -74,10 +80,10 @@ def with_address(one, kind, address):
 
 def test_a_node_port_is_on_the_selected_subnet_or_else_on_a_private_address():
     nodes = [with_address(node(1), "InternalIP", "128.110.0.1"), with_address(node(2), "ExternalIP", "10.10.1.2")]
-    assert api_host([NODE_PORT], {"nodes": nodes, "certified": []}) == "10.0.0.1:31001"
+    assert openwhisk_api_host([NODE_PORT], {"nodes": nodes, "certified": []}) == "10.0.0.1:31001"
     found = {"nodes": nodes, "certified": ["128.110.0.1"]}
-    assert api_host([NODE_PORT], found | {"subnet": "10.10.1.0/24"}) == "10.10.1.2:31001"
-    assert api_host([NODE_PORT], found | {"subnet": "10.99.0.0/24"}) == "128.110.0.1:31001"
+    assert openwhisk_api_host([NODE_PORT], found | {"subnet": "10.10.1.0/24"}) == "10.10.1.2:31001"
+    assert openwhisk_api_host([NODE_PORT], found | {"subnet": "10.99.0.0/24"}) == "128.110.0.1:31001"
 
 
 @pytest.mark.parametrize(
@@ -177,9 +183,13 @@ def test_what_the_cluster_lacks_is_named():
     found = {"values": values, "release": "owdev", "namespace": "openwhisk"}
     default = {"metadata": {"name": "local", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}}
     assert (
-        list(cluster_problems(found | {"nodes": [node(1, role="core")], "classes": [default], "is_foreign": False}))
+        list(
+            foreign_cluster_problems(
+                found | {"nodes": [node(1, role="core")], "classes": [default], "is_foreign": False}
+            )
+        )
         == []
     )
-    problems = cluster_problems(found | {"nodes": [node(1)], "classes": [], "is_foreign": True})
+    problems = foreign_cluster_problems(found | {"nodes": [node(1)], "classes": [], "is_foreign": True})
     settings = ("lambdafs_openwhisk_namespace", "eks_openwhisk_storage_class", "eks_openwhisk_affinity")
     assert all(setting in problem for setting, problem in zip(settings, problems, strict=True))

@@ -2,9 +2,9 @@
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_checks import (
-    health_problems,
-    jar_problems,
-    settings_problems,
+    openwhisk_health_problems,
+    openwhisk_jar_problems,
+    openwhisk_settings_problems,
 )
 
 from tests.unit.problems import assert_names
@@ -39,8 +39,8 @@ SETTINGS = {
     ],
 )
 def test_settings(given, names):
-    assert_names(settings_problems(SETTINGS | given), *names)
-    assert SECRET not in " ".join(settings_problems(SETTINGS | given))
+    assert_names(openwhisk_settings_problems(SETTINGS | given), *names)
+    assert SECRET not in " ".join(openwhisk_settings_problems(SETTINGS | given))
 
 
 @pytest.mark.parametrize(
@@ -57,14 +57,14 @@ def test_settings(given, names):
 )
 def test_jar(jar, selected, host, check_mode, names):
     wanted = {"checksum": "", "url": "", "source": ""} | selected
-    assert_names(jar_problems({"jar": jar, "checksum": "111"}, wanted, "Main", host, check_mode), *names)
+    assert_names(openwhisk_jar_problems({"jar": jar, "checksum": "111"}, wanted, "Main", host, check_mode), *names)
 
 
 def test_health():
     deployments = [{"name": "n0", "web_status": 204}, {"name": "n1", "web_status": 502}, {"name": "n3"}]
     claims = [{"metadata": {"name": phase}, "status": {"phase": phase}} for phase in ("Bound", "Lost")]
-    assert_names(health_problems(deployments[:1], ["n0"], claims[:1]))
-    assert_names(health_problems(deployments, ["n0", "n1", "n2"], claims), "n2", "n3", "n1", "Lost")
+    assert_names(openwhisk_health_problems(deployments[:1], ["n0"], claims[:1]))
+    assert_names(openwhisk_health_problems(deployments, ["n0", "n1", "n2"], claims), "n2", "n3", "n1", "Lost")
 
 
 @pytest.mark.parametrize(
@@ -78,4 +78,4 @@ def test_health():
 )
 def test_the_forks_invoker_is_rejected_with_the_scheduler(image, scheduler, names):
     given = {"invoker": SETTINGS["invoker"] | {"imageName": image}, "scheduler": scheduler}
-    assert_names(settings_problems(SETTINGS | given), *names)
+    assert_names(openwhisk_settings_problems(SETTINGS | given), *names)

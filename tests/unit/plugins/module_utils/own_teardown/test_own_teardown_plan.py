@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Record
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._plan import teardown_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._plan import own_teardown_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs import own_state_files
 
 from tests.unit.plugins.module_utils.own_hosts.own_plans import GROUPS, MARK, inspected, plan_of, recorded_by
@@ -38,7 +38,7 @@ def plan(tmp_path):
         for name in hosts.reached.keys() - hosts.unmarked:
             own = {"is_ours": name in hosts.marks, "hadoop_home": "", "removed": ["/data"], "remaining": []}
             results[name] = {"found": {"owner": hosts.reached[name]["owner"], **own}}
-        result = teardown_plan(results, hosts_plan, has_kubeconfig, groups, str(tmp_path), lost)
+        result = own_teardown_plan(results, hosts_plan, has_kubeconfig, groups, str(tmp_path), lost)
         deleted = {line.partition(":")[0].replace(str(tmp_path), "state") for line in result["to_delete"]}
         return result | {"deleted": set() if result["problems"] else deleted & EVERYTHING}
 

@@ -5,11 +5,11 @@ import json
 import pytest
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._operator_keys import (
-    key_changes,
     marked_keys,
+    operator_key_changes,
     operator_key_problems,
     operator_keys,
-    user_data,
+    operator_user_data,
 )
 from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
@@ -78,8 +78,8 @@ def test_no_text_around_a_damaged_key_is_a_key(text, length):
 
 
 def test_user_data_is_a_cloud_config_whose_keys_can_be_revoked():
-    text = user_data([ANN, BOB])
+    text = operator_user_data([ANN, BOB])
     lines = yaml.safe_load(text)["ssh_authorized_keys"]
     assert text.startswith("#cloud-config\n")
     assert marked_keys(text) == sorted([ANN, BOB])
-    assert key_changes("\n".join([f"{CYD} theirs", *lines]), [ANN]) == {"add": [], "revoke": [BOB]}
+    assert operator_key_changes("\n".join([f"{CYD} theirs", *lines]), [ANN]) == {"add": [], "revoke": [BOB]}

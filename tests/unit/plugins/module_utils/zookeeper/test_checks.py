@@ -2,10 +2,10 @@
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._checks import (
-    ensemble_problems,
     host_problems,
-    join_problems,
     settings_problems,
+    zookeeper_ensemble_problems,
+    zookeeper_join_problems,
 )
 
 from tests.unit.problems import assert_names
@@ -89,10 +89,10 @@ def test_host(server, given, names):
 )
 def test_new_server(quorum, server, given, names):
     new = {"id": 2, "data_dir": "/data", "log_dir": "/log", "absent": [], "mixed_data": False}
-    assert_names(join_problems(SERVER | server, {"quorum": quorum, "member_ids": [1]}, new | given), *names)
+    assert_names(zookeeper_join_problems(SERVER | server, {"quorum": quorum, "member_ids": [1]}, new | given), *names)
 
 
 def test_ensemble():
     live = {"member_ids": [1, 2]}
-    assert_names(ensemble_problems(live, [1, 2], {"created": []}))
-    assert_names(ensemble_problems(live, [1, 2, 3], {"created": ["/a"], "wanted": 5}), "1, 2, 3", "/a")
+    assert_names(zookeeper_ensemble_problems(live, [1, 2], {"created": []}))
+    assert_names(zookeeper_ensemble_problems(live, [1, 2, 3], {"created": ["/a"], "wanted": 5}), "1, 2, 3", "/a")

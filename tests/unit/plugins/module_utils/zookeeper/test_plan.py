@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._plan import zookeeper_plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._plan import zookeeper_tier_plan
 
 SERVERS = [{"id": number, "name": name, "line": f"server.{number}={name}"} for number, name in enumerate("abc")]
 LINES = [server["line"] for server in SERVERS]
@@ -36,7 +36,7 @@ def ensemble(serving, members=LINES):
 
 
 def plan(live, **hosts):
-    return zookeeper_plan(SERVERS, hosts, live, metrics=True)
+    return zookeeper_tier_plan(SERVERS, hosts, live, metrics=True)
 
 
 @pytest.mark.parametrize("live", [{}, {"failed": False, "msg": "the module has crashed"}])

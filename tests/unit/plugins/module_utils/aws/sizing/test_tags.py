@@ -9,7 +9,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags 
     changed_tags,
     decode,
     remembered,
-    still_valid,
+    remembered_settings,
 )
 from hypothesis import given, seed
 from hypothesis import strategies as st
@@ -86,17 +86,17 @@ def test_a_pending_value_is_not_recorded_and_neither_is_the_size_that_it_may_com
     settings = SETTINGS | {name: "r5.4xlarge", "lambdafs_size": "paper", "lambdafs_zookeeper_count": 7}
     found = decode(TAGS | changed_tags("compute", settings, TAGS, {name: "m5.large"}))
     assert found == decode(TAGS) | {"lambdafs_zookeeper_count": 7}
-    assert name not in still_valid(remembered(found, default), ["lambdafs_size"], "paper")
+    assert name not in remembered_settings(remembered(found, default), ["lambdafs_size"], "paper")
     assert decode(changed_tags("compute", settings, {}, {name: "m5.large"}))[name] == "m5.large"
 
 
 def test_a_given_setting_wins_and_another_size_replaces_only_its_own_defaults():
     stored = decode(TAGS)
-    assert still_valid(remembered(stored, default), [], "paper") == stored
-    assert "lambdafs_zookeeper_count" not in still_valid(
+    assert remembered_settings(remembered(stored, default), [], "paper") == stored
+    assert "lambdafs_zookeeper_count" not in remembered_settings(
         remembered(stored, default), ["lambdafs_zookeeper_count"], "paper"
     )
-    resized = still_valid(remembered(stored, default), ["lambdafs_size"], "paper")
+    resized = remembered_settings(remembered(stored, default), ["lambdafs_size"], "paper")
     assert (resized["lambdafs_zookeeper_count"], "lambdafs_zookeeper_instance_type" in resized) == (5, False)
 
 

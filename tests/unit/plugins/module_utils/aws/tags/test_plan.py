@@ -1,10 +1,10 @@
 """The record of the names in lambdafs_tags."""
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import (
-    record_additions,
     record_changes,
     recorded_names,
-    removed_names,
+    removed_tags,
+    tag_record_additions,
 )
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -24,18 +24,18 @@ def test_any_names_replace_any_others(earlier, names):
 
 
 def test_a_deployment_without_tags_has_no_record():
-    assert record_additions(OWNER, OWNER) == {}
+    assert tag_record_additions(OWNER, OWNER) == {}
 
 
 def test_nothing_is_removed_from_a_deployment_without_a_record():
-    assert removed_names(OWNER | {"Grant": "old"}, OWNER) == []
+    assert removed_tags(OWNER | {"Grant": "old"}, OWNER) == []
 
 
 def test_a_name_stays_in_the_record_while_others_are_added():
-    group = record_additions({}, OWNER | {"Cost Center": "1"})
-    group |= record_additions(group, OWNER | {"Grant": "2"})
-    assert removed_names(group, OWNER | {"Grant": "2"}) == ["Cost Center"]
+    group = tag_record_additions({}, OWNER | {"Cost Center": "1"})
+    group |= tag_record_additions(group, OWNER | {"Grant": "2"})
+    assert removed_tags(group, OWNER | {"Grant": "2"}) == ["Cost Center"]
 
 
 def test_an_edited_record_cannot_remove_the_identity():
-    assert removed_names({"UserTags:0": "Cluster,Project,Grant", "UserTags:notes": "Name"}, {}) == ["Grant"]
+    assert removed_tags({"UserTags:0": "Cluster,Project,Grant", "UserTags:notes": "Name"}, {}) == ["Grant"]
