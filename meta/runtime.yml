@@ -124,8 +124,10 @@ plugin_routing:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup
     eks_preflight:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight
+    eks.rules:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.settings._eks_rules
     eks_rules:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.eks.rules
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.settings._eks_rules
     file_system.lambdafs_probe:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.probes.lambdafs_probe
     hadoop_config:
@@ -202,8 +204,10 @@ plugin_routing:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.compare
     ndb_schema_ddl:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.ddl
+    ndb.schema.errors:
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_errors
     ndb_schema_errors:
-      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.errors
+      redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_errors
     ndb_schema_flyway:
       redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.flyway
     ndb_schema_info:
@@ -383,8 +387,10 @@ import_redirection:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup
   ansible_collections.lambdafs.cluster.plugins.module_utils.eks_preflight:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.eks.preflight
+  ansible_collections.lambdafs.cluster.plugins.module_utils.eks.rules:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.settings._eks_rules
   ansible_collections.lambdafs.cluster.plugins.module_utils.eks_rules:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.eks.rules
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.settings._eks_rules
   ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.lambdafs_probe:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.probes.lambdafs_probe
   ansible_collections.lambdafs.cluster.plugins.module_utils.hadoop_config:
@@ -461,8 +467,10 @@ import_redirection:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.compare
   ansible_collections.lambdafs.cluster.plugins.module_utils.ndb_schema_ddl:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.ddl
+  ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.errors:
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_errors
   ansible_collections.lambdafs.cluster.plugins.module_utils.ndb_schema_errors:
-    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.errors
+    redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_errors
   ansible_collections.lambdafs.cluster.plugins.module_utils.ndb_schema_flyway:
     redirect: ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.flyway
   ansible_collections.lambdafs.cluster.plugins.module_utils.ndb_schema_info:

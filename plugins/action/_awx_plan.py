@@ -12,10 +12,7 @@ from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.template import trust_as_template
 from ansible.utils.display import Display
-from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import (
-    plain,
-    unknown_settings,
-)
+from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import unknown_settings
 from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._credentials import Credentials
 from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._existing import Existing, Found
 from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._job_settings import (
@@ -39,6 +36,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys impo
     read_private_key,
 )
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._operator_settings import OperatorSettings
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._variable_files import variables_in
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import (

@@ -11,7 +11,6 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.template import Templar, trust_as_template
 from ansible.utils.display import Display
-from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import plain
 from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import Host, PlanError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import _driver_plan, _driver_software
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import (
@@ -22,6 +21,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import (
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import _host_plan as _zookeeper_plan
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._blank_settings import blank_settings
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, options_of
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import Secrets
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._task_variables import HostVariables, TaskVariables

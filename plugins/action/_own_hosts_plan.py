@@ -9,7 +9,6 @@ from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import plain
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connections import (
     connection_tests,
     port_problems,
@@ -22,6 +21,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import defaults, fixed_settings
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import HEADER, OWNER_FILE, RECORD_FILE
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import given, setting_defaults
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
 
 _SPEC = {
     "cluster_name": {"type": "str", "required": True},

@@ -13,7 +13,6 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
-from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import plain
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._bundle import (
     archive,
@@ -24,6 +23,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._bund
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evidence import Evidence
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import HIDDEN, named_secrets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.next_commands import public_settings
 

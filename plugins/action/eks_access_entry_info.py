@@ -6,8 +6,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import snake_cased
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_entry import list_entries
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import snake_cased
 from ansible_collections.lambdafs.cluster.plugins.modules.eks_access_entry_info import ARGUMENT_SPEC
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction
 

@@ -6,8 +6,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import STATE_SPEC, TAG_SPEC
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.addon import ensure_addon
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import STATE_SPEC, TAG_SPEC
 from ansible_collections.lambdafs.cluster.plugins.modules.eks_addon import ARGUMENT_SPEC
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction
 

@@ -6,8 +6,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import STATE_SPEC, TAG_SPEC
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.cluster import ensure_cluster
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import STATE_SPEC, TAG_SPEC
 from ansible_collections.lambdafs.cluster.plugins.modules.eks_cluster import ARGUMENT_SPEC, REQUIRED_IF
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import snake_cased
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import snake_cased
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import list_nodegroups
 from ansible_collections.lambdafs.cluster.plugins.modules.eks_nodegroup_info import ARGUMENT_SPEC
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.aws_action import AwsAction

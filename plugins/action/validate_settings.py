@@ -50,6 +50,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys impo
     read_private_key,
 )
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._blank_settings import blank_settings
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import (
     ROLES,
     SETTINGS_ROLE,
@@ -181,18 +182,6 @@ def _literal_problems(options: Options, variables: Mapping[str, Any]) -> Iterato
         outcome = ArgumentSpecValidator({name: spec}).validate({name: value})
         if outcome.error_messages or is_misread(value, spec.get("type", "str"), written=True):
             yield value_problem(name, value, spec)
-
-
-def plain(value: Any) -> Any:
-    """A copy of a template result in plain Python types, without Ansible's tags and lazy containers."""
-    if isinstance(value, Mapping):
-        return {plain(key): plain(item) for key, item in value.items()}
-    if isinstance(value, (list, tuple)):
-        return [plain(item) for item in value]
-    for kind in (bool, int, float, str):
-        if isinstance(value, kind):
-            return kind(value)
-    return value
 
 
 def _names_of_all_hosts(variables: dict[str, Any]) -> Iterator[str]:

@@ -26,7 +26,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._powe
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tag_drift import tag_drift
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tier_settings import vm_tiers
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._volume_plan import volume_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import iam_policies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._role_plan import iam_role_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._plan import network_plan
@@ -35,6 +34,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._secu
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._pending import pending_sizing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import remembered_settings
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._volume_plan import volume_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import (
     kept_tags,
     removed_tags,

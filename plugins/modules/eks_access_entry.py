@@ -87,9 +87,9 @@ access_entry:
   type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_entry import TYPES, ensure_entry
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run
 
 POLICY_SPEC = {
     "policy_arn": {"type": "str", "required": True},

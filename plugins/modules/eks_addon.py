@@ -78,9 +78,10 @@ addon:
   type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.addon import ensure_addon
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run, wait_spec
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import wait_spec
 
 ARGUMENT_SPEC = {
     "cluster_name": {"type": "str", "required": True},

@@ -71,9 +71,9 @@ addons:
       type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run_info
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.addon import list_addons
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run_info
 
 ARGUMENT_SPEC = {
     "cluster_name": {"type": "str", "required": True},

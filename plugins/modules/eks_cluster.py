@@ -112,13 +112,14 @@ cluster:
   type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.cluster import (
     AUTHENTICATION_MODES,
     LOG_TYPES,
     ensure_cluster,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run, wait_spec
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import wait_spec
 
 ARGUMENT_SPEC = {
     "name": {"type": "str", "required": True},

@@ -73,9 +73,9 @@ clusters:
       type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run_info
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.cluster import list_clusters
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run_info
 
 ARGUMENT_SPEC = {"names": {"type": "list", "elements": "str", "default": []}}
 

@@ -146,8 +146,9 @@ nodegroup:
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import STATE_SPEC, TAG_SPEC
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import STATE_SPEC, TAG_SPEC, wait_spec
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import wait_spec
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import EFFECTS, ensure_nodegroup
 
 TAINT_SPEC = {

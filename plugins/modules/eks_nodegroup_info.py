@@ -71,8 +71,8 @@ nodegroups:
       type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run_info
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run_info
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import list_nodegroups
 
 ARGUMENT_SPEC = {

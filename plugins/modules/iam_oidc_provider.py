@@ -59,9 +59,9 @@ provider:
   type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_provider import ensure_provider
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run
 
 ARGUMENT_SPEC = {
     "url": {"type": "str", "required": True},

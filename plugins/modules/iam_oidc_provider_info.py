@@ -61,9 +61,9 @@ providers:
       type: dict
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run_info
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_provider import list_providers
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run_info
 
 ARGUMENT_SPEC = {"urls": {"type": "list", "elements": "str", "default": []}}
 

@@ -86,9 +86,9 @@ certificate:
       elements: str
 """
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import run
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.server_certificate import ensure_certificate
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import run
 
 ARGUMENT_SPEC = {
     "path": {"type": "str", "required": True},

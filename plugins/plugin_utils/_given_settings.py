@@ -8,9 +8,9 @@ from collections.abc import Collection
 from functools import cache
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import plain
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.rules import CONFIRM_VARIABLES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import SETTINGS as UPSTREAM_SETTINGS
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
 
 

@@ -10,7 +10,6 @@ from typing import Any
 
 from ansible.parsing.vault import EncryptedString
 from ansible.template import is_trusted_as_template
-from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import plain
 from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import (
     Secret,
     has_secret,
@@ -18,6 +17,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets impo
     is_secret,
     leaves,
 )
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
 from jinja2 import Environment, TemplateSyntaxError, nodes
 
 _IMPLIED = "__lambdafs_implied"

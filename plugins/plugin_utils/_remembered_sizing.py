@@ -10,11 +10,11 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import call
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Owner, Resource
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._live import KINDS, live_sizing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import Sizing, decode, sizing_tags
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import hadoop_files
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import config_file
 

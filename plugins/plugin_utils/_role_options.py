@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -23,8 +24,9 @@ def options_of(specs: Path) -> Options:
     return {name: spec for entry_point in entry_points for name, spec in entry_point.get("options", {}).items()}
 
 
+@cache
 def read_role_options(roles: Path) -> dict[str, Options]:
-    """The options of every entry point of each role that has an argument spec.
+    """Return the options of each role that has an argument spec. The result is cached, so callers must not change it.
 
     Raises:
         AnsibleError: the settings role has none.

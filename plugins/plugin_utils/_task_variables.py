@@ -10,9 +10,9 @@ from typing import Any
 from ansible.errors import AnsibleUndefinedVariable
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.template import Templar
-from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import plain
 from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import PlanError, Variables
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import blank_problem, is_optional
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
 
 
 class _Undefined(PlanError, KeyError):

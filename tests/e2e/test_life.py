@@ -14,8 +14,8 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import read_role_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import session
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import read_role_options
 
 from lab import podman
 from tests.e2e.addons import addon_states

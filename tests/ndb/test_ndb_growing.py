@@ -12,9 +12,9 @@ from typing import Any
 
 import pymysql
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_errors import LOST
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import query_configurations
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.errors import LOST
 from ansible_collections.lambdafs.cluster.plugins.modules import ndb_config, ndb_node_groups
 
 from tests.ndb.cluster import SQL_NODE, NdbCluster

@@ -253,6 +253,7 @@ def test_what_runs_on_vms_has_new_types_in_annotations_only(on_vms: list[Path]) 
 
 
 def test_every_package_of_module_utils_has_a_layer():
-    (contract,) = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["importlinter"]["contracts"]
+    contracts = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["importlinter"]["contracts"]
+    (contract,) = (one for one in contracts if one["name"] == "Layers of module_utils")
     packages = {path.parent.name for path in ROOT.glob("plugins/module_utils/*/*.py")}
     assert packages == {name for layer in contract["layers"] for name in layer.split(" | ")}

@@ -1,13 +1,18 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What to do about a failed AWS request, by its cause."""
+"""Advises what to do about a failed AWS request, and about a region that cannot be used."""
 
 from __future__ import annotations
 
+import difflib
+from collections.abc import Iterable, Mapping, Sequence
 from http import HTTPStatus
+from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import CREDENTIALS_ADVICE
-
+CREDENTIALS_ADVICE = (
+    "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY (and AWS_SESSION_TOKEN for temporary credentials), or "
+    "AWS_PROFILE, or run on an instance with an IAM role"
+)
 _DENIED = frozenset({"403", "AccessDenied", "AccessDeniedException", "UnauthorizedOperation"})
 _CLOCK = "set the clock of this machine"
 _LATER = "AWS is throttling requests or has a fault, so run the playbook again later"
@@ -55,3 +60,29 @@ def _advice(error: BaseException, denied: str) -> str:
     names = {code, *(kind.__name__ for kind in type(error).__mro__)}
     is_fault = response.get("ResponseMetadata", {}).get("HTTPStatusCode", 0) >= HTTPStatus.INTERNAL_SERVER_ERROR
     return next((advice for keys, advice in _ADVICE.items() if names & set(keys.split())), _LATER if is_fault else "")
+
+
+def unknown_region_problem(region: str, known: Sequence[str], botocore_version: str) -> str:
+    """The message for a region that botocore does not know."""
+    close = difflib.get_close_matches(region, known, n=3)
+    advice = f"did you mean {' or '.join(close)}?" if close else "correct it"
+    return (
+        f"lambdafs_region {region} is not a region that botocore {botocore_version} knows: {advice} (a new region "
+        "needs a newer botocore)"
+    )
+
+
+def disabled_region_problem(region: str, regions: Iterable[Mapping[str, Any]]) -> str | None:
+    """The message for a region that the account has not enabled, or None.
+
+    Args:
+        region: the region's name.
+        regions: ``Regions`` of DescribeRegions with AllRegions.
+    """
+    status = next((item.get("OptInStatus") for item in regions if item["RegionName"] == region), "unknown to AWS")
+    if status in ("opted-in", "opt-in-not-required"):
+        return None
+    return (
+        f"lambdafs_region {region} is not enabled for this account (its status is {status}); expected an enabled "
+        f"region; run aws account enable-region --region-name {region}, or choose another region"
+    )

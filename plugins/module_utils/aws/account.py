@@ -16,10 +16,10 @@ except ImportError:
     pass  # AnsibleAWSModule reports it
 
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import request_advice
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import (
     CREDENTIALS_ADVICE,
     disabled_region_problem,
+    request_advice,
     unknown_region_problem,
 )
 

@@ -20,8 +20,8 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged, file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils._checksums import stream_sha256
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import SUMS, UNFINISHED, BackupError, Store
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import OWN_TABLES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import ARCHIVE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import OWN_TABLES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import drill_databases
 
 FORMAT = 3

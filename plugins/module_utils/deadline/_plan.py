@@ -8,10 +8,13 @@ import json
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import Item, read
 from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import has_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import COMPONENTS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._instance_stores import with_instance_stores
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._power_plan import instances_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._instance_stores import (
+    with_instance_stores,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources, owner_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.roles import roles_info
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._definition import definition
@@ -21,7 +24,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._resourc
     Resources,
     is_denied,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import Item, read
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._duration import (
     NEVER,

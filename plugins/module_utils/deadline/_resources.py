@@ -10,13 +10,13 @@ from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import boto3_tag_list_to_ansible_dict
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import Item, call, code_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import has_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import owner_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import clusters
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import partition_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.roles import describe_role
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._target import Target
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import Item, call, code_of
 
 DURATION_TAG = "StopAfter"
 """The role remembers the duration, because the operator's policy of every release may read roles."""

@@ -16,7 +16,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources im
     subnet_ids,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._versions import AUTO, keeps_version
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._versions import keeps_version
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._eks_rules import AUTO
 
 
 def eks_cluster_plan(

@@ -10,13 +10,13 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import delete_node_group
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import code_of, response_or_error
 from ansible_collections.lambdafs.cluster.plugins.module_utils._launch_failures import (
     MAX_ACTIVITIES,
     Activity,
     lasting_failure,
     launch_problem,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import code_of, response_or_error
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.health import Answer
 
 

@@ -9,6 +9,8 @@ from datetime import UTC, datetime, timedelta
 from typing import Any, NamedTuple
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import LISTING_TIMEOUT, Item, read
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import snake_cased
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import KubernetesError, Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils._launch_failures import FAILED, status_message
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._addon_health import (
@@ -19,12 +21,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._addon_health
     workloads_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._launches import Launches
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import (
-    LISTING_TIMEOUT,
-    Item,
-    read,
-    snake_cased,
-)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.health import Answer, node_problems, state_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import describe_nodegroup
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll

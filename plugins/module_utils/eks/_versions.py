@@ -7,7 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-AUTO = "auto"
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._eks_rules import AUTO
+
 _REPLACED = ("FAILED", "DELETING")
 
 

@@ -8,17 +8,12 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import LISTING_TIMEOUT, Call, Item, delete
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import Read, Result, create
 from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import has_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import (
-    LISTING_TIMEOUT,
-    Call,
-    Item,
-    Read,
-    Result,
     apply,
-    create,
-    delete,
     wait_for,
     wait_until_active,
     wait_until_gone,

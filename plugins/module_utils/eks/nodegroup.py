@@ -8,19 +8,17 @@ from functools import partial
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._launches import Launches
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import (
     Call,
     Item,
-    Result,
     describe_all,
     list_all,
     read,
-    snake_cased,
-    tag_calls,
-    wanted_tags,
     without_empty,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import Result, snake_cased, wanted_tags
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._launches import Launches
+from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import tag_calls
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.ensure import Resource, ensure
 
 Params = Mapping[str, Any]

@@ -30,7 +30,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsf
     read_namespace,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.logged_program import Ran, run_logged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import LOCK_TABLE
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import LOCK_TABLE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.format_default import VARIABLES_TABLE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.lock import SchemaLock, own_name
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.plan import lock_row

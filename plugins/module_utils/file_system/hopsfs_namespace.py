@@ -13,7 +13,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import LOCK_TABLE
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import LOCK_TABLE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer
 
 # INodeDirectory.createRootDir: id 1, without a name, below 0

@@ -28,7 +28,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files i
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_http import download
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_saving import parts_directory
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.errors import TEMPORARY_NDB
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_errors import TEMPORARY_NDB
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import MARK
 
 # Parallel transactions, and seconds to wait before the attempt; the first is the default of ndb_restore

@@ -11,8 +11,7 @@ from operator import sub
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._table_checksums import LEGACY_VERSION
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import text
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer, text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import Content
 
 _COUNTERS = """

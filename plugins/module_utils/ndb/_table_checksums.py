@@ -8,8 +8,7 @@ tables can differ when their rows are scanned in another order. Version 2 is a s
 
 from __future__ import annotations
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import text
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer, quoted
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer, quoted, text
 
 LEGACY_VERSION = 1
 VERSION = 2

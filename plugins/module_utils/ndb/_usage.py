@@ -9,8 +9,7 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.disk import disk_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import text
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer, text
 
 _MEMORY = "SELECT node_id, used, total FROM ndbinfo.memoryusage WHERE memory_type = 'Data memory'"
 _MEMORY_OF_DATABASES = """

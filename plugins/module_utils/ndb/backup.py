@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import no_progress
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import LOCK_TABLE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files import SPARE_BYTES, mib
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._row_bounds import (
     Writes,
@@ -27,8 +28,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._usage import
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view import Cluster, unmet_conditions
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management, ManagementError, Node
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import LOCK_TABLE, text
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer, quoted
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import SqlServer, quoted, text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.tables import (
     DRILL_PREFIX,
     Content,

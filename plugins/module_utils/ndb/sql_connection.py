@@ -16,7 +16,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.errors import advice, is_lost, is_temporary
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_errors import advice, is_lost, is_temporary
 from ansible_collections.lambdafs.cluster.plugins.module_utils.tls import client_context
 
 try:
@@ -264,3 +264,8 @@ def retry(call: Callable[[], T], patience: float) -> T:
 
 # Released names
 patiently = retry
+
+
+def text(value: Any) -> str:
+    """A value as a string; the server returns some values as bytes."""
+    return value.decode() if isinstance(value, bytes) else str(value)

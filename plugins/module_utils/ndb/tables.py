@@ -15,13 +15,14 @@ from dataclasses import dataclass
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._detached_job import no_progress
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._drill_marks import NameTaken, mark_of, name_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import OWN_TABLES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._table_checksums import VERSION, read_checksum
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import OWN_TABLES, text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     SqlError,
     SqlServer,
     quoted,
     retry,
+    text,
 )
 
 MARK = "lambdafs_restore"

@@ -10,6 +10,7 @@ from functools import partial
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import ansible_dict_to_tag_filter_dict
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import call
 from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import has_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import each_existing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
@@ -29,7 +30,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.li
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import LISTERS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._resources import DURATION_TAG, Resources
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call
 from ansible_collections.lambdafs.cluster.plugins.module_utils.retagging import _requests as apis
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.groups import read_all_pages
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import Call
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import Call
 
 Tags = Mapping[str, str]
 

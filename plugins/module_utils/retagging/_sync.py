@@ -8,6 +8,7 @@ from collections.abc import Collection
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import MISSING, call, code_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import request_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import own_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import tags_of
@@ -17,7 +18,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan im
     updated,
     user_tags,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import MISSING, call, code_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.retagging._listing import Listing, Tagged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.retagging._requests import EC2, Tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.groups import latest_versions

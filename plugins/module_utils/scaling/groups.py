@@ -13,6 +13,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorH
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleAWSModule
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import LISTING_TIMEOUT
 from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import once_known
 from ansible_collections.lambdafs.cluster.plugins.module_utils._launch_failures import (
     FAILED,
@@ -38,7 +39,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.li
     list_resources,
     read_pages,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import LISTING_TIMEOUT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import launched_by, waited_for
 

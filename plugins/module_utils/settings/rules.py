@@ -18,8 +18,12 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._ndb_limits import MAX_DATA_NODES, REPLICAS
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import FIXED, SCALED
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.rules import GROUPS, MAX_NODES, eks_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._duration import duration_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._eks_rules import (
+    GROUPS,
+    MAX_NODES,
+    eks_problems,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.text import UNLIKE_TEXT
 
 Settings = Mapping[str, Any]

@@ -16,6 +16,7 @@ from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import call
 from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_security_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import once_known
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import (
@@ -23,7 +24,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._o
     MAX_TAGS,
     own_group,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 
 RECORDS_SPEC: dict[str, dict[str, Any]] = {

@@ -8,7 +8,7 @@ from typing import Any
 
 import boto3
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks import common as eks_common
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import ROLE_UNKNOWN
 from botocore.exceptions import ClientError
 from moto import mock_aws
 
@@ -150,7 +150,7 @@ def test_the_collection_waits_for_a_new_role_to_propagate(account: Account, monk
     for _ in eks_roles.UNKNOWN:
         with pytest.raises(ClientError) as caught:
             account.create()
-        assert eks_common.ROLE_UNKNOWN.search(str(caught.value))
+        assert ROLE_UNKNOWN.search(str(caught.value))
     monkeypatch.setattr(eks_roles, "UNKNOWN_SECONDS", 0)
     assert account.create()["status"] == "CREATING"
 

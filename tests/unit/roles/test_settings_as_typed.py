@@ -11,9 +11,9 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.lambdafs.cluster.plugins.action.validate_settings import read_role_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import is_optional, or_empty
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path, local_source
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import read_role_options
 from jinja2 import Environment, nodes
 
 from tests.repository import ROOT

@@ -9,21 +9,17 @@ Every function takes parts of boto3 responses and returns one message per proble
 
 from __future__ import annotations
 
-import difflib
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL, SCALED
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws import _request_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import LIVE_STATES
 
 Answer = Mapping[str, Any]
 
-CREDENTIALS_ADVICE = (
-    "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY (and AWS_SESSION_TOKEN for temporary credentials), or "
-    "AWS_PROFILE, or run on an instance with an IAM role"
-)
 # Initial letters of the families that quota L-1216C47A counts
 STANDARD_FAMILIES = frozenset("acdhimrtz")
 STANDARD_VCPU_QUOTA = "L-1216C47A"
@@ -85,32 +81,6 @@ class Image:
     root_device_name: str = ""
     architecture: str = ""
     root_volume_gib: int = 0
-
-
-def unknown_region_problem(region: str, known: Sequence[str], botocore_version: str) -> str:
-    """The message for a region that botocore does not know."""
-    close = difflib.get_close_matches(region, known, n=3)
-    advice = f"did you mean {' or '.join(close)}?" if close else "correct it"
-    return (
-        f"lambdafs_region {region} is not a region that botocore {botocore_version} knows: {advice} (a new region "
-        "needs a newer botocore)"
-    )
-
-
-def disabled_region_problem(region: str, regions: Iterable[Answer]) -> str | None:
-    """The message for a region that the account has not enabled, or None.
-
-    Args:
-        region: the region's name.
-        regions: ``Regions`` of DescribeRegions with AllRegions.
-    """
-    status = next((item.get("OptInStatus") for item in regions if item["RegionName"] == region), "unknown to AWS")
-    if status in ("opted-in", "opt-in-not-required"):
-        return None
-    return (
-        f"lambdafs_region {region} is not enabled for this account (its status is {status}); expected an enabled "
-        f"region; run aws account enable-region --region-name {region}, or choose another region"
-    )
 
 
 def choose_zones(
@@ -541,3 +511,6 @@ def _join(items: Iterable[str]) -> str:
 
 # Released names
 standard_vcpus_asked = requested_standard_vcpus
+CREDENTIALS_ADVICE = _request_advice.CREDENTIALS_ADVICE
+unknown_region_problem = _request_advice.unknown_region_problem
+disabled_region_problem = _request_advice.disabled_region_problem

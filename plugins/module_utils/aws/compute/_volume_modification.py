@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call, code_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import call, code_of
 
 _BUSY, _RATE_EXCEEDED = "IncorrectModificationState", "VolumeModificationRateExceeded"
 # For a modification without progress to extrapolate; AWS gives this figure for a volume of 1 TiB

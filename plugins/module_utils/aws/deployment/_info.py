@@ -7,7 +7,9 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._instance_stores import with_instance_stores
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._instance_stores import (
+    with_instance_stores,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import KIND_NAMES, Resources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import (
     connect,

@@ -7,10 +7,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import LISTING_TIMEOUT
 from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_security_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import OWNER_SPEC, Owner, Resource
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import list_resources
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import LISTING_TIMEOUT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 MAX_TAGS = 50

@@ -10,12 +10,20 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
+from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorHandler
+from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import (
     ansible_dict_to_boto3_tag_list,
     ansible_dict_to_tag_filter_dict,
     boto3_tag_list_to_ansible_dict,
 )
 from ansible_collections.amazon.aws.plugins.module_utils.transformation import ansible_dict_to_boto3_filter_list
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import (
+    answer_or_none,
+    call,
+    describe_all,
+    list_all,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import each_existing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     KINDS_BY_NAME,
@@ -23,16 +31,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.ki
     items_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.oidc_provider import provider_arns
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.address_reservations import reservations_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.access_entry import describe_entry
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.addon import describe_addon
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.cluster import describe_cluster
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import (
-    answer_or_none,
-    call,
-    describe_all,
-    list_all,
-)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import describe_nodegroup
 
 Item = dict[str, Any]
@@ -209,3 +210,19 @@ def is_foreign(client: Any, owner: Owner) -> bool:
     """Whether the EKS cluster with the given name belongs to another deployment."""
     found = describe_cluster(client, owner.eks_cluster)
     return found is not None and not owner.items() <= (found.get("tags") or {}).items()
+
+
+def reservations_of(client: Any, subnet_id: str) -> list[dict[str, Any]]:
+    """Return all IPv4 reservations of a subnet, regardless of their owner.
+
+    Raises AnsibleAWSError when AWS refuses or cannot be reached.
+    """
+    handler = AWSErrorHandler.common_error_handler(f"list the CIDR reservations of subnet {subnet_id}")
+    found: list[dict[str, Any]] = []
+    token: dict[str, str] = {}
+    while True:
+        answer = handler(AWSRetry.jittered_backoff()(client.get_subnet_cidr_reservations))(SubnetId=subnet_id, **token)
+        found += answer.get("SubnetIpv4CidrReservations", [])
+        if not answer.get("NextToken"):
+            return found
+        token = {"NextToken": answer["NextToken"]}

@@ -10,19 +10,20 @@ from ansible_collections.amazon.aws.plugins.module_utils.tagging import (
     ansible_dict_to_boto3_tag_list,
     boto3_tag_list_to_ansible_dict,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import (
     Call,
     Item,
-    Result,
     answer_or_none,
-    apply,
     call,
-    create,
     delete,
     describe_all,
+    without_empty,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import (
+    Result,
+    create,
     tag_changes,
     wanted_tags,
-    without_empty,
 )
 
 Params = Mapping[str, Any]
@@ -152,7 +153,8 @@ def ensure_provider(client: Any, params: Params, check_mode: bool) -> Result:
             )
             arn = created["OpenIDConnectProviderArn"] if created else ""
             found = created_provider(arn, params) if arn else find_provider(client, params["url"])
-        apply(client, calls, {}, 0, wait=False)
+        for one in calls:
+            call(client, one.operation, **one.arguments)
         if calls:
             found = find_provider(client, params["url"])
     return Result(bool(calls) or not before, found, before, after)

@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import boto3_tag_list_to_ansible_dict
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import Item, call, code_of, describe_all, read
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import Item, call, code_of, describe_all, read
 
 
 def describe_role(client: Any, name: str) -> Item | None:

@@ -12,15 +12,14 @@ from ansible.module_utils.common.warnings import warn
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import ansible_dict_to_boto3_tag_list
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import (
     Item,
-    Result,
     call,
     code_of,
-    create,
     delete,
     without_empty,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules import Result, create
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 Params = Mapping[str, Any]

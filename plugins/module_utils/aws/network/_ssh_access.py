@@ -17,8 +17,8 @@ from typing import Any
 
 from ansible.module_utils.urls import open_url
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import call
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import own_group
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call
 
 Rules = dict[str, str]
 """The description of each rule by its address range."""

@@ -12,6 +12,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleA
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import boto3_tag_specifications
 from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import once_known
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import reservations_of
 
 EXPLICIT = "explicit"
 """The reservation type whose addresses AWS assigns only on explicit request."""
@@ -37,22 +38,6 @@ def missing(addresses: Sequence[Address], reservations: Mapping[str, Sequence[Ma
         reservations: the reservations by subnet ID, as AWS returns them.
     """
     return [one for one in addresses if not is_reserved(one["address"], reservations[one["subnet_id"]])]
-
-
-def reservations_of(client: Any, subnet_id: str) -> list[dict[str, Any]]:
-    """Return all IPv4 reservations of a subnet, regardless of their owner.
-
-    Raises AnsibleAWSError when AWS refuses or cannot be reached.
-    """
-    handler = AWSErrorHandler.common_error_handler(f"list the CIDR reservations of subnet {subnet_id}")
-    found: list[dict[str, Any]] = []
-    token: dict[str, str] = {}
-    while True:
-        answer = handler(AWSRetry.jittered_backoff()(client.get_subnet_cidr_reservations))(SubnetId=subnet_id, **token)
-        found += answer.get("SubnetIpv4CidrReservations", [])
-        if not answer.get("NextToken"):
-            return found
-        token = {"NextToken": answer["NextToken"]}
 
 
 def reserve(client: Any, one: Address, tags: Mapping[str, str]) -> None:

@@ -10,10 +10,10 @@ from typing import Any
 from ansible.module_utils.common.dict_transformations import camel_dict_to_snake_dict
 from ansible_collections.lambdafs.cluster.plugins.module_utils._spot import has_own_spot_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import FIXED, SCALED, Tier
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._volume_plan import attached_volumes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.instance_plan import tier_instances
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Resource, Resources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import SIZE, Sizing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._volume_plan import attached_volumes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.nodegroup import recorded_disk_size
 
 KINDS = ("instances", "volumes", "eks_clusters", "eks_nodegroups", "auto_scaling_groups")

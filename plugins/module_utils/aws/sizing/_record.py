@@ -7,10 +7,10 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import call
 from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency import once_known
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import MAX_TAGS, own_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.sizing._tags import changed_tags, decode
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call
 
 
 def record_sizing(task: Any) -> dict[str, Any]:

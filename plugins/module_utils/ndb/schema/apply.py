@@ -9,13 +9,14 @@ import time
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import HISTORY_TABLE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import (
     Catalogue,
     catalogue_query,
     parse_catalogue,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.compare import drift_lines, same
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.flyway import HISTORY_TABLE, HistoryRow
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.flyway import HistoryRow
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.format_default import (
     VARIABLES_TABLE,
     lacks_default,

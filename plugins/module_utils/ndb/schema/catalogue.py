@@ -9,11 +9,11 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.flyway import (
-    HISTORY_TABLE,
-    HistoryRow,
-    Version,
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import _own_tables
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import (
+    OWN_TABLES,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.flyway import HistoryRow, Version
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.shape import (
     Column,
     ForeignKey,
@@ -22,9 +22,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.shape 
     Table,
     normal_type,
 )
-
-LOCK_TABLE = "lambdafs_schema_lock"
-OWN_TABLES = frozenset({HISTORY_TABLE, LOCK_TABLE})
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import text
 
 # One row for each object: its kind, the table, the object's name, and six values
 _CATALOGUE = """
@@ -131,11 +129,6 @@ def parse_catalogue(rows: Iterable[Sequence[Any]]) -> Catalogue:
     )
 
 
-def text(value: Any) -> str:
-    """A value as a string; the server returns some values as bytes."""
-    return value.decode() if isinstance(value, bytes) else str(value)
-
-
 def _optional(value: Any) -> str | None:
     return None if value is None else text(value)
 
@@ -215,3 +208,7 @@ def _history_row(row: Sequence[Any]) -> HistoryRow:
         None if number is None else int(number),
         bool(int(success)),
     )
+
+
+# Released names
+LOCK_TABLE = _own_tables.LOCK_TABLE

@@ -12,7 +12,8 @@ import re
 import zlib
 from dataclasses import dataclass
 
-HISTORY_TABLE = "flyway_schema_history"
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import HISTORY_TABLE
+
 SCRIPT_NAME = re.compile(r"(?P<kind>[VB])(?P<version>\d+(?:[._]\d+)*)__(?P<description>.+)\.sql")
 BASELINE_TEXT = "<< Flyway Baseline >>"
 LINE_END = re.compile(r"\r\n|\r|\n")

@@ -7,7 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import LOCK_TABLE, Catalogue
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._own_tables import LOCK_TABLE
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.catalogue import Catalogue
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.compare import same, table_differences
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.ddl import Statement
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.flyway import (

@@ -3,7 +3,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.lambdafs.cluster.plugins.module_utils import _consistency
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import call
 
 from tests.unit.plugins.eks_responses import recorded
 

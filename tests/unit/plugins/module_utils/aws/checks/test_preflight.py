@@ -4,13 +4,16 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._request_advice import (
+    disabled_region_problem,
+    unknown_region_problem,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import (
     Image,
     Tier,
     architectures_of,
     choose_images,
     choose_zones,
-    disabled_region_problem,
     elastic_ip_problem,
     image_of,
     instance_type_problems,
@@ -20,7 +23,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.prefli
     requested_standard_vcpus,
     standard_vcpus_running,
     subnets_without_eks_problem,
-    unknown_region_problem,
     vcpu_problem,
     withdrawn_images_warning,
     zones_by_type,

@@ -10,10 +10,10 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._versions import AUTO
-
 Settings = Mapping[str, Any]
 
+# The value of lambdafs_eks_version that leaves the choice to the collection
+AUTO = "auto"
 ADDONS = ("aws-ebs-csi-driver", "coredns", "kube-proxy", "vpc-cni")
 LOG_TYPES = ("api", "audit", "authenticator", "controllerManager", "scheduler")
 GROUPS = ("core", "invoker")

@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import call
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Resource
-from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.common import call
 
 
 def with_instance_stores(ec2: Any, instances: Sequence[Resource]) -> list[Resource]:
