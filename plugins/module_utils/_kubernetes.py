@@ -188,6 +188,12 @@ def is_ready(pod: Object) -> bool:
     return conditions.get("Ready") == "True" and started(pod) is not None
 
 
+def is_node_ready(node: Object) -> bool:
+    """Whether Kubernetes reports a node as ready."""
+    conditions = node.get("status", {}).get("conditions", [])
+    return any(one["type"] == "Ready" and one["status"] == "True" for one in conditions)
+
+
 def _first_port(pod: Object) -> int:
     return int(pod["spec"]["containers"][0]["ports"][0]["containerPort"])
 

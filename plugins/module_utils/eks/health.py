@@ -9,6 +9,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import delete_node_group, kubectl
 from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_shortage import reported_shortage
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import is_node_ready
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
 
 Answer = Mapping[str, Any]
@@ -65,7 +66,7 @@ def node_problems(nodes: Iterable[Answer], nodegroups: Iterable[Answer], kubecon
     waiting: dict[str, list[str]] = {}
     for node in nodes:
         group = node["metadata"].get("labels", {}).get(GROUP_LABEL, "")
-        if is_ready(node):
+        if is_node_ready(node):
             ready[group] += 1
         else:
             waiting.setdefault(group, []).append(node["metadata"]["name"] + _unready_cause(node))
@@ -84,12 +85,6 @@ def node_problems(nodes: Iterable[Answer], nodegroups: Iterable[Answer], kubecon
 def _unready_cause(node: Answer) -> str:
     conditions = node.get("status", {}).get("conditions", [])
     return "".join(f" ({one['message']})" for one in conditions if one["type"] == "Ready" and one.get("message"))
-
-
-def is_ready(node: Answer) -> bool:
-    """Whether Kubernetes reports a node as ready."""
-    conditions = node.get("status", {}).get("conditions", [])
-    return any(item["type"] == "Ready" and item["status"] == "True" for item in conditions)
 
 
 def _small_node_groups(nodegroups: Iterable[Answer], wanted: Iterable[Answer]) -> dict[str, list[str]]:
@@ -111,3 +106,7 @@ def _small_node_groups(nodegroups: Iterable[Answer], wanted: Iterable[Answer]) -
                 "run playbooks/start.yml --tags eks,openwhisk"
             )
     return found
+
+
+# Released names
+is_ready = is_node_ready

@@ -9,7 +9,7 @@ from ipaddress import IPv4Network, ip_address
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._addresses import is_public
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import is_ready
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import is_node_ready
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._network import parse_subnet
 
 _INVOKER_GROUP = "invoker-nodes"
@@ -29,7 +29,7 @@ def openwhisk_api_host(services: Sequence[Mapping[str, Any]], cluster: Mapping[s
     if spec.get("type") != "NodePort":
         balancers = services[0].get("status", {}).get("loadBalancer", {}).get("ingress", [])
         return next(filter(None, (one.get("hostname") or one.get("ip") for one in balancers)), "")
-    nodes = list(filter(is_ready, cluster["nodes"]))
+    nodes = list(filter(is_node_ready, cluster["nodes"]))
     addresses = node_addresses(list(filter(_is_lasting, nodes)) or nodes, parse_subnet(cluster.get("subnet", "")))
     port = next(one["nodePort"] for one in spec["ports"] if one.get("name") == "https")
     preferred = sorted(addresses, key=lambda one: (one not in cluster["certified"], is_public(one)))
@@ -47,7 +47,7 @@ def node_addresses(nodes: Sequence[Mapping[str, Any]], subnet: IPv4Network | Non
     # An ExternalIP may be translated, so that pods cannot reach it
     entries = [
         (entry["address"], entry["type"] == "InternalIP", subnet is not None and ip_address(entry["address"]) in subnet)
-        for node in sorted(filter(is_ready, nodes), key=lambda node: str(node["metadata"]["name"]))
+        for node in sorted(filter(is_node_ready, nodes), key=lambda node: str(node["metadata"]["name"]))
         for entry in node["status"].get("addresses", [])
         if entry["type"] in ("InternalIP", "ExternalIP") and ":" not in entry["address"]
     ]

@@ -9,9 +9,8 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import name_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import is_node_ready, name_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._capacity_plan import capacity_plan
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import is_ready
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacity import (
     ADDON_MIB,
     ADDON_MILLICPUS,
@@ -127,7 +126,7 @@ def _platform(node: Mapping[str, Any]) -> str:
 
 
 def _outage(node: Mapping[str, Any]) -> str:
-    if not is_ready(node):
+    if not is_node_ready(node):
         return "is not ready"
     if node.get("spec", {}).get("unschedulable"):
         return "is cordoned"

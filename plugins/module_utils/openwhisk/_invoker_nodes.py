@@ -7,6 +7,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import is_node_ready
+
 
 def invoker_nodes(nodes: Sequence[Mapping[str, Any]], label: str, node_group: str) -> list[str]:
     """Return the names of the ready, schedulable nodes whose `openwhisk-role` is `label`.
@@ -18,12 +20,6 @@ def invoker_nodes(nodes: Sequence[Mapping[str, Any]], label: str, node_group: st
         labels = node["metadata"].get("labels", {})
         in_group = labels.get("eks.amazonaws.com/nodegroup") == node_group
         role = labels.get("openwhisk-role", label if in_group else "")
-        if role == label and is_ready(node) and "unschedulable" not in node.get("spec", {}):
+        if role == label and is_node_ready(node) and "unschedulable" not in node.get("spec", {}):
             names.append(node["metadata"]["name"])
     return names
-
-
-def is_ready(item: Mapping[str, Any]) -> bool:
-    """Return whether the kubelet reports that a node or pod is ready."""
-    conditions = item.get("status", {}).get("conditions", ())
-    return any(condition["type"] == "Ready" and condition["status"] == "True" for condition in conditions)

@@ -7,8 +7,7 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, name_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import is_ready
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, is_ready, name_of
 
 
 def restart_cutoff(now: float, max_days: int, requested_at: int) -> str:

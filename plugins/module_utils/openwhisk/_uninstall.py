@@ -18,10 +18,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes impor
     KubernetesError,
     Object,
     Release,
+    is_node_ready,
     name_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._identity import Deployment
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._invoker_nodes import is_ready
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_removal import (
     log_directory,
     may_have_logs,
@@ -60,7 +60,7 @@ def uninstall(release: Release, deployment: Deployment, keeper: Object, timeout:
         result.remaining.append(f"the release {release.name}, because it does not have this deployment's keys")
     result.remaining += _retained_volumes(release, own)
 
-    nodes = {name_of(node): is_ready(node) for node in release.select("/api/v1/nodes", "")}
+    nodes = {name_of(node): is_node_ready(node) for node in release.select("/api/v1/nodes", "")}
     if own and not check_mode:
         _delete_all_but_secrets(release, own, [name for name, is_up in nodes.items() if not is_up], timeout)
 

@@ -27,7 +27,7 @@
 - name: Register the NameNodes and stop the outdated ones
   ansible.builtin.import_tasks: namenodes.yml
 
-# main.yml cannot test the invokers that it restarts before it has reached the API
+# restart_pod.yml skips its test action when main.yml calls it, so an invoker may still be starting
 - name: Wait until the restarted invokers run actions
   ansible.builtin.include_tasks: test_action.yml
   when: __eks_openwhisk_successor is defined

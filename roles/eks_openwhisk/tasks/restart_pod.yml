@@ -37,7 +37,8 @@
     - __eks_openwhisk_responds and eks_openwhisk_invoker_replicas | int > 1
     - __eks_openwhisk_invoker in __eks_openwhisk_old_pod
 
-# During an installation, pods are restarted before the API's host name is known
+# main.yml restarts pods before the API can be called: its address may be unknown, and the driver may lack a new certificate.
+# The test action then runs later, in verify.yml or restart_namenodes.yml
 - name: Wait for the OpenWhisk API to respond
   ansible.builtin.import_tasks: wait_for_api.yml
   when: __eks_openwhisk_responds

@@ -27,6 +27,8 @@ def test_old_invokers_are_restarted_after_controllers_and_schedulers():
     ("uid", "ready", "expected"), [("old", "True", False), ("new", "False", False), ("new", "True", True)]
 )
 def test_a_replacement_is_another_pod_that_is_ready(uid, ready, expected):
-    pod = {"metadata": {"uid": uid}, "status": {"conditions": [{"type": "Ready", "status": ready}]}}
+    running = [{"state": {"running": {"startedAt": "2001-01-01T00:00:00Z"}}}]
+    status = {"conditions": [{"type": "Ready", "status": ready}], "containerStatuses": running}
+    pod = {"metadata": {"uid": uid}, "status": status}
     assert has_replacement([pod], [{"metadata": {"uid": "old"}}]) is expected
     assert not has_replacement([], [pod])
