@@ -38,8 +38,14 @@ class Benchmark:
         number: its number in the menu.
         answers: builds the answers from a system's name and the settings.
         needs: the inputs that it prompts for, of: threads, operations, trials, paths, directories, workload, subtree.
-        done: what the utility prints when it has a result; empty where it prints nothing of its own.
+            A measured benchmark that needs directories creates one inode in them for each operation.
+        done: what the utility prints when it has a result; empty if the benchmark measures nothing.
         systems: the file systems that support it.
+        title: its name in tables and figures, if that differs from its key in BENCHMARKS.
+        creates_files: whether it creates files, which λFS sends only to its write-only deployments.
+        uses_tree: whether an experiment gives it the prepared directories as its paths.
+        has_spread: whether it prompts for how to spread its operations over the directories.
+        has_random_spread: whether λFS's branch of the utility accepts the spread `random` for it.
     """
 
     number: int
@@ -47,6 +53,11 @@ class Benchmark:
     needs: tuple[str, ...]
     done: str = ""
     systems: tuple[str, ...] = SYSTEMS
+    title: str = ""
+    creates_files: bool = False
+    uses_tree: bool = False
+    has_spread: bool = True
+    has_random_spread: bool = True
 
 
 def _yes(value: object) -> str:
@@ -102,17 +113,27 @@ def _workload(_system: str, _settings: Settings) -> list[str]:
 
 
 _SCALING = ("threads", "operations", "trials")
+# docs/new_benchmark.md describes how to add an operation
 BENCHMARKS = {
-    "write": Benchmark(17, _write, (*_SCALING, "directories"), _THROUGHPUT),
-    "reads_v2": Benchmark(20, _paths, (*_SCALING, "paths"), _THROUGHPUT),
+    "write": Benchmark(17, _write, (*_SCALING, "directories"), _THROUGHPUT, creates_files=True),
+    "reads_v2": Benchmark(20, _paths, (*_SCALING, "paths"), _THROUGHPUT, title="read"),
     "file_stat": Benchmark(21, _file_stat, ("threads", "operations", "paths"), systems=(LAMBDAFS,)),
-    "list_dirs": Benchmark(23, _paths, (*_SCALING, "paths"), _THROUGHPUT),
+    "list_dirs": Benchmark(23, _paths, (*_SCALING, "paths"), _THROUGHPUT, title="list", uses_tree=True),
     "stat": Benchmark(24, _paths, (*_SCALING, "paths"), _THROUGHPUT),
-    "mkdir": Benchmark(25, _mkdir, (*_SCALING, "directories"), _THROUGHPUT),
-    "random_workload": Benchmark(26, _workload, ("workload",), "throughput (ops/sec)"),
+    "mkdir": Benchmark(25, _mkdir, (*_SCALING, "directories"), _THROUGHPUT, has_random_spread=False),
+    "random_workload": Benchmark(
+        26, _workload, ("workload",), "throughput (ops/sec)", title="mixed workload", creates_files=True
+    ),
     "prewarm": Benchmark(10, _prewarm, ("threads", "operations"), systems=(LAMBDAFS,)),
     "create_subtree": Benchmark(8, _subtree, ("subtree",)),
-    "write_files_to_dirs": Benchmark(14, _write_to_directories, ("threads", "operations", "directories")),
+    "write_files_to_dirs": Benchmark(
+        14,
+        _write_to_directories,
+        ("threads", "operations", "directories"),
+        creates_files=True,
+        uses_tree=True,
+        has_spread=False,
+    ),
 }
 LEAST = {
     "threads": 1,
@@ -222,14 +243,14 @@ def _directory_problems(name: str, system: str, settings: Settings) -> list[str]
                 f"benchmark_directories holds {', '.join(map(repr, wrong)) or 'nothing'},"
                 " expected absolute paths without a comma: correct it"
             )
-    if name == "write_files_to_dirs":
+    if not BENCHMARKS[name].has_spread:
         return found
     if spread not in SPREADS:
         found.append(f"benchmark_spread is {spread!r}, expected one of {', '.join(SPREADS)}: correct it")
-    elif name == "mkdir" and system == LAMBDAFS and spread == "random":
+    elif not BENCHMARKS[name].has_random_spread and system == LAMBDAFS and spread == "random":
         found.append(
             "benchmark_spread is 'random', expected same or different, because λFS's branch of the utility rejects it"
-            " for mkdir: use different, or same to load only one deployment"
+            f" for {name}: use different, or same to load only one deployment"
         )
     elif spread == "different" and not settings["paths_file"] and len(directories) < int(settings["threads"]):
         found.append(

@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import SCALED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import BENCHMARKS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import FILES, PLATFORMS, TREE
 
 # Data memory of one replica of an inode and its indexes, with a margin over what tests/ndb measures
@@ -102,10 +103,11 @@ def prepared_inodes(preparations: Sequence[Mapping[str, Any]]) -> int:
 
 def created_inodes(benchmark: str, settings: Mapping[str, Any], vms: int) -> int:
     """Return the number of inodes that a measured run creates."""
-    if benchmark in ("write", "mkdir"):
-        trials = int(settings["trials"]) + int(settings["warmup_trials"])
+    needs = BENCHMARKS[benchmark].needs
+    if "directories" in needs:
+        trials = int(settings["trials"]) + int(settings["warmup_trials"]) if "trials" in needs else 1
         return vms * int(settings["threads"]) * int(settings["operations"]) * trials
-    if benchmark != "random_workload":
+    if "workload" not in needs:
         return 0
     alpha, shares = float(settings["workload_pareto_alpha"]), settings["workload_percentages"]
     rate = float(settings["workload_pareto_location"]) * alpha / max(alpha - 1, alpha / _MAX_BURST_FACTOR)

@@ -14,6 +14,7 @@ from statistics import fmean
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import SATURATED_PERCENT, TIERS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import UNTHROTTLED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import BENCHMARKS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
     CONCURRENCY,
     LIMIT,
@@ -32,19 +33,16 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._satur
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import NAMENODE_VCPUS, PLACEMENT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import UNLABELED
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS, ExperimentError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import (
+    CREATING_FILES,
+    MEASURED,
+    PLATFORMS,
+    ExperimentError,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, grouped, size_of
 
 SYSTEM_NAMES = {"lambdafs": "λFS", "hopsfs": "HopsFS", "hopsfs_cache": "HopsFS+Cache"}
-OPERATION_NAMES = {
-    "write": "write",
-    "reads_v2": "read",
-    "stat": "stat",
-    "list_dirs": "list",
-    "mkdir": "mkdir",
-    "random_workload": "mixed workload",
-}
-_CREATING = ("write", "random_workload")
+OPERATION_NAMES = {name: BENCHMARKS[name].title or name for name in MEASURED}
 
 
 def plain_series_name(row: Row, *, with_experiment: bool, among: Sequence[Row]) -> str:
@@ -138,7 +136,7 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
     if len({row.namenode_concurrency is None for row in rows if row.system == LAMBDAFS}) > 1:
         yield "Some runs of λFS had the concurrency of an earlier release, at which it can thrash."
     yield from _limit_notes([row for row in rows if row.axis in (LIMIT, TOTAL_LIMIT)])
-    write_only = sorted({row.write_only_deployments or 0 for row in rows if row.operation in _CREATING} - {0})
+    write_only = sorted({row.write_only_deployments or 0 for row in rows if row.operation in CREATING_FILES} - {0})
     if write_only:
         yield f"λFS sends creates only to its write-only deployments ({' or '.join(map(str, write_only))})."
     if len(mixes := sorted({row.write_percent for row in rows if row.write_percent is not None})) > 1:

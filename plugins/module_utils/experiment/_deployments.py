@@ -12,6 +12,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import SCHEDULER
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import CREATING_FILES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import Result
 
 
@@ -47,4 +48,4 @@ def _candidates(operation: str, properties: Mapping[str, str]) -> range:
     total, write_only = map(int, texts)
     if operation == "random_workload" or not write_only:
         return range(total)
-    return range(total - write_only, total) if operation == "write" else range(total - write_only)
+    return range(total - write_only, total) if operation in CREATING_FILES else range(total - write_only)

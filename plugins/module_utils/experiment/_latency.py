@@ -19,6 +19,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import lines_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import CREATING_FILES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import Result
 
 _PERCENTILES = ("p50", "p95", "p99")
@@ -52,7 +53,9 @@ def latency_of(result: Result, throughput: float, operations: float) -> dict[str
     # Each thread starts an operation when its previous one returns
     mean = {"mean": round(1000 * threads / throughput, 4)}
     # No sample covers a whole create
-    return mean if labels["benchmark"] == "write" else mean | _of_samples(result.outcome, labels["system"], operations)
+    if labels["benchmark"] in CREATING_FILES:
+        return mean
+    return mean | _of_samples(result.outcome, labels["system"], operations)
 
 
 def _of_samples(outcome: Mapping[str, Any], system: str, operations: float) -> dict[str, float]:

@@ -10,6 +10,7 @@ from statistics import fmean
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import SATURATED_PERCENT, TIERS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import TOTAL_LIMIT
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import CREATING_FILES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haproxy import WAIT_MS
 
@@ -70,5 +71,7 @@ def may_scale_out(row: Row) -> bool:
     if row.axis == TOTAL_LIMIT:
         return row.axis_value != row.namenodes
     reading, writing = row.namenode_limit, row.namenode_write_limit
-    limits = {"write": {writing}, "random_workload": {reading, writing}}.get(row.operation, {reading})
+    limits = {writing if row.operation in CREATING_FILES else reading}
+    if row.operation == "random_workload":
+        limits.add(reading)
     return bool(row.scheduler) or limits != {1}

@@ -91,6 +91,7 @@ LIMITS = ("timeout", "max_failed_percent")
 COMMON = ("heap_gib", *LIMITS)
 # The benchmarks that print a result; the others create their input
 MEASURED = tuple(name for name, benchmark in BENCHMARKS.items() if benchmark.done)
+CREATING_FILES = tuple(name for name in MEASURED if BENCHMARKS[name].creates_files)
 TREE, FILES = "create_subtree", "write_files_to_dirs"
 MOST_PATHS = 1_000_000
 PREPARE = ("subtree_root", "subtree_depth", "subtree_width", "threads", "operations")
@@ -390,7 +391,7 @@ def path_problems(definition: Mapping[str, Any]) -> Iterator[str]:
     for name, settings in definition["operations"].items():
         if "directories" in BENCHMARKS[name].needs and settings["spread"] != "different":
             continue
-        files = name != "list_dirs" and "paths" in BENCHMARKS[name].needs
+        files = "paths" in BENCHMARKS[name].needs and not BENCHMARKS[name].uses_tree
         there = directories * (prepare["operations"] if files else 1)
         if "threads" in settings and there < int(settings["threads"]):
             yield (

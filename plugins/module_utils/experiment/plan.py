@@ -81,7 +81,7 @@ def run_of(definition: Definition, system: str, benchmark: str, settings: Mappin
     return {
         "benchmark": benchmark,
         "settings": applied,
-        "paths": TREE if benchmark in ("list_dirs", FILES) else paths,
+        "paths": TREE if BENCHMARKS[benchmark].uses_tree else paths,
         "labels": {
             "experiment": definition["name"],
             "deployment": deployment,

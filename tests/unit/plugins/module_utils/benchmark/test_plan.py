@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark import plan as plans
 
+from tests.repository import ROOT
 from tests.unit.plugins.module_utils.benchmark.test_config import defaults
 
 # The menu as upstream's documentation of the paper's experiments numbers it
@@ -30,6 +31,20 @@ def settings(**changes: Any) -> dict[str, Any]:
 
 def test_every_benchmark_has_its_number() -> None:
     assert {name: benchmark.number for name, benchmark in plans.BENCHMARKS.items()} == MENU
+
+
+@pytest.mark.parametrize(
+    ("page", "form", "is_for_experiments"),
+    [
+        ("roles/benchmark/README.md", "| `{name}` | {number} |", False),
+        ("roles/benchmark/meta/argument_specs.yml", "V({name})", False),
+        ("docs/experiments.md", "`{name}`", True),
+    ],
+)
+def test_the_documentation_lists_every_benchmark(page: str, form: str, is_for_experiments: bool) -> None:
+    text = (ROOT / page).read_text(encoding="utf-8")
+    rows = {name: one for name, one in plans.BENCHMARKS.items() if one.done or not is_for_experiments}
+    assert [name for name, one in rows.items() if form.format(name=name, number=one.number) not in text] == []
 
 
 @pytest.mark.parametrize(
@@ -64,13 +79,9 @@ def test_answers_in_the_order_of_the_questions(
 
 def test_a_benchmark_with_trials_has_a_throughput() -> None:
     done = {name: plans.benchmark_plan(name, "lambdafs", settings())["done"] for name in plans.BENCHMARKS}
-    assert {name for name, text in done.items() if text == "THROUGHPUT"} == {
-        "write",
-        "reads_v2",
-        "list_dirs",
-        "stat",
-        "mkdir",
-    }
+    with_trials = {name for name, one in plans.BENCHMARKS.items() if "trials" in one.needs}
+    assert {name for name, text in done.items() if text == "THROUGHPUT"} == with_trials
+    assert with_trials >= {"write", "reads_v2", "list_dirs", "stat", "mkdir"}
 
 
 @pytest.mark.parametrize(
