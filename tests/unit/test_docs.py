@@ -113,7 +113,8 @@ def test_the_index_links_to_every_page():
 
 
 def test_a_module_is_offered_or_described_as_internal():
-    offered = set(re.findall(r"`(\w+)`", text_of(ROOT / "docs/installation.md").partition("| subject | modules |")[2]))
+    table = text_of(ROOT / "docs/installation.md").partition("| subject | modules |")[2].partition("\n\n")[0]
+    offered = set(re.findall(r"`(\w+)`", table))
     offered |= {f"{name}_info" for name in offered if name.startswith(("eks_", "iam_"))}
     modules = ROOT.glob("plugins/modules/*.py")
     assert {path.stem for path in modules if "\nshort_description: Internal. " not in text_of(path)} == offered

@@ -39,3 +39,15 @@ def test_the_map_lists_the_imports_of_the_other_playbooks():
 def test_the_map_lists_every_role_once():
     linked = re.findall(r"\]\((\w+)\)", (ROOT / "roles/README.md").read_text("utf-8"))
     assert sorted(linked) == sorted(path.name for path in ROOT.glob("roles/*/"))
+
+
+def test_each_decision_is_defined_in_the_file_that_its_row_names():
+    page = (
+        (ROOT / "docs/development.md").read_text("utf-8").partition("## Where is it decided")[2].partition("\n## ")[0]
+    )
+    rows = re.findall(r"\| `(\w+)` \| \[.*\]\(\.\./(.*)\) \|", page)
+    assert len(rows) == page.count("\n|") - 2
+    defined = r"^(def {0}\(|{0}[: ])"
+    assert [
+        name for name, file in rows if not re.search(defined.format(name), (ROOT / file).read_text("utf-8"), re.M)
+    ] == []
