@@ -1,3 +1,3 @@
 ---
 minor_changes:
-  - The manual has one table of the public playbooks, roles and modules (``docs/installation.md``), and shows how to add a benchmark operation.
+  - The manual has one table of the public playbooks, roles and modules, and shows how to add a benchmark operation.
