@@ -1,6 +1,6 @@
 ---
-# Day 2: saves the database, ZooKeeper's tree, settings and secrets, while the deployment is in use.
-# Tags that an importing playbook adds defeat "never", so the plays check the tags of the run as well
+# Backs up the database, ZooKeeper's tree, settings and secrets, while the deployment is in use.
+# Plays tagged "never" also test ansible_run_tags, because a tag that an importing playbook adds would select them
 - name: Check tags and limit
   ansible.builtin.import_playbook: _scope.yml
   vars:

@@ -1,6 +1,6 @@
 ---
-# Day 2: restores what playbooks/backup.yml saved; --tags drill tries that beside the database in use.
-# Tags that an importing playbook adds defeat "never", so the plays check the tags of the run as well
+# Restores a backup of playbooks/backup.yml. --tags drill restores it into scratch databases beside the live ones.
+# Plays tagged "never" also test ansible_run_tags, because a tag that an importing playbook adds would select them
 - name: Check tags and limit
   ansible.builtin.import_playbook: _scope.yml
   vars:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The backups in a store: listing them, choosing one to restore, and sharing its parts among the data nodes."""
+"""Lists the backups in a store, selects one to restore, and distributes its parts among the data nodes."""
 
 from __future__ import annotations
 
@@ -56,12 +56,13 @@ def damage_warnings(backups: Sequence[Backup], url: str) -> list[str]:
 
 
 def choose(backups: Sequence[Backup], name: str, cluster: str, url: str, origin: str = "") -> Backup:
-    """The backup with this name; without a name, the newest one with a timestamp name, unless it is suspect.
+    """Return the named backup, or by default the newest one with a timestamp name.
 
-    A backup of another origin is the default only if this origin has none, as after the loss of a region.
+    The default is rejected if it may have been taken after a data loss. A backup of another origin is the default
+    only if this origin has none, as after the loss of a region.
 
     Raises:
-        BackupError: it does not exist, is damaged, has lost most rows, or belongs to another deployment.
+        BackupError: the backup does not exist, is damaged, has lost most rows, or belongs to another deployment.
     """
     listing = "".join(f"\n{line}" for line in describe(backups, cluster))
     suspect = suspects(backups, cluster)
@@ -98,7 +99,10 @@ def choose(backups: Sequence[Backup], name: str, cluster: str, url: str, origin:
 
 
 def _last(backups: Sequence[Backup], cluster: str) -> Backup | None:
-    """A damaged backup that may be the newest is not skipped, which would silently restore older data."""
+    """Return the newest backup with a timestamp name, even if it is damaged.
+
+    Skipping a damaged backup would silently restore older data.
+    """
     last = next(reversed(rotated(backups, cluster)), None)
     for backup in backups:
         is_suspect = backup.problem and backup.cluster in ("", cluster) and TIMED_NAME.fullmatch(backup.name)
@@ -109,7 +113,7 @@ def _last(backups: Sequence[Backup], cluster: str) -> Backup | None:
 
 
 def shares(backup: Backup, nodes: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """The data nodes that load parts, each with its `files` and their `unpacked_bytes`; every part is loaded once."""
+    """Assign each part of a backup to one data node. Return those nodes with their `files` and `unpacked_bytes`."""
     found = []
     for index, node in enumerate(nodes):
         node_ids = backup.ndb.get("node_ids", [])[index :: len(nodes)]

@@ -3,8 +3,8 @@
 """The manifest of a stored backup, and verification of its files.
 
 Format 1 contains the data nodes' files as they were written. Format 2 contains them in compressed pieces. Its manifest
-has `ndb_cluster` instead of `ndb`, so that a release that cannot unpack them fails before it drops anything. Format 3
-has table checksums of version 2, and its number makes a release that cannot compute them fail as early.
+has `ndb_cluster` instead of `ndb`, so that a release that cannot unpack the pieces fails before it drops anything.
+Format 3 has table checksums of version 2. An older release rejects its format number, also before it drops anything.
 """
 
 from __future__ import annotations
@@ -78,7 +78,7 @@ class Backup:
 
     @property
     def summary(self) -> str:
-        """Time and content."""
+        """The backup's time, row count and size, as one line."""
         time = datetime.fromtimestamp(self.time, UTC).strftime("%Y-%m-%d %H:%M:%S UTC")
         size = sum(file["size"] for file in self.files.values()) / 2**20
         tables = len(self.ndb.get("tables", ()))
@@ -160,7 +160,7 @@ def parse(name: str, sums_file: bytes, manifest_file: bytes, sizes: Mapping[str,
 
 
 def verify(store: Store, backup: Backup, paths: list[str]) -> str:
-    """Read these files; returns which are unreadable or differ from their checksums, or an empty string."""
+    """Read these files of a backup. Return a message about unreadable or corrupt ones, or an empty string."""
     differing = []
     for path in paths:
         try:
@@ -173,12 +173,15 @@ def verify(store: Store, backup: Backup, paths: list[str]) -> str:
 
 
 def shorten(lines: list[str]) -> str:
-    """The first few lines, and the number of the others."""
+    """Join the first few lines, and add the number of the others."""
     return abridged(lines, _MAX_LISTED)
 
 
 def _ndb_of(manifest: Mapping[str, Any]) -> dict[str, Any]:
-    """Format 1 can contain databases that an interrupted drill left behind."""
+    """Return the manifest's description of NDB, without the scratch databases of restore drills.
+
+    A backup in format 1 can contain the databases that an interrupted drill left behind.
+    """
     is_first = manifest["format"] == 1
     ndb = manifest["ndb" if is_first else "ndb_cluster"]
     if not ndb:

@@ -13,9 +13,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store imp
 _DAY = 86400
 # Format 1 was dated in local time, which is up to 14 hours ahead of UTC
 _MISDATED = 14 * 3600
-# A newly formatted file system has a few dozen rows, and their number fluctuates
+# A loss of rows is ignored below this count: a new file system has a few dozen rows, and their number fluctuates
 _FEWEST_ROWS = 100
-# How release 0.6.0 began the origin on all own machines
+# On own machines, release 0.6.0 wrote origins that start with an empty account and region
 _NO_ACCOUNT = "//"
 
 
@@ -25,13 +25,16 @@ def in_order(backups: Iterable[Backup]) -> list[Backup]:
 
 
 def of_origin(backups: Sequence[Backup], origin: str) -> list[Backup]:
-    """The backups of this origin. Those that record none count too, unless another deployment shares the store."""
+    """Return the backups of this origin. Backups without an origin are included unless the store has other origins."""
     is_shared = any(one.origin not in ("", origin) for one in backups)
     return [one for one in backups if one.origin == origin or not is_shared]
 
 
 def with_predecessors(backups: Sequence[Backup], origin: str) -> list[Backup]:
-    """`of_origin`, and on own machines the earlier backups of 0.6.0, which may be this deployment's."""
+    """Return the backups of this origin, preceded on own machines by those that release 0.6.0 wrote before them.
+
+    The origin of a backup of 0.6.0 does not identify a deployment on own machines, so the backup may be this one's.
+    """
     own = of_origin(backups, origin)
     if "/" in origin:
         return own
@@ -40,14 +43,17 @@ def with_predecessors(backups: Sequence[Backup], origin: str) -> list[Backup]:
 
 
 def rotated(backups: Iterable[Backup], cluster: str) -> list[Backup]:
-    """The backups subject to retention, in order: complete, from this deployment, and with a timestamp name."""
+    """Return the backups that retention applies to, oldest first: complete, of this cluster, with a timestamp name."""
     return in_order(
         one for one in backups if not one.problem and one.cluster == cluster and TIMED_NAME.fullmatch(one.name)
     )
 
 
 def collapses(series: Sequence[Backup]) -> dict[str, Backup]:
-    """For each backup with fewer than half the rows of the last normal one before it, that normal one."""
+    """Map the name of each collapsed backup to the last normal backup before it.
+
+    A backup is collapsed if it has fewer than half the rows of that normal one, unless its operator accepted the loss.
+    """
     found: dict[str, Backup] = {}
     normal = None
     for backup in series:
@@ -59,10 +65,11 @@ def collapses(series: Sequence[Backup]) -> dict[str, Backup]:
 
 
 def suspects(backups: Sequence[Backup], cluster: str) -> dict[str, Backup]:
-    """For each backup that may have been taken after a data loss, the earlier one that has the data.
+    """Map the name of each backup that may have been taken after a data loss to the earlier backup with the data.
 
-    A deployment that replaces another may have a new origin, and the other's last backup may have a name of its own. So
-    every backup before the first of an origin counts, and one without files is compared with all earlier ones.
+    The backups of an origin are also compared with those of other origins before them, including named backups,
+    because a deployment that replaces another may have a new origin. A backup of an empty file system is compared
+    with all earlier backups.
     """
     complete = in_order(one for one in backups if not one.problem and one.cluster == cluster)
     found = _emptied(complete)
@@ -75,6 +82,7 @@ def suspects(backups: Sequence[Backup], cluster: str) -> dict[str, Backup]:
 
 
 def _emptied(backups: Sequence[Backup]) -> dict[str, Backup]:
+    """Map each backup of an empty file system to the last backup with files, unless the loss was accepted."""
     found: dict[str, Backup] = {}
     filled = None
     for backup in backups:
@@ -86,9 +94,9 @@ def _emptied(backups: Sequence[Backup]) -> dict[str, Backup]:
 
 
 def dispensable(backups: Sequence[Backup], candidates: Iterable[Backup], newest: Backup) -> list[Backup]:
-    """The candidates without which the newest backup is judged the same.
+    """Return the candidates that can be deleted without changing whether the newest backup is suspect.
 
-    That keeps the last backup with the data that the newest one lacks, and the one that has accepted that loss.
+    Retention thus keeps the last backup with the data that the newest one lacks, and a backup that accepts that loss.
     """
     verdict = suspects(backups, newest.cluster).get(newest.name)
     found = []
@@ -101,7 +109,7 @@ def dispensable(backups: Sequence[Backup], candidates: Iterable[Backup], newest:
 
 
 def expired(series: Sequence[Backup], keep: int, keep_days: int, now: float) -> list[Backup]:
-    """The backups to remove. The newest is always kept, and all are kept while it is a collapse.
+    """Return the backups that retention removes. The newest is always kept, and all are kept while it is collapsed.
 
     Args:
         series: what `rotated` returns.

@@ -32,7 +32,7 @@ except ImportError:
 _LOCATION = re.compile(r"s3://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9])(?:/(.*))?")
 _URL_SECONDS = 12 * 3600
 _DELETED_AT_ONCE = 1000
-# The errors that concern one object. Others, such as expired credentials, say nothing about a backup
+# Advice by error code, for the errors that concern one object. Other errors, such as expired credentials, end the run
 _OBJECT_ADVICE = {
     "AccessDenied": "check its permissions",
     "InvalidObjectState": "restore it from its archive storage class",
@@ -61,8 +61,8 @@ def _is_unfinished(files: Mapping[str, int]) -> bool:
 class S3Store:
     """A `Store` below a prefix of a bucket.
 
-    While a backup is written or removed, it has a marker object that holds its origin. Its checksums are written last
-    and deleted first.
+    While a backup is written or removed, it has a marker object that holds its origin. The file of checksums is
+    written last and deleted first.
 
     Args:
         location: the S3 URL.
@@ -114,7 +114,7 @@ class S3Store:
         return self._copies / name
 
     def begin(self, name: str) -> None:
-        """See `Store`. The marker proves the permission to write, and shows the bucket's default encryption."""
+        """See `Store`. Writing the marker tests the write permission, and reveals the bucket's default encryption."""
         create_private(self.work)
         self._mark(name)
 
@@ -138,7 +138,11 @@ class S3Store:
         self._delete_marked(name, self._objects(f"{name}/").get(name, {}))
 
     def clean(self) -> bool:
-        """See `Store`. A complete backup only loses its marker, so that later damage cannot make it unfinished."""
+        """See `Store`.
+
+        If a complete backup still has a marker, only the marker is deleted. Otherwise, a later loss of its checksums
+        would make the backup look unfinished.
+        """
         marked = {name: files for name, files in self._objects().items() if UNFINISHED in files and self._owns(name)}
         for name, files in marked.items():
             self._delete_marked(name, files if _is_unfinished(files) else [])
@@ -149,7 +153,7 @@ class S3Store:
         remove_tree(self._copies)
 
     def uploads(self, name: str, directory: str, files: Iterable[Mapping[str, Any]]) -> Iterable[dict[str, Any]]:
-        """For each file its `name`, and the `url` and `headers` with which S3 accepts exactly its content."""
+        """Yield each file's `name`, and a presigned `url` with `headers` that accept only that file's content."""
         encryption = self._encryption(name)
         headers = {"x-amz-server-side-encryption": encryption["ServerSideEncryption"]} if encryption else {}
         for file in files:
@@ -166,7 +170,7 @@ class S3Store:
         return str(self._client.generate_presigned_url("get_object", self._object(name, file), _URL_SECONDS))
 
     def _encryption(self, name: str) -> dict[str, str]:
-        """Use S3-managed keys, unless that would override the bucket's default KMS key."""
+        """Return the encryption arguments of an upload: S3-managed keys, or none if the bucket defaults to KMS."""
         default = self._client.head_object(**self._object(name, UNFINISHED)).get("ServerSideEncryption", "")
         return {} if default.startswith("aws:kms") else {"ServerSideEncryption": "AES256"}
 
@@ -187,7 +191,7 @@ class S3Store:
         self._client.put_object(**self._object(name, UNFINISHED), Body=self.origin.encode())
 
     def _owns(self, marked: str) -> bool:
-        """Releases up to 0.2.0 wrote empty markers."""
+        """Whether a backup's marker has this store's origin, or is empty as releases up to 0.2.0 wrote it."""
         try:
             with self.open(marked, UNFINISHED) as marker:
                 return marker.read() in (b"", self.origin.encode())
@@ -195,7 +199,7 @@ class S3Store:
             return False
 
     def _delete_marked(self, name: str, files: Iterable[str]) -> None:
-        """The marker goes last, in a request of its own, since S3 may refuse any key of a batch."""
+        """Delete these files, then the marker. The marker has its own request, because a batch can fail in part."""
         self._delete(name, [file for file in files if file != UNFINISHED])
         self._delete(name, [UNFINISHED])
 

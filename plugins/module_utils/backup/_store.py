@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Where the backups of one deployment are stored. Paths begin with the name of a backup."""
+"""Defines the interface of a backup store, and implements it for a directory of the control node."""
 
 from __future__ import annotations
 
@@ -28,12 +28,12 @@ class BackupError(Exception):
 class Store(Protocol):
     """The backups of one deployment.
 
-    Every directory that is not hidden is a backup, whatever it lacks, unless the store itself has marked it as being
-    written or removed. Only such marked ones are ever cleaned up, and not those of another origin.
+    Every directory that is not hidden is listed as a backup, even if files are missing, unless the store has marked it
+    as being written or removed. `clean` deletes only marked directories of this origin.
 
     Attributes:
         url: the directory or S3 prefix, for messages.
-        origin: account, region and project of the deployment, since others of its name can share the store.
+        origin: account, region and project of the deployment. Deployments with the same name can share a store.
         work: directory of the control node for the files of the backup that is being written.
     """
 
@@ -64,7 +64,7 @@ class Store(Protocol):
         """Publish the new backup, whose checksums are in `work`, so that it is listed."""
 
     def remove(self, name: str) -> None:
-        """Remove a backup; if that is interrupted, the rest is not listed."""
+        """Remove a backup. If the removal is interrupted, the remaining files are not listed as a backup."""
 
     def clean(self) -> bool:
         """Remove temporary files and unfinished backups; returns whether there were any."""
@@ -76,7 +76,7 @@ def is_hidden(name: str) -> bool:
 
 
 def short_hash(text: str) -> str:
-    """A short name for any text."""
+    """Return a hash of 16 hexadecimal digits, for use in a file name."""
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
@@ -125,7 +125,7 @@ class DirectoryStore:
         return file_sizes(self.work)
 
     def publish(self, name: str) -> None:
-        """See `Store`. The files reach the disk first, since older backups are removed next."""
+        """See `Store`. The files are synced to disk first, because retention removes older backups next."""
         for path in (*self.work.rglob("*"), self.work):
             path.chmod(0o700 if path.is_dir() else 0o600)
             _sync(path)
@@ -133,7 +133,7 @@ class DirectoryStore:
         _sync(self._directory)
 
     def remove(self, name: str) -> None:
-        """See `Store`. A backup that was moved elsewhere loses only its link."""
+        """See `Store`. If the backup is a symbolic link, only the link is removed."""
         path = self._directory / name
         if path.is_symlink():
             path.unlink()
@@ -141,14 +141,14 @@ class DirectoryStore:
             shutil.rmtree(path.rename(self._directory / f"{_REMOVED}{self._suffix}"))
 
     def clean(self) -> bool:
-        """See `Store`. Releases up to 0.2.0 used the names without a suffix."""
+        """See `Store`. Also remove the work directories of releases up to 0.2.0, which have no suffix."""
         names = {f"{name}{suffix}" for name in (UNFINISHED, _REMOVED) for suffix in ("", self._suffix)}
         removed = [remove_tree(self._directory / name) for name in names]
         return any(removed)
 
 
 def _readable_sizes(backup: Path) -> dict[str, int]:
-    """A backup that cannot be listed has no files; the attempt to open its manifest reports the cause."""
+    """Return the sizes of a backup's files, or none if it cannot be listed. `load` then reports the cause."""
     try:
         return file_sizes(backup)
     except OSError:

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Writes a backup. It gets its name only when it is complete, and older ones are removed only after that."""
+"""Writes a backup, and applies retention. A backup is listed only once complete; older ones are removed after that."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ _NDB_KEYS = ("version", "node_ids", "databases", "tables", "memory", "tablespace
 
 
 def plan_backup(backups: Sequence[Backup], name: str, prefix: str, now: float) -> dict[str, Any]:
-    """`name`, `time` and `sequence` of the next backup; without a name it gets the prefix and the time in UTC.
+    """Return the `name`, `time` and `sequence` of the next backup. The default name is the prefix and the UTC time.
 
     Raises:
         BackupError: the name is invalid or taken.
@@ -57,7 +57,7 @@ def plan_backup(backups: Sequence[Backup], name: str, prefix: str, now: float) -
     time = int(now)
     while (timed := prefix + datetime.fromtimestamp(time, UTC).strftime("%Y%m%dT%H%M%SZ")) in taken:
         time += 1
-    # The time places it after backups whose sequence numbers cannot be read at present
+    # The sequence number is at least the time, so that the backup also sorts after backups that are unreadable now
     sequence = max([time, *(backup.sequence + 1 for backup in backups)])
     return {"name": name or timed, "time": time, "sequence": sequence}
 
@@ -72,7 +72,7 @@ def seal(store: Store, cluster: str, new: Mapping[str, Any], content: Mapping[st
         content: `znodes`, `accepts_collapse`, `ndb` (the result of ndb_backup) and `parts` (of backup_transfer).
 
     Raises:
-        BackupError: it is not complete.
+        BackupError: the backup is incomplete.
     """
     parts, ndb = content["parts"], content["ndb"]
     pieces = {f"ndb/{part['node_id']}/{file['name']}": file for part in parts for file in part["files"]}
@@ -103,10 +103,10 @@ def seal(store: Store, cluster: str, new: Mapping[str, Any], content: Mapping[st
 
 
 def prune(store: Store, cluster: str, name: str, keep: int, keep_days: int, now: float) -> list[str]:
-    """Remove the expired backups, given proof that the backup of this name is complete; returns their names.
+    """Check that the named backup is complete, then remove the expired backups and return their names.
 
     Raises:
-        BackupError: it is not, or the rows have collapsed.
+        BackupError: the named backup is incomplete, or has lost most rows.
     """
     backups = read_catalog(store)
     new = next((backup for backup in backups if backup.name == name and not backup.problem), None)

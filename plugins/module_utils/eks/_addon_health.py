@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Judges add-ons by their pods where the status is stale: EKS keeps DEGRADED for up to 15 minutes. No I/O."""
+"""Judges add-ons by their pods, because EKS keeps the status DEGRADED for up to 15 minutes after recovery. No I/O."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _WORKLOADS = {
     "kube-proxy": (("DaemonSet", "kube-proxy"),),
     "vpc-cni": (("DaemonSet", "aws-node"),),
 }
-# Health issues that only a person resolves
+# Health issues that need manual action
 _REFUSALS = frozenset(
     {
         "AccessDenied",
@@ -35,13 +35,13 @@ def workloads_of(name: str) -> tuple[tuple[str, str], ...]:
 
 
 def only_lacks_pods(addon: Answer) -> bool:
-    """Return whether an add-on, as eks_addon_info lists it, is healthy once its workloads have their pods."""
+    """Return whether an add-on, as eks_addon_info lists it, is DEGRADED only because it has too few pods."""
     is_known = addon["addon_name"] in _WORKLOADS
     return is_known and addon["status"] == "DEGRADED" and _codes(addon) <= {"InsufficientNumberOfReplicas"}
 
 
 def is_refused(addon: Answer) -> bool:
-    """Return whether EKS reports an issue of an add-on that does not pass by itself."""
+    """Return whether EKS reports a health issue of an add-on that needs manual action."""
     return bool(_codes(addon) & _REFUSALS)
 
 
@@ -50,7 +50,7 @@ def _codes(addon: Answer) -> set[str]:
 
 
 def pod_obstacles(pod: Answer) -> Iterator[str]:
-    """Yield Kubernetes' words for each thing that keeps a pod from becoming ready. A normal start has none."""
+    """Yield Kubernetes' message for each cause that keeps a pod from becoming ready. A normal start has none."""
     status = pod.get("status", {})
     for condition in status.get("conditions", []):
         if condition.get("reason") == "Unschedulable":

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Reads why a node group gets no instances. EKS learns that from its Auto Scaling group only after half an hour."""
+"""Reads from its Auto Scaling group why a node group gets no instances. EKS reports that only after half an hour."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.health import
 
 
 class Launches:
-    """The launches of node groups during one wait. Groups are given as eks_nodegroup_info lists them.
+    """Reads the launch attempts of node groups during one wait. Groups are given as eks_nodegroup_info lists them.
 
     Args:
         connect: returns the boto3 client of a service. It is not called until a group's activities are needed.
@@ -51,7 +51,7 @@ class Launches:
 
     def refusal(self, group: Answer, activities: Sequence[Activity]) -> str:
         """Return the message if EC2 keeps refusing the group's instances, or else an empty string."""
-        if group["status"] == "UPDATING":  # the update may lower the count that an earlier launch has failed for
+        if group["status"] == "UPDATING":  # earlier failures are ignored, because the update may lower the count
             activities = [one for one in activities if one["StartTime"] >= self.started]
         text = lasting_failure(activities, self.started, datetime.now(UTC))
         return text and (

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Waits for node groups, their nodes and add-ons. Reads each cause where it is reported, and ends if it cannot pass."""
+"""Waits for node groups, their nodes and add-ons, and fails early if one reports a permanent problem."""
 
 from __future__ import annotations
 
@@ -27,15 +27,16 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import po
 
 _INTERVAL = 5.0
 _IN_PROGRESS = ("CREATING", "UPDATING")
-# EKS gives the instances of a new group as long to join
+# How long a node may take to join. EKS allows the instances of a new node group the same time
 _JOIN_TIME = timedelta(minutes=15)
-# The longest pause between two restarts of a container. Pods crash until DNS works and their IAM role has propagated
+# How long an add-on's pods may fail: the kubelet's longest back-off. Pods crash until DNS works and their IAM role has
+# propagated
 _OBSTACLE_SECONDS = 300
 _OUTAGE_SECONDS = 60
 
 
 class Finding(NamedTuple):
-    """Why something is not ready, and for how many seconds that may last. None means until the timeout."""
+    """Why a node group or add-on is not ready. `patience` is the seconds to tolerate that; None for the whole wait."""
 
     problem: str
     patience: float | None = None
@@ -56,7 +57,7 @@ def await_readiness(task: Any) -> dict[str, Any]:
 
 
 def _wait(inspect: Callable[[], dict[str, Finding]], timeout: float) -> None:
-    """Poll until nothing is found, or a finding has outlasted its patience."""
+    """Poll until there are no findings. Raise an error if one lasts longer than its `patience` or the timeout."""
     since: dict[tuple[str, float], datetime] = {}
 
     def findings() -> dict[str, Finding]:
@@ -87,7 +88,7 @@ class _Cluster:
         self.groups: dict[str, Item | None] = {}
 
     def _kubernetes(self) -> Release:
-        """A new client, because a token expires during a long wait."""
+        """Return a new Kubernetes client. It is not cached, because a token expires during a long wait."""
         return Release(self._params["kubeconfig"], "kube-system", "")
 
     def read_groups(self) -> None:

@@ -13,9 +13,10 @@ UNRECOVERABLE = ("CREATE_FAILED", "DELETE_FAILED", "FAILED")
 
 
 def node_stop_plan(groups: Sequence[Resource]) -> dict[str, list[Resource]]:
-    """Sort the groups into those to `delete`, to `scale`, that are `busy` for now, and that are `stuck`.
+    """Classify the node groups for stop.yml as `delete`, `scale` (to zero), `busy` or `stuck`.
 
-    A stuck group has failed, and lacks the deployment's tags. The instances of `released` groups are not replaced.
+    A busy group is being created or updated. A stuck group has failed, and lacks the deployment's tags. `released`
+    lists the groups that will not replace a terminated instance.
     """
     plan: dict[str, list[Resource]] = {key: [] for key in ("delete", "scale", "busy", "stuck", "released")}
     for group in groups:

@@ -18,7 +18,7 @@ def keeps_version(cluster: Mapping[str, Any] | None) -> bool:
 
 
 def select_version(setting: str, cluster: Mapping[str, Any] | None, versions: Iterable[Mapping[str, Any]]) -> str:
-    """The version that the cluster has after this run. The newest has the longest standard support.
+    """Return the version that the cluster has after this run. By default, a new cluster gets the newest one.
 
     Args:
         setting: lambdafs_eks_version.

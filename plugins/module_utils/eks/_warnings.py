@@ -38,6 +38,6 @@ def support_warning(version: str, end: datetime | None, now: datetime) -> str | 
 
 
 def surcharge_note(version: str, end: datetime, now: datetime, per_month: float) -> str | None:
-    """The same for a list of costs. `per_month` is in US dollars, or 0 if the price is unknown."""
+    """Return the cost report's note about extended support, or None. `per_month` is in US dollars, or 0 if unknown."""
     state, amount = _support_state(version, end, now), f"${per_month:.2f} per month" if per_month else "a surcharge"
     return state and f"{state}: that adds {amount}, also when stopped, until you upgrade it with lambdafs_eks_version"

@@ -37,7 +37,7 @@ def list_addons(client: Any, params: Params) -> list[Item]:
 def parsed(text: str | None) -> dict[str, Any]:
     """Parse an add-on's JSON configuration. A missing configuration is an empty dict.
 
-    Raises ValueError if it is not JSON, since EKS also accepts other formats.
+    Raises ValueError if the text is not JSON. EKS also accepts other formats.
     """
     found: dict[str, Any] = json.loads(text) if text else {}
     return found

@@ -124,7 +124,7 @@ def recorded_disk_size(group: Mapping[str, Any]) -> int | None:
 
 
 def _kept_tags(params: Params, found: Item | None) -> dict[str, str] | None:
-    """Return the wanted tags with those that this module keeps its records in."""
+    """Return the wanted tags, with the tags in which this module records the desired size and the disk size."""
     tags = remembered(params, params["tags"])
     size = recorded_disk_size(found or {})
     return {**tags, DISK_SIZE_TAG: str(size)} if tags is not None and size else tags

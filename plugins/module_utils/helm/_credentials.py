@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The values `docker.registry` of OpenWhisk's chart: one registry, and the credentials for it.
+"""Interprets the value `docker.registry` of OpenWhisk's chart: one registry, and the credentials for it.
 
-The chart and the invokers also put its name before every image, even one that names a registry itself. That is kept for
-a mirror. It is dropped for Docker Hub and for the registry that `image_registry` already puts there.
+The chart and the invokers prefix every image with the registry's name, even an image that names a registry itself.
+The prefix is kept for a mirror. It is dropped for Docker Hub, and if `image_registry` already adds the same registry.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from typing import Any
 
 @dataclass(frozen=True)
 class Credentials:
-    """A user name without the name of a registry is one of Docker Hub."""
+    """A registry's name and login. Without a name, the login is for Docker Hub."""
 
     name: str = ""
     username: str = ""
@@ -32,7 +32,7 @@ class Credentials:
         return self.name or (_docker_hub_names()[0] if self.username else "")
 
     def apply_to(self, registry: str) -> bool:
-        """Whether they are for this registry. An empty one is Docker Hub."""
+        """Whether the credentials are for this registry. An empty name stands for Docker Hub."""
         return bool(self.username) and _host(self.name) == _host(registry)
 
     def prefix(self, image_registry: str) -> str:
@@ -45,13 +45,13 @@ class Credentials:
 
 
 def _host(registry: str) -> str:
-    """Empty for Docker Hub."""
+    """Return a registry's host name, or an empty string for Docker Hub."""
     host = registry.rpartition("://")[2].partition("/")[0]
     return "" if not host or host in _docker_hub_names() else host
 
 
 def _docker_hub_names() -> tuple[str, ...]:
-    """The Docker SDK is optional, and slow to import."""
+    """Return Docker Hub's host names from the Docker SDK, which is imported late because it is optional and slow."""
     try:
         from docker.auth import INDEX_NAME
     except ImportError:

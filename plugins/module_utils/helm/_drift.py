@@ -30,8 +30,8 @@ def drifted_objects(api: Any, manifest: str, namespace: str, timeout: float) -> 
 
     Args:
         api: an ApiClient of the package kubernetes.
-        manifest: that of the deployed revision.
-        namespace: that of the release.
+        manifest: the manifest of the deployed revision.
+        namespace: the release's namespace.
         timeout: seconds for each request.
     """
     from kubernetes.dynamic import DynamicClient
@@ -62,7 +62,7 @@ def _state(kind: Any, wanted: Manifest, request: Mapping[str, Any]) -> str:
         live = kind.get(**request).to_dict()
         if (live["metadata"].get("annotations") or {}).get(_BLOCKED):
             return _BLOCKED
-        if wanted["kind"] == "Pod":  # admission adds to its fields, and hardly any can be edited
+        if wanted["kind"] == "Pod":  # not compared: admission adds fields to a pod, and few can be edited
             return ""
         merge = {"content_type": "application/strategic-merge-patch+json", "dry_run": "All"}
         patched = kind.patch(body=_without_nulls(wanted), **merge, **request).to_dict()
@@ -77,7 +77,7 @@ def _state(kind: Any, wanted: Manifest, request: Mapping[str, Any]) -> str:
 
 
 def _without_nulls(value: Any) -> Any:
-    """In a manifest null is a field that is not set; in a patch it would delete the field."""
+    """Remove null fields recursively. In a manifest, null means unset; in a patch, it would delete the field."""
     if isinstance(value, Mapping):
         return {key: _without_nulls(item) for key, item in value.items() if item is not None}
     return [_without_nulls(item) for item in value] if isinstance(value, list) else value

@@ -12,7 +12,7 @@ MESSAGE_LENGTH = 240
 
 
 def last_warning(item: Object, events: Sequence[Object]) -> Object:
-    """The object's newest warning, or an empty one. The UID excludes those of an earlier object with the same name."""
+    """Return an object's newest warning event, or an empty one. Events of a predecessor with its name are ignored."""
     own = [
         event
         for event in events
@@ -25,7 +25,7 @@ def last_warning(item: Object, events: Sequence[Object]) -> Object:
 
 
 def one_line(report: Object) -> str:
-    """A reason and its message. A long message loses its middle, because a chain of errors ends with the cause."""
+    """Join a report's reason and message. A long text is cut in the middle, because its end names the root cause."""
     words = " ".join(f"{report.get('reason', '')} {report.get('message') or ''}".split())
     half = MESSAGE_LENGTH // 2
     return words if len(words) <= MESSAGE_LENGTH else f"{words[: half - 1]}…{words[-half:]}"

@@ -34,7 +34,7 @@ _REMOVED = "unable to retrieve container logs"
 
 
 def report_failure(release: Release, directory: str = "", secrets: Sequence[str] = ()) -> list[str]:
-    """Phrases for an error message. What cannot be read or saved is one of them, and raises no error.
+    """Return phrases that explain a failed release. A failure to read or save is reported as a phrase, not raised.
 
     Args:
         directory: where to save the logs and events; they are not saved if it is empty.
@@ -66,7 +66,7 @@ def report_failure(release: Release, directory: str = "", secrets: Sequence[str]
         notes.append(_save(Path(directory), release.name, sections))
     blocking = list(obstacles(chain(*others), events))
     refusals = [one.cause for one in (*blocking, *obstacles(claims, events)) if one.seconds is not None]
-    # After a refusal, the other objects are merely starting
+    # A refusal is reported alone, because it ends the wait while the other objects are still starting
     causes = refusals[:1] or [
         *(one.cause for one in blocking[:SHOWN]),
         *diagnosis(pods, jobs, claims, events, dict(_quotes(crashed, logs))),
@@ -79,7 +79,11 @@ def _deadline() -> float:
 
 
 def _quotes(pods: Sequence[Object], logs: Mapping[str, str]) -> Iterator[tuple[tuple[str, str], str]]:
-    """From the run that crashed, or else from the other one: a container can restart or end between two requests."""
+    """Yield an excerpt of each crashed container's log, by the names of pod and container.
+
+    The log of the run that crashed is preferred. The other log is the fallback, because a container can restart or exit
+    between two requests.
+    """
     for pod in pods:
         for container in filter(last_crash, containers(pod)):
             file = f"{pod['metadata']['namespace']}/logs/{name_of(pod)}/{container['name']}"

@@ -23,7 +23,7 @@ def phase(item: Object) -> str:
 
 
 def containers(pod: Object) -> list[Object]:
-    """The statuses of its init containers and containers."""
+    """Return the statuses of a pod's init containers and containers."""
     status = pod.get("status", {})
     return [*(status.get("initContainerStatuses") or []), *(status.get("containerStatuses") or [])]
 
@@ -34,13 +34,13 @@ def state(container: Object, name: str) -> Object:
 
 
 def obstacle(container: Object) -> Object:
-    """The reason and message with which the kubelet does not start a container; empty during an ordinary start."""
+    """Return the reason and message for which the kubelet does not start a container; empty during a normal start."""
     waiting = state(container, "waiting")
     return {} if waiting.get("reason") in _STARTING else waiting
 
 
 def last_crash(container: Object) -> Object:
-    """How the container last ended; empty if it never did, or has completed its work."""
+    """Return the details of a container's last crash; empty if it never exited, or completed its work."""
     ended = state(container, "terminated")
     if ended and not ended["exitCode"] and (container.get("ready") or not container.get("restartCount")):
         return {}

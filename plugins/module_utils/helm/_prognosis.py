@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Decides from successive observations whether a release has a failure that waiting does not heal."""
+"""Decides from successive observations whether a release has a permanent failure."""
 
 from __future__ import annotations
 
@@ -22,11 +22,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import
 # The kubelet pauses for 0, 10, 20, 40, 80, 160 and then 300 s before it restarts a container
 _CRASH_LOOP = 5
 _UNEXCUSED_CRASHES = 2
-"""Crashes after the last other pod has started. The first may still be of a run that began before."""
+"""How often a container must crash after all other pods have started. Its first such run may have begun earlier."""
 _CRASHES_WITHOUT_PROGRESS = 8
-"""A pod that runs for this long without becoming ready probably waits for the one that crashes."""
+"""After this many crashes, other pods that are still not ready probably wait for the crashing one."""
 _STARTUP_CRASHES = 2
-# containerd also says "not found" of its own content and snapshots, which the next pull repairs
+# Matches permanent pull errors. A plain "not found" is not one: containerd also reports it for its own content and
+# snapshots, which the next pull repairs
 _REFUSED = re.compile(
     r"failed to resolve (image|reference \S+): \S+: not found|from remote: not found|pull rate limit"
     r"|no match for platform|pull access denied|401 Unauthorized|403 Forbidden"
@@ -39,7 +40,7 @@ _Key = tuple[str, str]
 
 
 class Prognosis:
-    """One wait. Crashes before its first observation never end it by themselves."""
+    """Tracks the pods during one wait. Crashes from before the first observation do not end the wait."""
 
     def __init__(self) -> None:
         self._existing: set[str] | None = None
@@ -50,7 +51,7 @@ class Prognosis:
         self._refused_since: dict[_Key, float] = {}
 
     def failure(self, pods: Sequence[Object], jobs: Sequence[Object], now: float) -> str:
-        """Record an observation. Return a phrase for a failure that does not heal, or an empty one.
+        """Record an observation. Return a phrase for a permanent failure, or an empty string.
 
         Args:
             pods: the release's pods that are neither terminating nor outdated.
@@ -68,7 +69,11 @@ class Prognosis:
         return found[0] if found else ""
 
     def _refused_images(self, pods: Sequence[Object], now: float) -> Iterator[str]:
-        """A container shows its last error during the next pull too, so only a return to ErrImagePull is a new one."""
+        """Yield a phrase for each pod whose image the registry keeps refusing.
+
+        A container still shows its last error during the next pull, so only a return to ErrImagePull counts as a new
+        refusal.
+        """
         for key, pod, container in _containers(pods):
             waiting = obstacle(container)
             reason = waiting.get("reason", "")
@@ -97,7 +102,7 @@ class Prognosis:
 
 
 def is_crashing(pod: Object, now: float) -> bool:
-    """Whether a container has crashed, and has not yet run for clearly longer than it did then.
+    """Whether a container of the pod has crashed, and has not yet run clearly longer than it did before the crash.
 
     Args:
         now: seconds since 1970.
@@ -116,7 +121,7 @@ def is_crashing(pod: Object, now: float) -> bool:
 
 
 def _is_starting(pod: Object) -> bool:
-    """Whether others may be crashing for lack of this pod. A Job's pod is awaited until it has completed."""
+    """Whether a pod is still starting, so that pods that need it may crash. A Job's pod counts until it completes."""
     is_up = condition(pod, "Ready") and pod["spec"].get("restartPolicy", "Always") == "Always"
     return (
         phase(pod) in ("Pending", "Running")
@@ -127,7 +132,7 @@ def _is_starting(pod: Object) -> bool:
 
 
 def _containers(pods: Sequence[Object]) -> Iterator[tuple[_Key, Object, Object]]:
-    """Those that the kubelet still tries to run."""
+    """Yield the key, pod and status of each container that the kubelet still tries to run."""
     for pod in pods:
         if phase(pod) in ("Pending", "Running"):
             yield from (((_uid(pod), one["name"]), pod, one) for one in containers(pod))

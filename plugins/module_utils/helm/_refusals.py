@@ -21,7 +21,7 @@ _WITHOUT_BALANCER = (
 
 @dataclass(frozen=True)
 class _Rule:
-    """A refusal that waiting does not heal once it has lasted `seconds`. The pattern's match is quoted."""
+    """Matches the warning of a refusal, which is permanent once it has lasted `seconds`. The match is quoted."""
 
     pattern: str
     advice: str
@@ -44,7 +44,7 @@ _RULES = {
         _Rule(r"storageclass\S* \S+ not found", "Create the StorageClass, or correct eks_openwhisk_storage_class", 30),
         _Rule(r"VolumeLimitExceeded: .*", "Raise the quota of EBS storage in Service Quotas", 30),
     ),
-    # A terminating pod counts towards a ResourceQuota
+    # The rule waits 90 s, because a terminating pod still counts towards a ResourceQuota
     "pods": (
         _Rule(
             r"(exceeded quota|failed quota|violates PodSecurity|admission webhook \S+ denied).*",
@@ -57,7 +57,10 @@ _RULES = {
 
 @dataclass(frozen=True)
 class Obstacle:
-    """Why an object lacks what it needs. It is a refusal after `seconds`, or never if that is None."""
+    """Why an object lacks its load balancer, volume or pods.
+
+    The obstacle counts as permanent after `seconds`, or never if `seconds` is None.
+    """
 
     summary: str
     cause: str
@@ -65,7 +68,7 @@ class Obstacle:
 
 
 def obstacles(objects: Iterable[Object], events: Sequence[Object]) -> Iterator[Obstacle]:
-    """The obstacles of those Services, claims and workloads whose newest warning explains what they lack."""
+    """Yield an obstacle for each Service, claim or workload that lacks something and has a warning event."""
     for item in objects:
         if (lacking := lacks(item)) and (event := last_warning(item, events)):
             subject = f"{event['involvedObject'].get('kind')} {name_of(item)}"
@@ -80,12 +83,15 @@ def obstacles(objects: Iterable[Object], events: Sequence[Object]) -> Iterator[O
 
 
 def rollout_is_refused(objects: Sequence[Object], events: Sequence[Object]) -> bool:
-    """Whether one of the objects has an obstacle that is a refusal at once."""
+    """Whether one of the objects has an obstacle that is permanent from the start."""
     return any(one.seconds == 0 for one in obstacles(objects, events))
 
 
 def lacks(item: Object) -> str:
-    """What a Service, claim or workload still waits for; empty if nothing. The items of a list have no kind."""
+    """Return what a Service, claim or workload still waits for, or an empty string.
+
+    The kind is inferred from the fields, because the items of a Kubernetes list have no `kind`.
+    """
     spec, status = item.get("spec", {}), item.get("status", {})
     if item["metadata"].get("deletionTimestamp"):
         return ""

@@ -22,12 +22,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._refusals im
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 _INTERVAL = 3
-# An upgrade or rollback may be about to remove the object that was refused before it began
+# Minimum wait for a refusal from before the watch began, because the upgrade or rollback may remove the refused object
 _EARLIER_REFUSAL_SECONDS = 60
 
 
 class Watch:
-    """One wait. `failure` says why it cannot succeed, and is empty while it can."""
+    """Observes a release during one wait. `failure` says why the wait cannot succeed, and is empty otherwise."""
 
     def __init__(self, release: Release) -> None:
         self.failure = ""

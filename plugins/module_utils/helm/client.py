@@ -15,8 +15,8 @@ MAJOR_VERSION = 3
 """The oldest supported major version."""
 NOT_FOUND = "release: not found"
 HISTORY_MAX = 10
-# Flags that apply a revision and wait for it, by major version. Helm 4 is told to work as Helm 3 does. Its own way of
-# waiting ignores load balancers, and server-side apply fails on fields that kubectl or a role has changed since.
+# Flags that apply a revision and wait for it, by major version. Helm 4 gets Helm 3's behavior: its default wait ignores
+# load balancers, and server-side apply fails on fields that kubectl or a role has changed.
 _APPLY_AND_WAIT = {MAJOR_VERSION: ["--wait"], 4: ["--wait=legacy", "--server-side=false"]}
 
 Run = Callable[[Sequence[str], str], tuple[int, str, str]]
@@ -52,7 +52,7 @@ class Target:
 
 
 class Helm:
-    """Helm for one release."""
+    """Runs the helm CLI for one release."""
 
     def __init__(self, run: Run, target: Target, run_rollout: Run | None = None) -> None:
         """`run_rollout` replaces `run` for the commands that wait for pods."""

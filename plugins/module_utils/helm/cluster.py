@@ -33,7 +33,7 @@ class KubernetesCluster:
         self._target = target
         self._kubeconfig, self._log_dir, self._secrets = kubeconfig, log_dir, secrets
 
-    # The typed APIs take almost a second to load, and an up-to-date release needs none of them
+    # The typed APIs are loaded on first use: that takes almost a second, and an up-to-date release needs none
     @cached_property
     def _core(self) -> Any:
         from kubernetes.client import CoreV1Api

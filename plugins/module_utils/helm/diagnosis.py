@@ -33,7 +33,8 @@ _PULL_LIMIT_ADVICE = (
     "the nodes have reached a registry's pull limit: set docker.registry.username and "
     "docker.registry.password in eks_openwhisk_values, or eks_openwhisk_image_registry to a mirror"
 )
-# The order of pods. Without a readiness probe, a pod in a crash loop is ready between its crashes
+# The order in which pods are reported. _RESTARTED is a ready pod that has crashed: without a readiness probe, a pod in
+# a crash loop is ready between its crashes
 _FAILING, _RESTARTED, _WARNED, _WAITING = range(4)
 
 
@@ -74,7 +75,7 @@ def _claim(claim: Object, events: Sequence[Object]) -> list[str]:
 
 
 def _pods(pods: Sequence[Object], events: Sequence[Object], quotes: _Quotes) -> Iterator[str]:
-    """Replicas that fail in the same way share a phrase, so that they do not crowd out another cause."""
+    """Yield a phrase for each unhealthy pod. Replicas that fail alike share one, to leave room for other causes."""
     groups: dict[tuple[Any, ...], list[tuple[Object, str]]] = {}
     for pod in sorted(pods, key=_last_crash_time, reverse=True):
         rank, reason = _pod(pod, events, quotes)
@@ -110,7 +111,7 @@ def _pod(pod: Object, events: Sequence[Object], quotes: _Quotes) -> tuple[int, s
 def _container(pod: Object, container: Object, events: Sequence[Object], quotes: _Quotes) -> Iterator[str]:
     name, waiting, ended = container["name"], obstacle(container), last_crash(container)
     if waiting and not (ended and waiting.get("reason") == "CrashLoopBackOff"):
-        # The back-off's own message lacks the registry's response in older versions of Kubernetes
+        # The pull's event is quoted, because older Kubernetes versions omit the registry's response from the back-off
         pulls = [event for event in events if (event.get("message") or "").startswith("Failed to pull")]
         pull = _last_warning(pod, pulls) if waiting.get("reason") == "ImagePullBackOff" else ""
         yield f"container {name} is waiting: {pull.replace('Failed', 'ImagePullBackOff', 1) or one_line(waiting)}"

@@ -114,7 +114,7 @@ def runtime_image(entry: Mapping[str, Any]) -> str:
 
 
 def _runtime_prefix(entry: Mapping[str, Any], prefix: str) -> str:
-    """An invoker puts its own registry only before an image that has no key `registry`."""
+    """Return the prefix that an invoker adds to a runtime's image: none if the image has the key `registry`."""
     return "" if isinstance(entry["image"], Mapping) and entry["image"].get("registry") else prefix
 
 

@@ -14,7 +14,8 @@ from ansible.module_utils.common.yaml import yaml_dump_all, yaml_load_all
 Manifest = Mapping[str, Any]
 Key = tuple[str, str]
 
-# The mutable spec fields of each kind, according to the API reference. Of a Pod's containers, only the image is
+# The mutable spec fields of each kind, according to the API reference. A Pod's containers are not listed, because only
+# their image is mutable
 CHANGEABLE = {
     "Job": {"parallelism", "suspend", "activeDeadlineSeconds", "backoffLimit", "ttlSecondsAfterFinished"},
     "Pod": {"activeDeadlineSeconds"},
@@ -81,14 +82,17 @@ def is_internal(annotations: Mapping[str, Any]) -> bool:
 
 
 def _scheme(service: Manifest) -> str:
-    """Kubernetes accepts a change of it, but applies the scheme only when it creates the load balancer."""
+    """Return the scheme of a Service's load balancer, or an empty string.
+
+    Kubernetes accepts a change of the scheme, but applies it only when it creates the load balancer.
+    """
     if service["spec"].get("type") != "LoadBalancer":
         return ""
     return "internal" if is_internal(service["metadata"].get("annotations") or {}) else "internet-facing"
 
 
 def claim_problems(before: str, after: str) -> list[str]:
-    """One line for each claim change that Kubernetes rejects and that recreating the claim would lose data for."""
+    """Return a message for each claim with a change that Kubernetes rejects. Recreating the claim would lose data."""
     live = by_key(parse(before))
     problems = []
     for (kind, name), document in sorted(by_key(parse(after)).items()):

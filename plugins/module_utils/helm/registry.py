@@ -118,7 +118,7 @@ def query_image(name: str, seconds: float, credentials: Credentials | None = Non
 
 
 def _query_ecr(name: str, account: str, region: str) -> Finding:
-    """An image that ECR lacks is unknown, not missing: a pull-through cache gets it at the first pull."""
+    """Check an image in ECR. An absent image is UNKNOWN, because a pull-through cache fetches it at the first pull."""
     image = parsed(name)
     wanted = {"imageDigest": image.digest} if image.digest else {"imageTag": image.tag}
     try:

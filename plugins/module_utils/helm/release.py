@@ -53,7 +53,7 @@ class Wanted:
     chart: Path
     values: Values
     first_values: Values
-    """Values that only the first revision has, for work that must never be done again."""
+    """Values that only the first revision has, for work that must never be repeated, such as wiping a database."""
     recreate: Sequence[Replacement] = ()
     """Objects that an upgrade deletes and creates again, even if the release is current."""
     find_drift: Callable[[str], list[str]] | None = None
@@ -61,7 +61,7 @@ class Wanted:
     has_data: Callable[[str], bool] | None = None
     """Returns whether an object of a manifest that can hold data exists. The first values are then not used."""
     initialized: bool | None = None
-    """Whether the work of the first values is known to be done, or known to be missing. None if it is not known."""
+    """Whether the work of `first_values` has been done; None if that is unknown."""
     wait_for_deletions: Callable[[str], None] | None = None
     """Waits until no object of a manifest is terminating."""
 
@@ -162,7 +162,7 @@ def _preview(helm: Helm, wanted: Wanted, action: str, live: Revision | None) -> 
         action = "adopt"
     if action in {"upgrade", "take over", "adopt"} and wanted.needs_first_values:
         action = "initialize"
-    # Helm cannot do a dry run on such a release
+    # Helm cannot do a dry run on a release that is pending or uninstalled, so only its status is shown
     if live is not None and action_for(live) != "upgrade":
         planned = Outcome(True, action, live.number, f"revision {live.number}: {live.status}\n", "deployed\n")
     else:
@@ -203,7 +203,7 @@ def _has_unrecorded_data(helm: Helm, wanted: Wanted) -> bool:
 
 
 def _may_hold_data(revision: Revision, wanted: Wanted) -> bool:
-    """Whether the objects of a revision can hold data. Only one with the first values started from nothing."""
+    """Whether a revision's objects can hold data. They are known to be empty only in an unfinished first install."""
     return bool(wanted.first_values) and (
         bool(wanted.initialized) or not contains(revision.values, wanted.first_values)
     )

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What a Kubernetes cluster that the user runs would refuse during the installation, and what it would expose."""
+"""Checks what the user's own Kubernetes cluster would reject during the installation, and what it would expose."""
 
 from __future__ import annotations
 
@@ -26,10 +26,10 @@ _ENFORCE = "pod-security.kubernetes.io/enforce"
 
 
 def admission_problems(release: Release, values: Object, keeper: Object | None) -> Iterator[str]:
-    """One message for each obstacle.
+    """Yield a message for each conflict with the cluster's node ports, Pod Security or DNS.
 
     Args:
-        values: those of the release.
+        values: the release's Helm values.
         keeper: the log keeper's DaemonSet, if the release has it.
     """
     if values["whisk"]["ingress"]["type"] == "NodePort":
@@ -78,7 +78,7 @@ def _pod_security_problems(release: Release, keeper: Object | None) -> Iterator[
 
 
 def exposure(nodes: Sequence[Object]) -> Iterator[str]:
-    """Name the public addresses on which the API's node port is open."""
+    """Yield a warning if the API's node port is open on public addresses."""
     public = {
         f"{name_of(node)} ({entry['address']})"
         for node in nodes
@@ -94,7 +94,7 @@ def exposure(nodes: Sequence[Object]) -> Iterator[str]:
 
 
 def network_findings(release: Release, nodes: Sequence[Object], subnet: str) -> tuple[list[str], list[str]]:
-    """The problems and warnings if the API would be outside `subnet`. An installed one keeps working."""
+    """Return the problems and warnings if the API would be outside `subnet`. An installed API gets only a warning."""
     network = parse_subnet(subnet)
     addresses = node_addresses(nodes, network)
     if network is None or not addresses or ip_address(addresses[0]) in network:
@@ -109,7 +109,10 @@ def network_findings(release: Release, nodes: Sequence[Object], subnet: str) -> 
 
 
 def _trial_namespace(release: Release) -> tuple[str, bool]:
-    """Where to try pods, and whether Pod Security is the same there. Without a label, it is the default."""
+    """Return the namespace for dry runs of pods, and whether its Pod Security level applies to the release.
+
+    Before the release's namespace exists, `default` stands in for it, unless `default` has a level of its own.
+    """
     if release.get(f"/api/v1/namespaces/{release.namespace}"):
         return release.namespace, True
     default = release.get("/api/v1/namespaces/default") or {"metadata": {}}
@@ -117,7 +120,7 @@ def _trial_namespace(release: Release) -> tuple[str, bool]:
 
 
 def _refusal(release: Release, namespace: str, spec: Object) -> str:
-    """Why the API server refuses a pod in a dry run, or an empty string."""
+    """Return why the API server rejects a pod in a dry run, or an empty string."""
     item = {"apiVersion": "v1", "kind": "Pod", "metadata": {"generateName": "lambdafs-trial-"}, "spec": spec}
     try:
         release.create(f"/api/v1/namespaces/{namespace}/pods", item, dry_run=True)

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Where clients reach OpenWhisk's API."""
+"""Selects the host at which clients reach OpenWhisk's API."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def openwhisk_api_host(services: Sequence[Mapping[str, Any]], cluster: Mapping[s
     Args:
         services: the API's Service, or none.
         cluster: read only for a NodePort: its `nodes`, the `subnet` whose addresses are preferred, and the addresses in
-            the API's certificate (`certified`). Such a node is kept for as long as it is ready and lasting.
+            the API's certificate (`certified`). A certified address is preferred, so that the host is stable.
     """
     if not services:
         return ""
@@ -37,14 +37,14 @@ def openwhisk_api_host(services: Sequence[Mapping[str, Any]], cluster: Mapping[s
 
 
 def _is_lasting(node: Mapping[str, Any]) -> bool:
-    """EKS cordons a node before it terminates it, and invoker nodes are scaled or are Spot Instances."""
+    """Whether a node is likely to stay. EKS cordons a node before it terminates it, and invoker nodes come and go."""
     group = node["metadata"].get("labels", {}).get("eks.amazonaws.com/nodegroup")
     return group is None or not (group == _INVOKER_GROUP or node.get("spec", {}).get("unschedulable"))
 
 
 def node_addresses(nodes: Sequence[Mapping[str, Any]], subnet: IPv4Network | None) -> list[str]:
-    """The IPv4 addresses of the ready nodes in the subnet or, if it has none, their internal ones."""
-    # An ExternalIP may be translated, so that pods cannot reach it
+    """Return the ready nodes' IPv4 addresses in the subnet or, if there are none, their internal addresses."""
+    # An ExternalIP counts only inside the subnet, because it may be a NAT address that pods cannot reach
     entries = [
         (entry["address"], entry["type"] == "InternalIP", subnet is not None and ip_address(entry["address"]) in subnet)
         for node in sorted(filter(is_node_ready, nodes), key=lambda node: str(node["metadata"]["name"]))

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Who can reach OpenWhisk's load balancer."""
+"""Checks the scheme of OpenWhisk's load balancer, and computes the source ranges of a public one."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _SSH = 22
 
 
 def scheme_problem(services: Sequence[Mapping[str, Any]], ingress: Mapping[str, Any]) -> str:
-    """What is wrong with the API's Service that only recreating it can fix; empty if nothing is.
+    """Return why the API's Service must be recreated, or an empty string: it is missing, or has the wrong scheme.
 
     Args:
         services: the Service as Kubernetes has it, or none.
@@ -41,8 +41,8 @@ def source_ranges(resources: Mapping[str, Sequence[Mapping[str, Any]]], named: I
     """The source ranges of a public load balancer. Never empty, because Kubernetes would then allow all addresses.
 
     Args:
-        resources: the deployment's instances, Elastic IPs and security groups. Its own calls arrive from their public
-            addresses.
+        resources: the deployment's instances, Elastic IPs and security groups. The deployment's own requests come
+            from their public addresses.
         named: additional ranges. If empty, the ranges that have SSH access to the VMs are used.
 
     Raises:

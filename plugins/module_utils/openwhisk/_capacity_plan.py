@@ -82,7 +82,7 @@ def capacity_plan(
 
 
 def _limits(given: Mapping[str, Any], room: int, pools: Pools) -> list[int]:
-    """The limit of each deployment. The last ones in use are write-only, and those after them get no requests."""
+    """Return each deployment's limit: the reading deployments, then the write-only ones, then 1 for unused ones."""
     used = min(given["used_deployments"] or given["deployments"], given["deployments"])
     writing = max(write_only_deployments(used, given["write_only_deployments"]), 0)
     load = Load(used - writing, writing, given["mixed_load"])

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The names in the self-signed certificate of OpenWhisk's API, and whether it can be kept."""
+"""Selects the names in the self-signed certificate of OpenWhisk's API, and checks whether it is current."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the values of the release need to know about a Kubernetes cluster that the user runs."""
+"""Reads the facts about the user's own Kubernetes cluster that the release's values depend on."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _DNS_PORT = 53
 
 
 def dns_service(release: Release) -> str:
-    """The name of the cluster's DNS Service with its namespace, or an empty string. RKE2's is not `kube-dns`."""
+    """Return the cluster's DNS Service as NAME.NAMESPACE, or an empty string. RKE2 does not name it `kube-dns`."""
     found = [
         (name_of(one) != "kube-dns", one["metadata"].get("labels", {}).get("k8s-app") != "kube-dns", name_of(one))
         for one in release.select("/api/v1/namespaces/kube-system/services", "")

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The capacity for NameNodes of a Kubernetes cluster that the user runs, from its Node objects."""
+"""Computes the NameNode capacity of the user's own Kubernetes cluster from its Node objects."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.capacit
     pool_memory_mb,
 )
 
-# The heaps of controller, Kafka and ZooKeeper with their overhead, and CouchDB. The chart requests nothing for them
+# Memory reserved for the controller, Kafka, ZooKeeper and CouchDB, because the chart sets no requests for them
 _CORE_MIB = 4096
-# Kubernetes, cloud controllers and Cilium set these during an outage or a drain
+# Prefixes of the taints that Kubernetes, cloud controllers and Cilium set during an outage or a drain
 _OUTAGE_TAINTS = ("node.kubernetes.io/", "node.cloudprovider.kubernetes.io/", "node.cilium.io/")
 _PLATFORM = {"kubernetes.io/arch": "amd64", "kubernetes.io/os": "linux"}
 
@@ -86,9 +86,9 @@ def cluster_plan(given: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
 
 
 def _capacity(nodes: Sequence[Mapping[str, Any]], label: str, invoker_mib: int) -> Nodes:
-    """The room for actions. Without a `label`, OpenWhisk's other pods share the nodes."""
+    """Return the nodes' capacity for actions. Without a `label`, OpenWhisk's other pods share these nodes."""
     count = max(len(nodes), 1)
-    # Any node may get the invoker, and each gets a share of the other pods
+    # Every node reserves memory for an invoker, which can be scheduled on any, and for its share of the other pods
     reserved_mib = ADDON_MIB + invoker_mib + (0 if label else _CORE_MIB // count)
     rooms = tuple(
         Room(
@@ -102,7 +102,7 @@ def _capacity(nodes: Sequence[Mapping[str, Any]], label: str, invoker_mib: int) 
 
 
 def _shortage(nodes: Nodes, pod: Room, deployments: int, waiting: int) -> str:
-    """Like `capacity.problem`, without the advice about EC2."""
+    """Return why the deployments do not fit, or an empty string. Unlike `capacity.problem`, it gives no EC2 advice."""
     if deployments + waiting <= (found := nodes.holds(pod)):
         return ""
     cells = f" and {waiting} stem cells" if waiting else ""
@@ -115,7 +115,7 @@ def _shortage(nodes: Nodes, pod: Room, deployments: int, waiting: int) -> str:
 
 
 def _taint(node: Mapping[str, Any]) -> str:
-    """The pods of actions tolerate no taint."""
+    """Describe a node's permanent taint, or return an empty string. Action pods tolerate no taint."""
     return next((f"has the taint {key}" for key in _taints(node) if not key.startswith(_OUTAGE_TAINTS)), "")
 
 

@@ -20,7 +20,7 @@ RESTART_ORDER = (CONTROLLER, SCHEDULER, NGINX, INVOKER)
 COMPONENTS = (ETCD, COUCHDB, *RESTART_ORDER)
 UP = "up"
 KNOWN_POOLS = "lambdafs.cluster/invoker-pools"
-"""An annotation of the controllers' StatefulSet: the pools that the running controllers know."""
+"""An annotation of the controllers' StatefulSet: the value of `pools` when the controllers last started."""
 _POOL = "CONFIG_whisk_containerPool_userMemory"
 
 
@@ -59,7 +59,7 @@ class Components:
         return [pod for pod in self.of(component) if started(pod) is not None]
 
     def unready(self, components: Sequence[str]) -> list[str]:
-        """Those of the components that have fewer ready pods than replicas."""
+        """Return those of the named components that have fewer ready pods than replicas."""
         return [
             name
             for name in components
@@ -94,7 +94,10 @@ class Components:
         return [pod for pod in self.running(INVOKER) if states[name_of(pod)] not in (UP, "")]
 
     def may_become_healthy(self, reported: Mapping[str, str]) -> bool:
-        """Whether an invoker may still be starting. With the scheduler, one that found no CouchDB never retries."""
+        """Whether an invoker that is not up may still be starting.
+
+        With the scheduler, an invoker that started before CouchDB never retries, and so stays unhealthy.
+        """
         early = self._older(INVOKER, self._last_start(COUCHDB)) if SCHEDULER in self.workloads else []
         stuck = [pod for pod in self.unhealthy_invokers(reported) if pod in early]
         return sum(state != UP for state in self.invoker_states(reported).values()) > len(stuck)

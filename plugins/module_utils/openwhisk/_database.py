@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Finds out what OpenWhisk's CouchDB holds, because the chart's Job that initializes it also wipes it."""
+"""Checks whether OpenWhisk's CouchDB has data, because the chart's Job that initializes it also wipes it."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ _GENERATED = ("_design/", "whisk.system/invokerHealthTestAction")
 
 
 def state_of(databases: Sequence[str], documents: Callable[[str], Iterable[str]]) -> str:
-    """EMPTY if the Job has not finished and no user has stored an entity, otherwise INITIALIZED.
+    """Return EMPTY if the chart's Job has not finished and no user has stored an entity, otherwise INITIALIZED.
 
     Args:
         databases: the names of all databases. The Job creates its marker last.
@@ -41,7 +41,7 @@ def read_state(release: Release, pods: Sequence[Object]) -> tuple[str, str]:
         return UNKNOWN, "it has no ready pod or no credentials"
     name, password = (base64.b64decode(secret["data"][key]).decode() for key in ("db_username", "db_password"))
     reasons = []
-    # Where the chart's NetworkPolicies are enforced, they block the API server's proxy
+    # Port forwarding is the fallback, because the chart's NetworkPolicies, where enforced, block the API server's proxy
     for send in (release.proxy, release.forward):
         try:
             return _query(partial(send, pods[0]), {"name": name, "password": password}), ""
@@ -51,7 +51,7 @@ def read_state(release: Release, pods: Sequence[Object]) -> tuple[str, str]:
 
 
 def _query(send: Callable[..., tuple[Any, str]], login: Object) -> str:
-    # The API server's proxy removes the Authorization header, but passes cookies on
+    # The login uses a session cookie, because the API server's proxy removes the Authorization header
     _session, cookie = send("_session", login)
 
     def documents(database: str) -> list[str]:

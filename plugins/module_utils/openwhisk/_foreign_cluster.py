@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What is in the way of OpenWhisk in a Kubernetes cluster that the user runs."""
+"""Checks whether the user's own Kubernetes cluster can run OpenWhisk."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ _DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
 
 
 def foreign_cluster_problems(found: Mapping[str, Any]) -> Iterator[str]:
-    """One message for each obstacle.
+    """Yield a message for another deployment's release, a missing StorageClass, and a missing node label.
 
     Args:
         found: the cluster's `nodes` and storage `classes`; the `values` of the release; its `release` and `namespace`,
-            and whether it exists with other keys than the state directory has (`is_foreign`).
+            and whether the release exists with keys that the state directory lacks (`is_foreign`).
     """
     if found["is_foreign"]:
         yield (

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which cluster and which release belong to a deployment whose Kubernetes is the user's own."""
+"""Identifies the cluster and the release that belong to a deployment on the user's own Kubernetes."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ class Deployment:
     Attributes:
         key: the API key of `whisk.system`. It is saved before anything is installed.
         certificate: the API's certificate in PEM format.
-        record: the `uid` and `server` of the cluster, and the `namespace` and `release` there. 0.6.0 wrote none.
+        record: the `uid` and `server` of the cluster, and the `namespace` and `release`; None from release 0.6.0.
     """
 
     key: str
@@ -75,7 +75,7 @@ def identify(release: Release, deployment: Deployment, confirmed: str) -> str:
         confirmed: the UID of a cluster that may replace the deployment's.
 
     Raises:
-        KubernetesError: it is another cluster, or it could not be queried.
+        KubernetesError: the kubeconfig selects another cluster, or the cluster could not be queried.
     """
     try:
         uid = json.loads(release.read("/api/v1/namespaces/kube-system"))["metadata"]["uid"]
@@ -95,10 +95,10 @@ def identify(release: Release, deployment: Deployment, confirmed: str) -> str:
 
 
 def require_free_secrets(release: Release, deployment: Deployment, record: str) -> None:
-    """Check that a first installation in the place that `record` names replaces no Secret.
+    """Check that a first installation would overwrite no Secret in the cluster and namespace that `record` names.
 
     Raises:
-        KubernetesError: it would, or a request failed.
+        KubernetesError: a Secret's name is taken, or a request failed.
     """
     if deployment.record == json.loads(record):
         return
@@ -112,7 +112,7 @@ def require_free_secrets(release: Release, deployment: Deployment, record: str) 
 
 
 def _mismatch(release: Release, deployment: Deployment, uid: str) -> str:
-    """Describe the deployment's cluster, unless it is this one."""
+    """Return a description of the deployment's cluster, or an empty string if it is the one with this UID."""
     if deployment.record is None:
         place = f"release {release.name} in the namespace {release.namespace}"
         return "" if deployment.owns(release) else f"the one that has this deployment's {place}"

@@ -18,7 +18,7 @@ def image_digests(
     installed: Sequence[str],
     docker_registry: Mapping[str, Any] | None = None,
 ) -> dict[str, str]:
-    """The digest of each runtime's image by its name. If the registry did not report one, the installed one is kept.
+    """Map each runtime's image to its digest. The installed digest is kept if the registry did not report one.
 
     Args:
         runtimes: families of runtimes, as in OpenWhisk's manifest.

@@ -15,7 +15,7 @@ _FIELDS = {"system": "system", "guest": "guest", "db_password": "database"}
 
 
 def installed_keys(release_secrets: Sequence[Mapping[str, Any]]) -> dict[str, str]:
-    """The credentials that the Secrets of a release have."""
+    """Return the credentials that are stored in a release's Secrets."""
     return {
         _FIELDS[field]: base64.b64decode(value).decode(errors="surrogateescape")
         for secret in release_secrets

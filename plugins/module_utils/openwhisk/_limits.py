@@ -14,9 +14,9 @@ class Load:
     """The deployments that clients use.
 
     Attributes:
-        reading: the number of those that serve reads and mkdirs.
+        reading: the number of deployments that serve reads and mkdirs.
         writing: the number of write-only ones, which serve creates, renames and deletes.
-        is_mixed: whether both kinds can be busy at once. If not, the idle kind gives up its room.
+        is_mixed: whether both kinds can be busy at once. If not, each kind may use the other's capacity.
     """
 
     reading: int
@@ -30,7 +30,7 @@ class Load:
 
 
 def shared_limits(load: Load, room: int, limit: int, write_limit: int) -> tuple[int, int]:
-    """The limits of a reading and of a write-only deployment. One that is given as 0 becomes a share of the room."""
+    """Return the limits of a reading and of a write-only deployment. A limit of 0 becomes a share of the capacity."""
 
     def share(free: int, deployments: int) -> int:
         return max(free // max(deployments, 1), 1)

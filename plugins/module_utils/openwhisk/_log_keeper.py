@@ -16,7 +16,7 @@ NODE_LOGS = "/var/log"
 
 
 def log_keeper(settings: Mapping[str, Any], script: str, max_mb: int, busybox: Mapping[str, Any]) -> dict[str, Any]:
-    """The DaemonSet.
+    """Return the DaemonSet that runs keep_logs.sh on the invoker nodes.
 
     Args:
         settings: the settings by their names in the role, without its prefix.

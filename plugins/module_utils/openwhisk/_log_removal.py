@@ -17,8 +17,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes impor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._log_keeper import NODE_LOGS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
-# The keeper names a log POD_INODE.log. The index goes last, because it shows that a node has logs. The parent may hold
-# those of another namespace
+# Deletes the logs, which the keeper names POD_INODE.log. The index is deleted last, because may_have_logs tests for it.
+# The parent directory is kept if it holds the logs of another namespace
 _SCRIPT = """set -eu
 [ -d "$1/lambdafs/$2" ] || exit 0
 cd "$1/lambdafs/$2"
@@ -32,12 +32,12 @@ _ENDED = ("Succeeded", "Failed")
 
 
 def log_directory(release: Release) -> str:
-    """Where a node has the logs."""
+    """Return the directory in which a node stores the kept logs."""
     return f"{NODE_LOGS}/lambdafs/{release.namespace}"
 
 
 def may_have_logs(release: Release, node: str) -> bool:
-    """False only if the node's kubelet reports that it has none."""
+    """Whether a node may have kept logs. This is false only if its kubelet reports that their index is missing."""
     try:
         release.read(f"/api/v1/nodes/{node}/proxy/logs/lambdafs/{release.namespace}/index", last_bytes=1)
     except KubernetesError as error:
@@ -49,7 +49,7 @@ def remove_logs(release: Release, keeper: Object, nodes: Sequence[str], timeout:
     """Run a pod on each node that deletes its logs. Return the reason for each node that still has them.
 
     Args:
-        keeper: the log keeper's DaemonSet, whose image, mount and privileges these pods have.
+        keeper: the log keeper's DaemonSet, from which the pods take their image, mount and privileges.
     """
     failures, started = {}, {}
     for node in nodes:

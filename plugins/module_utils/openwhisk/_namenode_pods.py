@@ -39,7 +39,11 @@ class Cutoffs:
     updated: Mapping[int, float]
 
     def is_outdated(self, pod: Object) -> bool:
-        """Whether an action's pod is an outdated NameNode. With the scheduler, only its name shows the action."""
+        """Whether an action's pod is an outdated NameNode.
+
+        With the scheduler, only a pod's name shows its action. A pod with a truncated name is therefore compared with
+        the latest update of any deployment.
+        """
         if len(name_of(pod)) >= _TRUNCATED:
             return created(pod) < max(self.updated.values(), default=0)
         number = deployment_of(pod, self.prefix)
@@ -47,7 +51,7 @@ class Cutoffs:
 
 
 def deployment_of(pod: Object, prefix: str) -> int | None:
-    """The number of the deployment that an action's pod belongs to, or None. A label shows it if the name is cut."""
+    """Return the deployment number of an action's pod, or None. A label is read if the pod's name is truncated."""
     if len(name_of(pod)) >= _TRUNCATED:
         action, pattern = pod["metadata"].get("labels", {}).get("openwhisk/action", ""), f"^{re.escape(prefix)}"
     else:
@@ -57,7 +61,9 @@ def deployment_of(pod: Object, prefix: str) -> int | None:
 
 
 def cutoffs_of(prefix: str, count: int, deployments: Sequence[Object], invokers: Sequence[Object]) -> Cutoffs:
-    """The cutoffs for registered deployments. A NameNode also ends with its invoker, as after a change of the image.
+    """Return the cutoffs of the registered deployments.
+
+    A NameNode stops with its invoker, as after a change of the image, so no cutoff precedes the oldest invoker.
 
     Args:
         deployments: as `whisk_deployments` returns them.
@@ -74,8 +80,8 @@ def stop_outdated(
     """Delete the pods of outdated NameNodes, and wait until they are gone.
 
     Returns:
-        The names of the pods, and the time before which no live NameNode has started: one for each deployment, and a
-        last one for all surplus deployments.
+        The names of the pods, and the earliest possible start time of a live NameNode: one time for each deployment,
+        and a last one for all surplus deployments.
 
     Raises:
         KubernetesError: a request failed, or a pod was not deleted in time.

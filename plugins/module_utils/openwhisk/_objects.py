@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Lists the objects in and around the namespace of a release, and tells which of them belong to it."""
+"""Lists the objects in a release's namespace and its cluster-wide objects, and decides which belong to the release."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes impor
     name_of,
 )
 
-# What Kubernetes maintains by itself
+# Kinds that Kubernetes maintains by itself
 _DERIVED_KINDS = ("Endpoints", "Event")
 _IN_EVERY_NAMESPACE = (("ConfigMap", "kube-root-ca.crt"), ("ServiceAccount", "default"))
 
@@ -40,13 +40,13 @@ class Found:
 
     @property
     def is_automatic(self) -> bool:
-        """Whether Kubernetes creates and deletes it with its owner or its namespace."""
+        """Whether Kubernetes creates and deletes the object with its owner or its namespace."""
         return bool(self.item["metadata"].get("ownerReferences")) or (self.kind, name_of(self.item)) in (
             _IN_EVERY_NAMESPACE
         )
 
     def belongs_to(self, release: Release) -> bool:
-        """Whether Helm, an invoker, a StatefulSet or the role has created it for the release."""
+        """Whether Helm, an invoker, a StatefulSet or the role has created the object for the release."""
         name, metadata = name_of(self.item), self.item["metadata"]
         labels, annotations = metadata.get("labels", {}), metadata.get("annotations", {})
         if "meta.helm.sh/release-name" in annotations:
@@ -86,7 +86,7 @@ def list_objects(release: Release) -> tuple[list[Found], list[str]]:
         except KubernetesError as error:
             if error.status != HTTPStatus.SERVICE_UNAVAILABLE:
                 raise
-            # Metrics are not stored, and their server is often down with a node
+            # The metrics API is ignored: it stores no objects, and its server is often down together with a node
             unknown += [] if "metrics.k8s.io" in api else [api]
             continue
         for resource in resources:
@@ -95,7 +95,7 @@ def list_objects(release: Release) -> tuple[list[Found], list[str]]:
             try:
                 items = release.select(path, "" if scope else "app.kubernetes.io/managed-by=Helm")
             except KubernetesError as error:
-                # Someone else's custom resource fails while its conversion webhook is down
+                # Listing a custom resource fails while its conversion webhook is down
                 if error.status != HTTPStatus.FORBIDDEN and not (error.status and _is_extension(api)):
                     raise
                 unknown += [f"{api}/{resource['name']}"] if scope else []

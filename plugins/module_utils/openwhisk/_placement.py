@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""How OpenWhisk assigns deployments to the invokers' pools."""
+"""Predicts how OpenWhisk assigns deployments to the invokers' pools."""
 
 from __future__ import annotations
 
@@ -20,12 +20,15 @@ _NAMESPACE = "whisk.system"
 
 
 def action_concurrency(queue: Mapping[str, Any], configured: int, maximum: int) -> int:
-    """The queue's concurrency. Without a queue, only the highest one keeps NameNodes from evicting each other."""
+    """Return the concurrency to register for the actions: the queue's, or else the configured or highest one.
+
+    Without a queue, only the highest concurrency keeps NameNodes from evicting each other.
+    """
     return int(queue.get("concurrency", configured or min(MAX_CONCURRENCY, maximum)))
 
 
 def home_invoker(action: str, invokers: int) -> int:
-    """The invoker of an action without the scheduler. Others run it only while requests occupy that whole pool."""
+    """Return the invoker that runs an action without the scheduler. Others run it only while that invoker is full."""
     return abs(_java_hash(_NAMESPACE) ^ _java_hash(f"{_NAMESPACE}/{action}")) % invokers
 
 
@@ -52,7 +55,7 @@ class Pools:
 
     @property
     def even_room(self) -> int:
-        """The NameNodes that all pools hold if each deployment has as many as those of the fullest pool can."""
+        """The NameNodes that fit in all pools if every deployment has the limit that the most crowded pool allows."""
         return self.slots * sum(self.deployments) // max(*self.deployments, 1)
 
 

@@ -19,10 +19,10 @@ _COUNTER = re.compile(
 
 
 def cpu_times(release: Release, after: float, timeout: float) -> dict[str, dict[str, Any]]:
-    """For each running pod that has a CPU limit: that limit in `cores`, and its `node_address`.
+    """Return the CPU limit in `cores` and the `node_address` of each running action pod that has a limit.
 
-    If its kubelet has a counter for it, also the `seconds` used, and their `time`.
-    A kubelet updates its counters every 10 to 20 s, so this waits for ones that were taken `after` that time.
+    If the kubelet has a counter for a pod, the result also has the CPU `seconds` and the `time` of that sample.
+    A kubelet updates its counters every 10 to 20 s, so this waits for samples from the time `after` or later.
 
     Raises:
         KubernetesError: a request failed.

@@ -28,7 +28,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._compon
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._database import EMPTY, UNKNOWN, read_state
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
-# CouchDB and the invokers have no readiness probe
+# Seconds to wait for CouchDB and the invokers to work once their pods are ready: they have no readiness probe
 _COUCHDB_STARTUP_SECONDS = 60
 _INVOKER_STARTUP_SECONDS = 120
 

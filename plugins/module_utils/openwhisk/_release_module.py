@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The common frame of the private modules that work on the Kubernetes objects of an OpenWhisk release."""
+"""Shared options and error handling of the private modules that work on an OpenWhisk release's Kubernetes objects."""
 
 from __future__ import annotations
 

@@ -9,7 +9,7 @@ from typing import Any
 
 
 def plain_values(values: Mapping[str, Any]) -> dict[str, Any]:
-    """The values of every revision. They never wipe the database, and have no password, because modules log them."""
+    """Return the values for every revision: without the database wipe, and without passwords, which would be logged."""
     plain = {**values, "db": {**(values["db"] or {}), "wipeAndInit": False}}
     registry = (values.get("docker") or {}).get("registry") or {}
     if registry.get("password"):
@@ -27,6 +27,9 @@ def secret_values(keys: Mapping[str, str], registry_password: str) -> dict[str, 
 
 
 def first_values(own: Mapping[str, Any]) -> dict[str, Any]:
-    """The values for a new or empty database. An external one may hold data, so only the user's `own` wipe it."""
+    """Return the values that initialize, and so wipe, a new or empty database.
+
+    An external database may hold data, so it is wiped only if the user's `own` values request that.
+    """
     database = own.get("db") or {}
     return {"db": {"wipeAndInit": True}} if database.get("wipeAndInit") or not database.get("external") else {}

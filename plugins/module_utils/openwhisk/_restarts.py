@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which pods of OpenWhisk a rolling restart replaces."""
+"""Selects the pods of OpenWhisk that a rolling restart replaces."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ def restart_cutoff(now: float, max_days: int, requested_at: int) -> str:
 
 
 def outdated_pods(pods: Sequence[Object], cutoff: str, invoker: str) -> list[str]:
-    """The names of the pods to restart. Those of the StatefulSet `invoker` come last: they connect to the others."""
+    """Return the names of the pods to restart. Invokers come last, because they connect to the other pods."""
     names = (name_of(pod) for pod in pods if pod["metadata"]["creationTimestamp"] < cutoff)
     return sorted(names, key=lambda name: (name.startswith(invoker), name))
 

@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Why the role eks_openwhisk rejects its settings, the NameNode jar, or a running OpenWhisk."""
+"""Checks the settings of the role eks_openwhisk, the NameNode jar, and a running OpenWhisk."""
 
 from __future__ import annotations
 

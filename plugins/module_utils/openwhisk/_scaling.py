@@ -50,7 +50,10 @@ def namenode_counts(release: Release, prefix: str) -> dict[str, dict[str, int]]:
 
 
 def stayed_pending(release: Release, since: float) -> list[str]:
-    """The pods of actions that were pending for too long, at any time since then. Waits for the young pending ones."""
+    """Return the action pods that were pending too long at any time after `since`.
+
+    If a pod has been pending for less than PENDING_SECONDS, wait until it starts or exceeds that time.
+    """
     until = time.time()
 
     def is_decided(pods: Sequence[Object]) -> bool:
@@ -61,7 +64,7 @@ def stayed_pending(release: Release, since: float) -> list[str]:
 
 
 def long_waits(pods: Sequence[Object], events: Sequence[Object], since: float, now: float) -> list[str]:
-    """The same for the pods of actions and the events of their namespace."""
+    """Return the names of the pods that were pending too long after `since`, including deleted pods."""
     waits = [*_deleted_waits(events, set(map(name_of, pods)))]
     for pod in pods:
         scheduled = condition(pod, "PodScheduled").get("lastTransitionTime")
@@ -85,6 +88,6 @@ def _deleted_waits(events: Sequence[Object], existing: set[str]) -> Iterator[tup
             found += [created(event), *map(seconds_of, filter(None, stamps))]
     for name, by_reason in times.items():
         if failures := by_reason.get("FailedScheduling"):
-            # One that never got a node has waited until the invoker gave up
+            # A pod that was never scheduled has waited until the invoker gave up, which counts as too long
             end = min(by_reason.get("Scheduled", [max(*failures, min(failures) + PENDING_SECONDS + 1)]))
             yield name, min(failures), end

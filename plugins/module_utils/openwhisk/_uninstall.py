@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Removes a deployment from a Kubernetes cluster that the user runs.
 
-It deletes the objects of the release itself, because `helm uninstall` needs Helm's record, waits for nodes that are
-down, and deletes the proof of ownership while action pods, claims and logs still exist.
+The objects are deleted through the Kubernetes API. `helm uninstall` would need Helm's record, wait for nodes that are
+down, and delete the Secrets that prove ownership while action pods, claims and logs still exist.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import po
 
 @dataclass
 class Removal:
-    """A phrase for each thing that was removed, or would be in check mode, and for each that stays."""
+    """The result of an uninstall: descriptions of what was removed, or would be in check mode, and of what remains."""
 
     removed: list[str] = field(default_factory=list)
     remaining: list[str] = field(default_factory=list)
@@ -78,7 +78,7 @@ def uninstall(release: Release, deployment: Deployment, keeper: Object, timeout:
     ]
 
     if not check_mode:
-        # The proofs of ownership go last, the strongest at the very end
+        # The Secrets prove ownership to a later run, so they are deleted last, and the one with the API key last of all
         order = (f"{release.name}-nginx", f"{release.name}-whisk.auth")
         secrets = [one for one in own if one.kind == "Secret"]
         for one in sorted(secrets, key=lambda one: [name_of(one.item) == name for name in reversed(order)]):
@@ -102,7 +102,7 @@ def _delete_all_but_secrets(release: Release, own: Sequence[Found], down: Sequen
     for one in objects:
         release.delete(one.path, one.item, propagationPolicy="Background")
 
-    # Until they have stopped, invokers create pods, and StatefulSets recreate claims
+    # The deletion is repeated, because invokers create pods and StatefulSets recreate claims until they have stopped
     def delete_all(kind: str) -> list[Found]:
         path = f"{kind.lower()}s"
         found = [one for item in release.select(path, "") if (one := Found(kind, path, item)).belongs_to(release)]

@@ -16,9 +16,9 @@ RESERVED_MILLICPUS = (60, 10, 5, 5)
 RESERVED_HALF_MILLICPUS_LATER = 5
 # The share of instance memory used by firmware and kernel, as Karpenter estimates it
 KERNEL_SHARE = 0.075
-# The add-ons: those that run on every node, and those of which a node may have one
+# Reserved on each node for add-ons: their DaemonSets, and one pod of each of their Deployments
 ADDON_MILLICPUS, ADDON_MIB = 340, 512
-# For small actions next to a pool full of NameNodes: the probe of verify.yml and the invoker's health check
+# Pool memory beyond the NameNodes', for small actions: the probe of verify.yml and the invoker's health check
 _HEADROOM_MB = 512
 MEMORY_FORM = re.compile(r"\s*(\d+)\s*([KMG])B?\s*", re.IGNORECASE)
 KIB = {"K": 1, "M": 1024, "G": 1024 * 1024}
@@ -42,14 +42,14 @@ LEAST = Room(1000, 10000)
 
 @dataclass(frozen=True)
 class Nodes:
-    """The invoker nodes."""
+    """The invoker nodes, with the capacity of each in `room`."""
 
     instance_type: str
     count: int
     room: Room
 
     def holds(self, pod: Room) -> int:
-        """How many pods of this size fit on all of them."""
+        """How many pods of this size fit on all nodes together."""
         return self.count * self.room.holds(pod)
 
 
@@ -141,7 +141,7 @@ def _headroom_mb(pod: Room) -> int:
 
 
 def _missing_headroom_mb(pool_mb: int, pod: Room) -> int:
-    """What a pool full of NameNodes lacks for small actions. OpenWhisk then evicts a NameNode together with them."""
+    """Return the memory that a pool full of NameNodes lacks for small actions. Without it, a NameNode is evicted."""
     return max(_headroom_mb(pod) - pool_mb % pod.memory_mib, 0)
 
 

@@ -100,7 +100,7 @@ def parse_host(text: str) -> tuple[str, bool]:
     """Parse `HOST`, `HOST:PORT` or an HTTP(S) URL into the host with its port, and whether to use TLS.
 
     Raises:
-        ValueError: it is none of these.
+        ValueError: the text has none of these forms.
     """
     parts = urlsplit(text if "://" in text else f"https://{text}")
     if parts.scheme not in ("http", "https") or not parts.hostname or parts.path not in ("", "/") or parts.username:
@@ -109,7 +109,7 @@ def parse_host(text: str) -> tuple[str, bool]:
 
 
 def trust(ca_file: str | None, validate_certs: bool) -> ssl.SSLContext:
-    """How certificates are checked: against a bundle, or the system's authorities, or not at all.
+    """Return the TLS context: it verifies certificates against `ca_file` or the system's CAs, or not at all.
 
     Raises:
         ValueError: the bundle cannot be read.

@@ -62,7 +62,7 @@ class Plan:
 
 
 def each(work: Callable[[T], R], items: Sequence[T], parallel: int) -> list[R]:
-    """The results for all items, in their order, `parallel` at a time; the first exception ends it."""
+    """Apply `work` to the items, `parallel` at a time, and return the results in order. An error cancels the rest."""
     if not items:
         return []
     with ThreadPoolExecutor(max_workers=min(parallel, len(items))) as pool:
@@ -83,11 +83,11 @@ class Deployments:
         self._parallel = parallel
 
     def path(self, name: str) -> str:
-        """The path of one of them."""
+        """Return the API path of an action."""
         return api_path("namespaces", DEFAULT_NAMESPACE, "actions", name)
 
     def read(self) -> dict[str, Registered]:
-        """All of them by name, from one list that is read page by page."""
+        """Return all actions by name, from the paginated listing."""
         found: dict[str, Registered] = {}
         path = api_path("namespaces", DEFAULT_NAMESPACE, "actions")
         skip = 0
@@ -99,7 +99,7 @@ class Deployments:
                 return found
 
     def read_one(self, name: str) -> Registered | None:
-        """One of them with what the list does not show, or None."""
+        """Return one action with the details that the listing omits, or None if it does not exist."""
         try:
             return from_action(self._client.get(self.path(name), code=False))
         except Refused as refusal:
@@ -108,7 +108,7 @@ class Deployments:
             raise
 
     def verified(self, present: Registered) -> Registered:
-        """The deployment with the hash of its code as it is downloaded, and all else as it is now."""
+        """Read a deployment again, and replace its annotated hash with the hash of its downloaded code."""
         read = self.read_one(present.name)
         if read is None:
             raise WhiskError(f"{present.name} was deleted while it was being read: run again")
@@ -127,7 +127,7 @@ class Deployments:
 
         Args:
             present: the deployments that exist.
-            names: those that should.
+            names: the deployments that should exist.
             wanted: their desired state.
             verifying: whether to read the code and settings from the server instead of trusting the annotations.
             prune: names to remove.

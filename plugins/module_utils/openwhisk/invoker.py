@@ -18,7 +18,7 @@ FILES = {
 }
 """Key in the Secret → path at which a NameNode's image reads the file."""
 ACTION_CONTAINER = "user-action"
-"""How the invoker names the container of an action; it fills in the one of this name in the template."""
+"""The name of an action's container. The invoker completes the container of this name in the pod template."""
 CPU_STEPS = 10
 TIMEOUTS = "whisk.container-proxy.timeouts"
 PODS = "whisk.kubernetes"
@@ -35,9 +35,9 @@ def invoker_options(settings: Mapping[str, Any]) -> str:
     if selector := settings.get("node_selector"):
         template["spec"]["nodeSelector"] = dict(selector)
     properties = {
-        # As in λFS's fork of the invoker. The default client blocks a thread for each request
+        # Akka's HTTP client, as in λFS's fork of the invoker. The default client blocks a thread for each request
         "whisk.container-pool.akka-client": "true",
-        # CouchDB would keep every HTTP request of λFS with its result. The caller of a blocking invocation has that
+        # Store only failed activations. CouchDB would otherwise keep the result of every HTTP request of λFS
         "whisk.activation.store-blocking-result-level": "STORE_FAILURES",
         f"{TIMEOUTS}.idle-container": settings["idle_container"],
         f"{TIMEOUTS}.pause-grace": settings["pause_grace"],
@@ -68,7 +68,10 @@ def pod_template(release: str, *, pinned: bool = False) -> dict[str, Any]:
 
 
 def _cpu_scaling(memory_mb: int, millicpus: int) -> dict[str, str]:
-    """OpenWhisk allocates CPU per memory step. A NameNode gets the requested CPU, and the smallest action a tenth."""
+    """Return the properties that give a NameNode the requested CPU, and the smallest action a tenth of it.
+
+    OpenWhisk allocates CPU in proportion to an action's memory, in steps.
+    """
     return {
         f"{PODS}.cpu-scaling.memory": f"{max(int(memory_mb) // CPU_STEPS, 1)}m",
         f"{PODS}.cpu-scaling.millicpus": str(-(-int(millicpus) // CPU_STEPS)),
@@ -77,5 +80,5 @@ def _cpu_scaling(memory_mb: int, millicpus: int) -> dict[str, str]:
 
 
 def _escaped(text: str) -> str:
-    """For the chart, which puts the options between double quotes of YAML."""
+    """Escape text for a double-quoted YAML string, in which the chart puts the options."""
     return json.dumps(text)[1:-1]

@@ -12,7 +12,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client 
 
 _MEGABYTE = 1024 * 1024
 DEFAULT_NAMESPACE = "_"
-# Our name of a limit, the server's, and what the server's unit is divided by
+# For each limit: the module's name, the server's name, and the divisor that converts the server's unit
 _REPORTED = (("memory", "memory", _MEGABYTE), ("timeout", "duration", 1), ("log_limit", "logs", _MEGABYTE))
 
 

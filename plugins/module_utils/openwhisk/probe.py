@@ -45,7 +45,7 @@ class Attempt:
 
 
 def chosen_kind(platform: Platform, kind: str | None, code: str | None) -> tuple[str, str]:
-    """Kind and code of the action.
+    """Return the runtime kind and the code of the temporary action.
 
     Raises:
         ValueError: the platform offers no kind with built-in code, or not the requested kind.
@@ -64,7 +64,7 @@ def chosen_kind(platform: Platform, kind: str | None, code: str | None) -> tuple
 
 
 def body_of(kind: str, code: str, main_class: str | None, memory: int | None) -> dict[str, Any]:
-    """The PUT of the action."""
+    """Return the body of the PUT request that creates the temporary action."""
     body: dict[str, Any] = {
         "exec": {"kind": kind, "code": code, **({"main": main_class} if main_class else {})},
         "annotations": as_pairs(web_annotations(True)),
@@ -98,7 +98,7 @@ def invoke(client: Client, namespace: str, action: str) -> Attempt:
 
 
 def run_probe(client: Client, values: Mapping[str, Any], check_mode: bool) -> dict[str, Any]:
-    """What `whisk_probe` returns.
+    """Wait for healthy invokers, invoke a temporary action, and return the result of `whisk_probe`.
 
     Raises:
         WhiskError: the API cannot be queried, or an expectation was not met in time.

@@ -55,7 +55,8 @@ def _on_invoker_nodes(name: str, pod: Mapping[str, Any], settings: Mapping[str, 
     }
     if selector := {**({ROLE: label} if settings["affinity"] else {}), **settings.get("node_selector", {})}:
         spec["nodeSelector"] = selector
-    # The diagnosis selects by release. The selector lacks that label, because it is immutable
+    # Failure reports find pods by the label `release`. The DaemonSet's selector omits it, because selectors are
+    # immutable
     labels = {"name": name, "release": settings["release"]}
     return {
         "apiVersion": "apps/v1",

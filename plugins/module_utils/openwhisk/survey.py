@@ -36,7 +36,7 @@ def web_status(client: Client, namespace: str, name: str) -> int:
 
 
 def survey(client: Client, values: Mapping[str, Any]) -> dict[str, Any]:
-    """What `whisk_deployments_info` returns.
+    """List the deployments, and return the result of `whisk_deployments_info`.
 
     Raises:
         WhiskError: the API cannot be queried, or rejects a request.

@@ -26,11 +26,11 @@ CHART_ANNOTATIONS = ("backend-protocol", "internal", "ssl-cert", "ssl-ports")
 # The Service through which the chart's nginx resolves names by default
 _CHART_DNS = "kube-dns.kube-system"
 ETCD_TAG = "v3.4.33"
-"""OpenWhisk's own choice; the chart's v3.4.0 is published in a form that containerd 2.1 and newer refuse."""
-# OpenWhisk's own default. With the chart's 1 s, a pause for garbage collection unregisters a scheduler or invoker
+"""The etcd version that OpenWhisk itself uses. containerd 2.1 and newer reject the manifest of the chart's v3.4.0."""
+# The lease is OpenWhisk's default. With the chart's 1 s, a GC pause unregisters a scheduler or invoker
 _ETCD_LEASE_SECONDS = 10
 IDLE_SECONDS = PATIENCE_SECONDS
-# With Akka's defaults of 3 to 20 s, a component exits if it starts on a busy node
+# Longer startup timeouts. With Akka's defaults of 3 to 20 s, a component exits if it starts on a busy node
 _JVM_OPTIONS = " ".join(
     f"-Dakka.{name}-timeout=120s" for name in ("logger-startup", "actor.creation", "remote.artery.bind.bind")
 )
@@ -59,7 +59,7 @@ def openwhisk_values(settings: Settings, own: Mapping[str, Any] | None = None) -
 
 
 def _with_queue(values: Values, settings: Settings) -> Values:
-    """The user's own values take precedence, but their controller options do not drop those of the queue."""
+    """Add the queue's values. The user's values take precedence, but their controller options are only appended."""
     timeout, replicas = settings["namenode_timeout_ms"], int(values["nginx"]["replicaCount"])
     queue = queue_values(settings["queue"]["limits"], settings["queue"]["concurrency"], replicas, timeout)
     options = f"{controller_options(timeout)} {values['controller']['options'] or ''}"
@@ -97,7 +97,7 @@ def _annotations(settings: Settings) -> dict[str, str | None]:
     elif settings.get("source_cidrs"):
         found[_SOURCE_RANGES] = ",".join(settings["source_cidrs"])
     if settings["certificate_arn"] and not settings["internal"]:
-        # The chart's own pods need the Service's port 80, so it is kept, but accepts no plaintext from the internet
+        # Port 80 of a public load balancer requires TLS too. It cannot be removed, because the chart's own pods use it
         found[f"{CLASSIC_LOAD_BALANCER}-ssl-ports"] = "http,https"
     if subnets := _balancer_subnets(settings.get("subnets", ()), settings["internal"]):
         found[f"{CLASSIC_LOAD_BALANCER}-subnets"] = ",".join(subnets)
@@ -108,7 +108,7 @@ def _annotations(settings: Settings) -> dict[str, str | None]:
 
 
 def _balancer_subnets(subnets: Iterable[Mapping[str, Any]], is_internal: bool) -> list[str]:
-    """One of the deployment's subnets in each zone. Kubernetes would choose among all subnets of the VPC."""
+    """Return one of the deployment's subnets for each zone. Kubernetes would choose among all subnets of the VPC."""
     role = ROLE_TAGS["private" if is_internal else "public"]
     return sorted({one["availability_zone"]: one["id"] for one in subnets if role in one["tags"]}.values())
 
@@ -173,13 +173,16 @@ def _persistence(settings: Settings) -> Values:
 
 
 def _probes() -> Values:
-    """The chart's own timings kill a JVM that needs 40 s to start, or that answers three probes after more than 1 s."""
+    """Return the values that relax the chart's probes.
+
+    The chart's timings kill a JVM that needs 40 s to start, or that takes more than 1 s for three probes in a row.
+    """
     probes = {
         "livenessProbe": {"initialDelaySeconds": 300, "periodSeconds": 30, "timeoutSeconds": 30},
         "readinessProbe": {"timeoutSeconds": 30},
     }
     components = dict.fromkeys(("zookeeper", "kafka", "controller", "scheduler"), probes)
-    # Each readiness probe of Kafka starts a JVM
+    # Kafka is probed less often, because each of its readiness probes starts a JVM
     return {"probes": merged(components, {"kafka": {"readinessProbe": {"periodSeconds": 30}}})}
 
 
@@ -190,7 +193,7 @@ def _services(settings: Settings) -> Values:
         "controller": {
             "replicaCount": settings["controller_replicas"],
             "jvmHeapMB": str(settings["controller_heap_mb"]),
-            # OpenWhisk would reserve every tenth invoker for actions with their own image
+            # All invokers run NameNodes. By default, OpenWhisk reserves every tenth for actions with their own image
             "options": "-Dwhisk.loadbalancer.managed-fraction=100%",
         },
         "scheduler": {
@@ -198,7 +201,7 @@ def _services(settings: Settings) -> Values:
             "options": "-Dwhisk.fraction.managed-fraction=100%",
             "inProgressJobRetention": f"{settings['pod_start_timeout']} seconds",
         },
-        # Without a scheduler the chart would still claim a volume that no pod uses
+        # Without the scheduler, etcd is declared external. The chart would otherwise claim a volume that no pod uses
         "etcd": {"imageTag": ETCD_TAG, "leaseTimeout": _ETCD_LEASE_SECONDS, "external": not settings["scheduler"]},
         "nginx": {"replicaCount": settings["nginx_replicas"]},
         "providers": {

@@ -1,5 +1,5 @@
 ---
-# NameNodes cache the tree and write to it, so none may run or start until the restore has ended
+# NameNodes cache and change the metadata, so none may run or start until the restore has ended
 - name: Report how to unblock the NameNodes, in case this run is killed
   ansible.builtin.debug:
     msg: "{{ __backup_advice.blocked }}"
@@ -70,7 +70,7 @@
         kind: Pod
         label_selectors: "{{ lambdafs_openwhisk_release | lambdafs.cluster._action_pod_selector | split(',') }}"
 
-# In check mode it removes nothing, and fails for a tree that has a member
+# The module only queries here: in check mode it removes nothing, and fails while a NameNode is registered
 - name: Wait until ZooKeeper lists no live NameNode
   lambdafs.cluster.zookeeper_tree:
     hosts: "{{ __backup_zookeeper.address }}"

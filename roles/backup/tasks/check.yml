@@ -1,5 +1,5 @@
 ---
-# On the control node, after find_host.yml: everything that can be known before the first change
+# Runs on the control node after find_host.yml, and checks all that can be known before the first change
 - name: Generate a job name prefix
   ansible.builtin.import_tasks: name_run.yml
 

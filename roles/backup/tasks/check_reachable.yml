@@ -1,5 +1,6 @@
 ---
-# An unreachable host would end the run without its rescue section, so the task before this one ignores that
+# The caller's previous task sets ignore_unreachable, because an unreachable host would skip the rescue section. This task turns
+# that result into an ordinary failure
 - name: Check that the VM was reached
   ansible.builtin.assert:
     that: __backup_step is not unreachable and __backup_step.results | default([]) | select('unreachable') | length == 0

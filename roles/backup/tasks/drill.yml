@@ -9,7 +9,7 @@
     - name: Load and compare the rows
       ansible.builtin.import_tasks: load.yml
   always:
-    # First, because this also ends an ndb_restore that is still loading
+    # The parts are removed before the databases, because that also stops an ndb_restore that is still loading
     - name: Remove the staged parts
       ansible.builtin.import_tasks: unstage.yml
     - name: Drop the scratch databases of the restore drill

@@ -69,7 +69,7 @@
       loop_control: *by_host
       when: __backup_location is match('\s*s3://')
 
-    # After a failure the next backup removes them, once it has aborted what may still be running
+    # This is not in `always`: after a failure, the next backup aborts any running backup and then removes the parts
     - name: Remove the parts from the data nodes
       lambdafs.cluster.ndb_backup_part:
         state: absent

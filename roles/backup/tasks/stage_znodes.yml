@@ -1,5 +1,5 @@
 ---
-# Also in check mode, which compares them; unstage_znodes.yml removes the file
+# The file is also copied in check mode, which compares its znodes with the live ones. unstage_znodes.yml removes it
 - name: Copy the znodes of the backup to the VM
   ansible.builtin.copy:
     src: "{{ _backup_source.directory }}/znodes.gz"

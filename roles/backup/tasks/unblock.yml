@@ -1,5 +1,5 @@
 ---
-# On the control node, after find_host.yml: for a restore that was killed while the database was complete
+# Runs on the control node after find_host.yml. Unblocks the NameNodes after a killed restore that left the data complete
 - name: Check that an SQL node is running
   ansible.builtin.import_tasks: require_servers.yml
   vars:

@@ -24,7 +24,7 @@
               lambdafs.cluster/replicas-before-restore: null
           spec:
             replicas: "{{ __backup_previous_replicas | int }}"
-        # Does not wait if they were not ready before the restore, for example after stop.yml
+        # The task does not wait if the invokers were not ready before the restore, for example after stop.yml
         wait: "{{ __backup_invokers.resources[0].status.readyReplicas | default(0) > 0 }}"
         wait_sleep: 2
         wait_timeout: 600

@@ -1,5 +1,5 @@
 ---
-# On all data nodes, since an earlier run may have shared another backup differently
+# Cleans up every data node, because an earlier run may have staged another backup on other nodes
 - name: Free the disks of the data nodes
   block:
     - name: Remove the staged parts

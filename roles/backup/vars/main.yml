@@ -24,11 +24,11 @@ __backup_sql: "{{ __backup_sql_nodes | first }}"
 __backup_absent_hosts: >-
   {{ (__lambdafs_ndb_sql_hosts + __lambdafs_ndb_datanode_hosts)
      | reject('in', (__backup_sql_nodes + __backup_data_nodes) | map(attribute='host')) }}
-# Also checks the settings, because stopped instances are not in the inventory
+# Whether the deployment has each tier. The settings count too, because stopped instances are not in the inventory
 __backup_has_zookeeper: "{{ lambdafs_zookeeper_count | int + __lambdafs_zookeeper_staying | length > 0 }}"
 __backup_has_ndb: "{{ lambdafs_ndb_datanode_count | int + __lambdafs_ndb_datanode_hosts | length > 0 }}"
 
-# Named after the run, because a run in check mode takes no lock
+# The file is named after the run, because a run in check mode takes no lock and can overlap another
 __backup_znodes_file: /run/lambdafs-znodes-{{ __backup_run }}.gz
 __backup_invoker: "{{ lambdafs_openwhisk_release }}-invoker"
 
@@ -65,7 +65,7 @@ __backup_is_drill: "{{ 'drill' in ansible_run_tags }}"
 __backup_drill_prefix: drill_
 __backup_restores_znodes: "{{ 'znodes.gz' in _backup_source.files and not __backup_is_drill }}"
 __backup_target: "{{ __backup_targets.results[0] | default({'filled': [], 'restoring': false, 'note': ''}) }}"
-# Also the tables of an interrupted restore, which clients may have written to
+# Whether the restore overwrites data. The tables of an interrupted restore count, because clients may have written to them
 __backup_replaces_data: >-
   {{ __backup_target.filled | length > 0 or __backup_target.restoring or __backup_tree.overwritten | default([]) | length > 0 }}
 __backup_needs_safety: >-
@@ -82,13 +82,13 @@ __backup_rollback_hint: >-
      if __backup_encrypted.summary is defined
      else __backup_recorded if __backup_recorded.backup_name | default('') is match('before-restore-') else {} }}
 __backup_recorded: "{{ __backup_target.note | default('{}', true) | from_json }}"
-# The variables that finish this restore if it is interrupted, which the marker in NDB holds
+# The variables of the command that finishes this restore after an interruption. The restore's marker in NDB stores them
 __backup_note: >-
   {{ __backup_rollback_hint
      or {'backup_name': _backup_source.name, 'backup_location': __backup_location, 'backup_cluster': backup_cluster} }}
 __backup_command: >-
   {{ 'restore' | lambdafs.cluster._command_of_this_run(__backup_note | combine({'confirm_restore': lambdafs_cluster_name})) }}
-# Each command has a line of its own, which Ansible does not wrap
+# The advice for each phase. Each command is on its own line, so that Ansible does not wrap it
 __backup_advice:
   live: The data was not changed and is in service.
   blocked: |-

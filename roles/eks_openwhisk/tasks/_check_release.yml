@@ -1,5 +1,5 @@
 ---
-# The objects of an interrupted upgrade can work, although they belong to two revisions
+# Finds an interrupted Helm upgrade. Its objects can pass every health check, although they belong to two revisions
 - name: List the Helm release
   ansible.builtin.import_tasks: list_release.yml
 

@@ -13,7 +13,7 @@
     __eks_openwhisk_was_initialized: "{{ _eks_openwhisk_release.action | default('') == 'initialize' }}"
   when: _eks_openwhisk_release is changed or __eks_openwhisk_cluster.needs_recovery
 
-# CouchDB could not be queried before the upgrade, for example because its claim was deleted
+# Helm runs again if CouchDB turns out to be empty only after the upgrade, for example because its claim was deleted
 - name: Initialize OpenWhisk's empty database
   ansible.builtin.include_tasks:
     file: "{{ __eks_openwhisk_step }}"

@@ -1,5 +1,5 @@
 ---
-# For a cluster that the user runs, after preflight.yml. On AWS, the role aws_eks creates what this checks
+# Checks the user's own cluster, after preflight.yml. On AWS, the role aws_eks creates a cluster that meets these requirements
 - name: Load the OpenWhisk credentials
   ansible.builtin.import_tasks: inspect.yml
 

@@ -1,5 +1,5 @@
 ---
-# The file is overwritten, because a deleted file would be restored from the shared state
+# The old certificate is overwritten, not deleted, because the shared state would restore a deleted file
 - name: Mark the certificate rotation as finished
   ansible.builtin.copy:
     content: "finished\n"

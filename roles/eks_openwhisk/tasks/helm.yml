@@ -13,10 +13,10 @@
     objects: >-
       {{ ([__eks_openwhisk_puller] if eks_openwhisk_image_pull_ahead | bool else [])
          + ([__eks_openwhisk_log_keeper] if eks_openwhisk_kept_logs_mb | int > 0 else []) }}
-    # The chart has no switch for this Job, which needs GitHub and npm. Only the event providers need what it installs
+    # The chart cannot disable its install-packages Job, which needs GitHub and npm. Only event providers need those packages
     skip_templates: >-
       {{ [] if eks_openwhisk_event_providers | bool else ['install-packages-job.yaml', 'install-packages-cm.yaml'] }}
-    # On AWS, security groups protect the port, and the load balancer ends TLS in front of it
+    # The plain HTTP port is published on AWS, where security groups protect it and the load balancer terminates TLS
     publish_http: "{{ __lambdafs_on_aws or __eks_openwhisk_values.whisk.ingress.type not in ['NodePort', 'LoadBalancer'] }}"
     recreate_services: "{{ [__eks_openwhisk_service] if __eks_openwhisk_must_recreate else [] }}"
     image_registry: "{{ eks_openwhisk_image_registry | lambdafs.cluster._or_empty }}"

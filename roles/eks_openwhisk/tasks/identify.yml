@@ -1,5 +1,5 @@
 ---
-# The user's kubeconfig can select another cluster at any time, also during a run. On AWS, the role aws_eks writes it
+# The user's kubeconfig can switch to another cluster at any time, even during a run. On AWS, the role aws_eks writes the file
 - name: Check that the kubeconfig selects the deployment's Kubernetes cluster
   lambdafs.cluster._openwhisk_cluster_info:
     kubeconfig: "{{ __lambdafs_kubeconfig }}"

@@ -1,5 +1,6 @@
 ---
-# kubernetes.core.helm_info would also read the manifests with their keys, and its older versions fail with Helm 4
+# Runs helm directly: kubernetes.core.helm_info would also return the manifests with their keys, and its older versions fail with
+# Helm 4
 - name: Read the status of the OpenWhisk Helm release
   lambdafs.cluster._isolated:
     module: ansible.builtin.command
@@ -7,7 +8,7 @@
       argv:
         - helm
         - list
-        # Every state: Helm 3 hides some by default, and Helm 4 has no --all
+        # Every state is named, because Helm 3 hides some by default and Helm 4 has no --all
         - --deployed
         - --failed
         - --pending

@@ -4,7 +4,7 @@
   ansible.builtin.import_tasks: wait_for_api.yml
   tags: [openwhisk, service, namenodes]
 
-# Must precede the actions, because NameNodes read it at startup
+# The configuration is written before the actions are registered, because NameNodes read it at startup
 - name: Write the NameNode configuration
   ansible.builtin.import_role:
     name: lambdafs.cluster.file_system

@@ -1,5 +1,6 @@
 ---
-# Runs on the control node. A new version of the Secret outdates every NameNode, so any later run finishes the restart
+# Runs on the control node. Updating the Secret marks every running NameNode as outdated, so any later run finishes an interrupted
+# restart
 - name: Find the OpenWhisk API
   ansible.builtin.import_tasks: find.yml
 

@@ -1,5 +1,5 @@
 ---
-# nginx reads its certificate only at startup. If the load balancer has one from IAM, clients never see nginx's
+# nginx reads its certificate only at startup. No restart is needed if the load balancer serves a certificate from IAM
 - name: Apply the certificate to nginx
   block:
     - name: Restart nginx if its certificate changed

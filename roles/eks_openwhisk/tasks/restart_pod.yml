@@ -29,7 +29,8 @@
       vars:
         __eks_openwhisk_failure: "pod {{ __eks_openwhisk_old_pod }} is not ready {{ eks_openwhisk_timeout }} s after its restart"
 
-# An invoker is ready before it has started, and another one could answer the test action
+# An invoker's pod is ready before the invoker has started. Until the old heartbeat expires, the controller counts it as healthy,
+# and another invoker could answer the test action
 - name: Wait until the last heartbeat of the old invoker has expired
   ansible.builtin.wait_for:
     timeout: 10

@@ -1,5 +1,5 @@
 ---
-# During a rotation the client trusts both certificates, so a response alone does not show which one is served
+# The request trusts only the new certificate. The client's usual CA file has both, and so would accept the old one
 - name: Wait until the API serves the new certificate
   when: not ansible_check_mode
   connection: "{{ __eks_openwhisk_client_connection }}"

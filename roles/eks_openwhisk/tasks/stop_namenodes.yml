@@ -12,7 +12,7 @@
   register: __eks_openwhisk_stopped
   when: __eks_openwhisk_has_cluster
 
-# After an upgrade or a recovery, NameNodes may have stopped with their invokers
+# The wait also follows an upgrade or a recovery, because NameNodes stop with their invokers
 - name: Wait until ZooKeeper has dropped the stopped NameNodes
   lambdafs.cluster._zookeeper_namenodes_wait:
     hosts: >-

@@ -1,5 +1,5 @@
 ---
-# Runs on eks_openwhisk_client, for a jar other than that of its Hadoop
+# Runs on eks_openwhisk_client, if the selected jar is not the one in that host's Hadoop
 - name: Report the remembered NameNode jar
   ansible.builtin.debug:
     msg: >-

@@ -1,5 +1,5 @@
 ---
-# The DNS name of a new load balancer takes minutes to resolve, so this runs as late as possible
+# Callers import this file as late as possible, because the DNS name of a new load balancer takes minutes to resolve
 - name: Check the OpenWhisk API
   block:
     - name: Wait for the OpenWhisk API to respond

@@ -65,7 +65,7 @@ __eks_openwhisk_names: >-
   {{ eks_openwhisk_tls_names
      | lambdafs.cluster._certificate_names(__eks_openwhisk_service, lambdafs_openwhisk_namespace, lambdafs_region,
                                            __eks_openwhisk_api_address or __eks_openwhisk_certified) }}
-# The IP address that clients connect to, once this run knows it, and those that the certificate has
+# The API's IP address, once this run knows it, and the IP addresses in the certificate
 __eks_openwhisk_api_address: "{{ lambdafs_openwhisk_api_host | default('') | lambdafs.cluster._address_in }}"
 __eks_openwhisk_certified: >-
   {{ lookup('ansible.builtin.file', __eks_openwhisk_certificate_path) | community.crypto.x509_certificate_info
@@ -124,7 +124,7 @@ __eks_openwhisk_settings:
     {{ eks_openwhisk_runtimes
       | lambdafs.cluster._is_pinned(eks_openwhisk_namenode_kind, __eks_openwhisk_image_digests) }}
 __eks_openwhisk_docker_registry: "{{ eks_openwhisk_values.docker.registry | default({}) }}"
-# It moves from the values, which modules log, to the secret values
+# The registry's password is passed in secret_values, because modules log the ordinary values
 __eks_openwhisk_registry_password: "{{ __eks_openwhisk_docker_registry.password | default('', true) | string }}"
 # The configured digests, and those that the preflight checks resolved for the NameNodes' images
 __eks_openwhisk_image_digests: >-
@@ -195,7 +195,7 @@ __eks_openwhisk_must_recreate: >-
      | lambdafs.cluster._scheme_problem(__eks_openwhisk_values.whisk.ingress) | length > 0 }}
 _eks_openwhisk_found_host: >-
   {{ __eks_openwhisk_services | lambdafs.cluster._openwhisk_api_host(__eks_openwhisk_listed) }}
-# Ansible evaluates a key only when it is read, and a rerun on AWS reads none
+# Each key is a query that Ansible runs only when the key is read. A rerun on AWS reads none
 __eks_openwhisk_listed:
   nodes: "{{ query('kubernetes.core.k8s', kind='Node', kubeconfig=__lambdafs_kubeconfig) }}"
   events: >-
@@ -206,7 +206,7 @@ __eks_openwhisk_listed:
 __eks_openwhisk_invoker_group: "{{ 'invoker-nodes' if __lambdafs_on_aws else '' }}"
 
 # The NameNode deployments
-# Each NameNode of either system is an API node of NDB
+# NDB's API slots that are left for λFS's NameNodes. Each NameNode of either system takes one
 __eks_openwhisk_api_slots: >-
   {{ (lambdafs_ndb_sql_count | int or lambdafs_ndb_mgmd_count | int)
      | lambdafs.cluster._ndb_api_slots(ndb_mgmd_reserved_datanodes | default(none))

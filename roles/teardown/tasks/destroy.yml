@@ -33,13 +33,13 @@
         project: "{{ lambdafs_project }}"
         eks_cluster_name: "{{ lambdafs_eks_cluster_name }}"
       register: __teardown_remaining
-      # A deleted resource can return to a listing for some seconds
+      # The listing is repeated, because a deleted resource can reappear in it for some seconds
       until: __teardown_remaining.total | default(0) == 0 or __teardown_removal is failed or __teardown_remaining.attempts > 20
       retries: 21
       delay: 3
       when: not ansible_check_mode
 
-    # After the instances, so that the deadline still stops them if the teardown is interrupted
+    # The state machine is deleted after the instances, so that the deadline still stops them if the teardown is interrupted
     - name: Delete the state machine of the deadline
       lambdafs.cluster._deadline:
         region: "{{ lambdafs_region }}"
@@ -47,7 +47,7 @@
         project: "{{ lambdafs_project }}"
         operation: remove
       register: __teardown_deadline
-      # Without a deadline, the operator needs no access to Step Functions
+      # A failure is ignored if there is no deadline, because the operator then needs no access to Step Functions
       failed_when: __teardown_deadline is failed and __teardown_plan.has_deadline
       when: ansible_check_mode or not __teardown_has_instances
 

@@ -33,6 +33,6 @@
   vars:
     __teardown_listed: the {{ __teardown_found.plan | length }} resources listed above
 
-# Included, so that --start-at-task cannot bypass its guard
+# destroy.yml is included, not imported, so that --start-at-task cannot bypass its guard
 - name: Remove the deployment
   ansible.builtin.include_tasks: destroy.yml

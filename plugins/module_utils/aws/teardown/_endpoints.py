@@ -1,8 +1,8 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The commands for VPC endpoints that block a teardown. Makes no AWS calls.
+"""Builds the AWS CLI commands that remove VPC endpoints that block a teardown. Makes no AWS calls.
 
-The operator's policy allows none of them, because IAM cannot limit them to the deployment's VPC.
+An administrator must run them. The operator's policy allows none, because IAM cannot limit them to one VPC.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ _DELETIONS = {
 
 
 def deletion_advice(kind: str, identifier: str, region: str) -> list[str]:
-    """How to delete a resource of GuardDuty; empty for other kinds."""
+    """Return the advice for deleting a resource that GuardDuty created; empty for other kinds."""
     return [_DELETIONS[kind].format(region, identifier)] if kind in _DELETIONS else []
 
 
@@ -32,7 +32,7 @@ def endpoints_of(holders: Iterable[Holder]) -> list[str]:
 
 
 def release_advice(endpoint: str, subnet: str, region: str) -> str:
-    """How to free a subnet of an endpoint that stays."""
+    """Return the advice for detaching someone else's VPC endpoint from a subnet."""
     return (
         f"have the owner of the endpoint run aws ec2 modify-vpc-endpoint --region {region} "
         f"--vpc-endpoint-id {endpoint} --remove-subnet-ids {subnet}"

@@ -1,9 +1,10 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which resources stay while another of the deployment's resources remains. Makes no AWS calls.
+"""Decides which resources a teardown keeps because a resource that needs them could not be deleted.
 
-AWS does not protect all of them: it deletes the IAM roles that EKS needs to delete a cluster, and the route to an
-instance. Instances, NAT gateways and load balancers never stay, because they are billed and no deletion needs them.
+AWS does not enforce all of these dependencies. It would delete the IAM roles that EKS needs to delete a cluster, and
+the route to a running instance. Instances, NAT gateways and load balancers are never kept, because they are billed
+and no deletion needs them. The order of deletion is `STAGES` in plan.py. Makes no AWS calls.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ from collections.abc import Mapping
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import Resource, Resources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.holders import Holder, attached_instance
 
-# The role of the deadline stops instances and groups
+# IAM roles are kept for all of these, because the deadline's role can still stop instances and groups
 _COMPUTE = ("auto_scaling_groups", "eks_nodegroups", "eks_clusters", "instances")
 _IN_NETWORK = (*_COMPUTE, "nat_gateways", "load_balancers")
 NEEDED_BY: Mapping[str, tuple[str, ...]] = {
@@ -51,7 +52,7 @@ def dependents(kind: str, resource: Resource, remaining: Resources) -> list[Hold
 
 
 def _uses(dependent: Resource, kind: str, resource: Resource) -> bool:
-    """Volumes and addresses are billed, so only those that are attached stay."""
+    """Whether a remaining resource uses this one. Volumes and addresses are billed, so only attached ones count."""
     if kind in ("volumes", "network_interfaces"):
         return bool(attached_instance(resource) == dependent["id"])
     if kind == "kubernetes_volumes":

@@ -20,7 +20,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.se
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.calls import ENDING_STATES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.holders import Holder
 
-# How AWS describes the network interface of a NAT gateway, and of a Classic Load Balancer
+# The descriptions that AWS gives the network interfaces of a NAT gateway and of a Classic Load Balancer
 _NAT_INTERFACE = re.compile(r"Interface for NAT Gateway (nat-\w+)")
 _BALANCER_INTERFACE = re.compile(r"ELB ([\w-]+)")
 
@@ -35,7 +35,8 @@ def alive(clients: Clients, kind: str, filters: Mapping[str, str]) -> list[Resou
 def users(clients: Clients, owner: Owner, kind: str, resource: Resource) -> list[Holder]:
     """Return the users of an address, a route table or a certificate.
 
-    AWS takes the first two from an instance without an error, and does not name the user of a certificate.
+    AWS disassociates an address or a route table from a running instance without an error. Its error for a
+    certificate in use does not name the load balancer.
     """
     if kind == "server_certificates" and "elb" in clients:
         return [

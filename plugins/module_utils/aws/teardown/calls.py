@@ -28,6 +28,7 @@ class Call:
 
 
 Phase = list[Call]
+# By kind: the boto3 method that deletes a resource, its parameter, and the resource's key with the value
 OPERATIONS: Mapping[str, tuple[str, str, str]] = {
     "eks_clusters": ("delete_cluster", "name", "name"),
     "elastic_ips": ("release_address", "AllocationId", "id"),
@@ -53,7 +54,7 @@ OPERATIONS: Mapping[str, tuple[str, str, str]] = {
     "volumes": ("delete_volume", "VolumeId", "id"),
     "vpcs": ("delete_vpc", "VpcId", "id"),
 }
-# Parts of an EKS cluster, whose calls name the cluster too
+# Like OPERATIONS, for the parts of an EKS cluster, whose calls also name the cluster
 EKS_PARTS: Mapping[str, tuple[str, str, str]] = {
     "eks_access_entries": ("delete_access_entry", "principalArn", "principal_arn"),
     "eks_addons": ("delete_addon", "addonName", "addon_name"),

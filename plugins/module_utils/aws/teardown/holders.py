@@ -18,7 +18,7 @@ class Query:
     filter: str
 
 
-# A volume or a network interface reports its own attachments.
+# A volume or network interface is queried by its own ID, because its description lists its attachments
 INTERFACE_QUERIES = (Query("network_interfaces", "network-interface-id"),)
 GROUP_QUERIES = (Query("network_interfaces", "group-id"), Query("security_groups", "ip-permission.group-id"))
 VOLUME_QUERIES = (Query("volumes", "volume-id"),)
@@ -58,7 +58,7 @@ class Holder:
 
     @property
     def lasting(self) -> bool:
-        """Whether waiting is useless. AWS automatically detaches only what it attached itself."""
+        """Whether the holder remains however long the teardown waits. AWS detaches only what it attached itself."""
         if self.kind == "volumes":
             return False
         if self.kind == "network_interfaces":

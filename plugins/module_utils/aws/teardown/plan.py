@@ -16,11 +16,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.ki
     Resources,
 )
 
-# Each stage can be deleted once the earlier stages are gone. Within a stage, the order does not matter.
+# The order of deletion: the kinds of resources in each stage. A stage deletes its kinds in parallel
 STAGES: Mapping[str, tuple[str, ...]] = {
     "groups": ("auto_scaling_groups", "eks_nodegroups", "key_pairs"),
     "machines": ("instances", "nat_gateways", "eks_clusters", "eks_addons", "eks_access_entries", "launch_templates"),
-    # Once the EKS cluster is gone, nothing recreates them
+    # Load balancers follow the EKS cluster, because Kubernetes would recreate them
     "balancers": ("load_balancers",),
     "attachments": (
         "volumes",
@@ -31,7 +31,7 @@ STAGES: Mapping[str, tuple[str, ...]] = {
         "guardduty_endpoints",
         "subnet_reservations",
     ),
-    # After all that is billed, because a certificate stays in use for minutes after its load balancer is gone
+    # IAM follows the billed resources, because a certificate stays in use for minutes after its load balancer is gone
     "identities": ("oidc_providers", "instance_profiles", "iam_roles", "server_certificates"),
     "routing": (
         "route_tables",
@@ -41,7 +41,7 @@ STAGES: Mapping[str, tuple[str, ...]] = {
         "internet_gateways",
     ),
     "subnets": ("subnets",),
-    # Last, because EKS recreates the log group while the control plane still writes logs
+    # The log group is last, because EKS recreates it while the control plane still writes logs
     "vpcs": ("vpcs", "log_groups"),
 }
 

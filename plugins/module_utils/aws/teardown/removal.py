@@ -82,7 +82,7 @@ GONE_CODES = frozenset(
     {"Gateway.NotAttached", "LoadBalancerNotFound", "NatGatewayNotFound", "NoSuchEntity", "ResourceNotFoundException"}
 )
 _DENIED_CODES = frozenset({"AccessDenied", "AccessDeniedException", "AuthFailure", "UnauthorizedOperation"})
-# The end of the ARN in EC2's denial of a call whose association has ended
+# When EC2 denies a call on an association that no longer exists, the ARN in its message ends with this
 _UNRESOLVED = ":*/*"
 # States in which a resource cannot be deleted, by kind
 UNSETTLED = {
@@ -91,20 +91,20 @@ UNSETTLED = {
     "nat_gateways": ("pending",),
 }
 POLL_INTERVAL = 5.0
-# Seconds for which a listing is suspected of showing a deleted resource
+# Seconds for which a listing may still show a deleted resource
 _STALE_SECONDS = 10.0
 
 
 @dataclass(frozen=True)
 class Removal:
-    """How a cluster is removed.
+    """The options and the progress of one teardown.
 
     clients: boto3 clients by service.
     owner: identifies the resources that may be deleted.
     wait_timeout: seconds to wait for the deletion of instances, gateways and groups.
     release_timeout: seconds to wait for a resource in use to be released.
-    deleted: the IDs of what it has deleted so far, which AWS may still list.
-    remaining: the IDs of what is known to remain.
+    deleted: the IDs of the resources deleted so far, which AWS may still list.
+    remaining: the IDs of the resources that could not be deleted, or that others are kept for.
     """
 
     clients: Clients
@@ -124,7 +124,7 @@ class Leftover:
     reason: str
 
     def as_dict(self) -> dict[str, str]:
-        """Return it as a module returns it."""
+        """Return the leftover as a module returns it."""
         return {
             "kind": self.kind,
             "id": self.resource["id"],
@@ -143,7 +143,7 @@ class Outcome:
 
 
 def remove_stages(removal: Removal, stages: Iterable[str]) -> list[Leftover]:
-    """Run the stages and return the remaining resources. Later stages delete what no remaining one needs.
+    """Run the stages and return the resources that are left. A failure does not skip the later stages.
 
     Raises AnsibleAWSError when AWS cannot be reached or listed.
     """
@@ -166,7 +166,10 @@ def remove_stage(removal: Removal, stage: str) -> list[Leftover]:
 
 
 def _needed(removal: Removal, steps: Sequence[Step]) -> list[Leftover]:
-    """Return the resources that stay for others. Those are listed, because another task may have run their stage."""
+    """Return the steps' resources that must be kept because a remaining resource needs them.
+
+    The remaining resources are listed in AWS, because another task may have run their stage.
+    """
     kinds = {other for step in steps for other in NEEDED_BY.get(step.kind, ())}
     kinds = {kind for kind in kinds if KINDS_BY_NAME[kind].service in removal.clients}
 
@@ -267,18 +270,19 @@ def classify_error(removal: Removal, kind: str, call: Call, error: Mapping[str, 
     """Classify an AWS error response and describe its cause."""
     code, message = error["Code"], error.get("Message", "no message")
     if code.endswith(".NotFound") or code in GONE_CODES or "group name not found" in message.lower():
-        # A deletion also fails on something else that is gone, as ReleaseAddress does on a NAT gateway's interface
+        # NotFound can also refer to another resource: ReleaseAddress reports it for a deleted NAT gateway's interface
         if call in removals(kind, call.resources) and _still_needed(removal, kind, call):
             return Outcome(final=False, reason=f"{call.operation}: {code}: {message}")
         return Outcome(final=True, reason="")
-    # A resource or association that is gone has no tags, so a policy that tests them denies the call
+    # A deleted resource or association has no tags, so a policy with a tag condition denies the call. Such a denial
+    # counts as success once the resource is no longer listed
     if code in _DENIED_CODES and poll(
         lambda: not _still_needed(removal, kind, call), bool, _stale_seconds(removal), POLL_INTERVAL
     ):
         return Outcome(final=True, reason="")
     holders = [holder for resource in call.resources for holder in find_holders(removal, kind, resource)]
     held = f", blocked by {'; '.join(holder.text for holder in holders)}" if holders else ""
-    # EC2 denies the release of an address until it has forgotten the address's NAT gateway
+    # EC2 denies ReleaseAddress for some time after the address's NAT gateway was deleted
     is_early = (call.operation, code) == ("release_address", "AuthFailure") or _UNRESOLVED in message
     is_busy = code in BUSY_CODES or BUSY_WORDS in message or is_early
     final = not is_busy or any(_is_lasting(removal, holder) for holder in holders)
@@ -287,7 +291,7 @@ def classify_error(removal: Removal, kind: str, call: Call, error: Mapping[str, 
 
 
 def _is_lasting(removal: Removal, holder: Holder) -> bool:
-    """Whether waiting is useless. An attachment lasts as long as its instance, endpoint or other service."""
+    """Whether a holder remains however long the teardown waits, because its instance, endpoint or service is alive."""
     if instance := attached_instance(holder.resource):
         return bool(alive(removal.clients, "instances", {"instance-id": instance}))
     if endpoints := endpoints_of([holder]):
@@ -295,7 +299,7 @@ def _is_lasting(removal: Removal, holder: Holder) -> bool:
         return any(one["id"] in endpoints for one in found)
     if holder.kind == "network_interfaces" and has_live_service(removal.clients, removal.owner, holder.resource):
         return True
-    # A holder that is ours is deleted in the same stage, which releases the resource
+    # The deployment's own security groups are deleted in the same stage, which releases the resource
     return holder.lasting and not is_own_security_group(removal.owner, holder)
 
 
@@ -308,6 +312,7 @@ def _advice(removal: Removal, kind: str, identifier: str, holders: Sequence[Hold
 
 
 def _still_needed(removal: Removal, kind: str, call: Call) -> bool:
+    """Whether a new listing of the call's resources still requires the call."""
     ids = {resource["id"] for resource in call.resources}
     listed = [one for one in list_kind(removal.clients, KINDS_BY_NAME[kind], removal.owner) if one["id"] in ids]
     planned = [(one.operation, one.arguments) for phase in removal_phases(kind, listed) for one in phase]
@@ -351,7 +356,7 @@ def wait_until_gone(removal: Removal, kind: str, ids: Iterable[str]) -> list[Lef
 
 
 def _deletion_failure(resource: Resource) -> str:
-    """Why EKS has given up a deletion, or an empty string. The next teardown requests it again."""
+    """Return why EKS failed to delete a resource, or an empty string. The next teardown retries the deletion."""
     return f"DELETE_FAILED ({health_issues(resource)})" if resource.get("state") == "DELETE_FAILED" else ""
 
 
