@@ -23,6 +23,7 @@ from lab.api import LIMITED_KEY
 from tests.e2e.checkouts import copy_checkout
 from tests.e2e.journals import check_lab, failing
 from tests.e2e.lab_under_test import OBSERVING, wait_for
+from tests.e2e.leaks import Recording
 from tests.e2e.result import Result, Task
 from tests.e2e.shell import as_typed, extra_vars, run
 from tests.e2e.subnets import free_subnet
@@ -96,6 +97,7 @@ class Site:
     """Without their prefix LAMBDAFS_LAB_."""
     ansible_playbook: str = program("ansible-playbook")
     cluster: str = CLUSTER
+    recording: Recording | None = None
 
     @property
     def state(self) -> Path:
