@@ -6,6 +6,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._redacting_action import with_hidden
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import OF_SERVICES
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._tolerant_action import TolerantAction
 
 
@@ -18,3 +20,7 @@ class ActionModule(TolerantAction):
         host = self._task.delegate_to or (task_vars or {})["inventory_hostname"]
         log = found.get("quote") or f"the log of {given['unit']} could not be read: {found.get('problem')}"
         return {"changed": False, "failed": True, "msg": f"{given['failure'].rstrip('.')}. On {host}, {log}"}
+
+    def arguments(self) -> dict[str, Any]:
+        """The task's, and the secrets that a service may have logged."""
+        return with_hidden(self._task.args, self._templar, self._loader, OF_SERVICES)

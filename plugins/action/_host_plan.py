@@ -10,8 +10,8 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.template import Templar, trust_as_template
-from ansible.utils.display import Display
 from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import Host, PlanError
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import _driver_plan, _driver_software
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import (
     _common_plan,
@@ -23,7 +23,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import 
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._blank_settings import blank_settings
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, options_of
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import Secrets
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import secrets_in
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._task_variables import HostVariables, TaskVariables
 
 # Each plan's function, and the roles whose settings it reads
@@ -70,10 +70,10 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         given = plain(self.validate_argument_spec(_SPEC)[1])
         name, templar = given["name"], self._templar.copy_with_new_env()  # a plan may define variables
 
-        def secrets() -> Secrets:
+        def failure(found: Mapping[str, Any]) -> dict[str, Any]:
             # No plan reads a password, and its default may generate it
             settings = [setting for setting, spec in _options(name).items() if not spec.get("no_log")]
-            return Secrets.of(settings, templar, self._loader)
+            return result | dict(Redactor(secrets_in(templar, self._loader, settings)).values(found))
 
         def inspect(module: str, /, **options: Any) -> dict[str, Any]:
             found = dict(self._execute_module(f"lambdafs.cluster.{module}", options, task_vars=task_vars))
@@ -87,12 +87,10 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         try:
             plan = planned(templar, inspect, given)
         except PlanError as error:
-            return result | {"failed": True, "msg": secrets().masked(str(error))}
+            return failure({"failed": True, "msg": str(error)})
         except _ModuleFailed as failed:
-            return result | dict(secrets().masked(failed.args[0]))
-        # Only such a run displays what later tasks do with the plan
-        shown = secrets() if Display().verbosity or self._task.diff else Secrets()
-        return result | dict(shown.marked(plan)) | {"no_log": shown.are_in(plan), "_ansible_no_log": True}
+            return failure(failed.args[0])
+        return result | plan | {"_ansible_no_log": True}
 
 
 def planned(templar: Templar, inspect: Callable[..., dict[str, Any]], given: Mapping[str, Any]) -> dict[str, Any]:

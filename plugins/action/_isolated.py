@@ -8,6 +8,9 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import isolated
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import redacted_result
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import secrets_in
 
 
 class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no types
@@ -22,10 +25,14 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         _validation, given = self.validate_argument_spec(
             {"module": {"type": "str", "required": True}, "arguments": {"type": "dict", "required": True}}
         )
+        variables = {**(task_vars or {}), "ansible_no_target_syslog": True}
         try:
             # The local connection passes the environment of this process on to the module
             with isolated():
-                result.update(self._execute_module(given["module"], given["arguments"], task_vars=task_vars))
+                result.update(self._execute_module(given["module"], given["arguments"], task_vars=variables))
         finally:
             self._remove_tmp_path(self._connection._shell.tmpdir)
-        return result
+        if result.get("failed"):
+            result.pop("exception", None)  # a copy of the message, which Ansible creates again
+            result = redacted_result(result, Redactor(secrets_in(self._templar, self._loader)))
+        return result | {"invocation": {}}

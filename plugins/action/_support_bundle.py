@@ -14,6 +14,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import HIDDEN, named_secrets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._bundle import (
     archive,
     bundle_files,
@@ -21,10 +22,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._bund
     state_secrets,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evidence import Evidence
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import HIDDEN, named_secrets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import secrets_in
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.next_commands import public_settings
 
 _SPEC = {
@@ -75,6 +76,10 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 values[name] = None  # it depends on a VM's variables
         secrets = [str(value) for name, value in values.items() if value and specs[name].get("no_log")]
         secrets += [*named_secrets(values), *(os.environ.get(name, "") for name in _SECRET_VARIABLES)]
+        secrets += secrets_in(self._templar, self._loader)
+        for host in variables["groups"]["all"]:
+            own = self._templar.copy_with_new_env(available_variables=variables["hostvars"].raw_get(host))
+            secrets += secrets_in(own, self._loader)
         return public_settings(values, HIDDEN), secrets
 
 

@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._wait_action import WaitAction
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._redacting_action import RedactingWaitAction
 
 
-class ActionModule(WaitAction):
+class ActionModule(RedactingWaitAction):
     """Runs the module again after a lost connection."""

@@ -7,10 +7,10 @@ from __future__ import annotations
 from typing import Any
 
 from ansible.errors import AnsibleConnectionFailure
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._wait_action import WaitAction
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._redacting_action import RedactingWaitAction
 
 
-class ActionModule(WaitAction):
+class ActionModule(RedactingWaitAction):
     """An unreachable host is a failure, so that an `always` section stops the programs on other hosts."""
 
     def perform(self) -> dict[str, Any]:

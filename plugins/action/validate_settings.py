@@ -12,6 +12,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.plugins.action import ActionBase
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._job_settings import names_for_jobs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._repository import RECORD, pushed_settings_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import (
@@ -57,6 +58,7 @@ from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options imp
     Options,
     read_role_options,
 )
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import secrets_in
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import COLLECTION, check_sources
 
 # AWX gives each job variables such as awx_job_id
@@ -119,6 +121,8 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         problems = [in_terms_of_groups(one) if is_own else name_upstream_sources(one, sources) for one in problems]
         warnings += operator_cidr_warnings(settings) + _aws_limit_warnings(settings) + unused_names_warnings(names)
         warnings += shared_database_warnings(settings, len(variables.get("groups", {}).get("namenode_hopsfs", [])))
+        if problems:
+            problems = Redactor(secrets_in(self._templar, self._loader)).values(problems)
         result.update(changed=False, problems=problems, warnings=warnings)
         if problems:
             result.update(failed=True, msg="\n".join(problems))

@@ -1,38 +1,73 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Options that mix secrets with ordinary values, such as the properties of a configuration file.
+"""Modules with options that mix secrets with ordinary values, such as the properties of a configuration file.
 
-Up to ansible-core 2.21 such an option is `no_log`, and the module then narrows down what its result hides. Since 2.22
-every value of a `no_log` option is masked in all output for the rest of the run, also one such as `1` or `true`. There
-the option is not `no_log`, and the module registers the real secrets.
-
-The arguments stay out of the system log with every version: Ansible does not mask a nested secret of several lines.
+Such an option is not `no_log`: Ansible would mask each of its values, also one such as `1` or `true`, and since
+ansible-core 2.22 for the rest of the run. The module's action plugin names the secrets in the option `hidden` instead.
+The module removes them itself, because the connection prints its output from -vvv on.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
 
 try:
     from ansible.module_utils.secrets import register_secrets
 except ImportError:
     register_secrets = None
 
-NO_LOG = register_secrets is None
-"""The value of `no_log` for such an option."""
+# Other keys are data for later tasks, which a coincidence with a secret must not change
+_TEXTS = ("msg", "cmd", "stdout", "stderr", "stdout_lines", "stderr_lines", "module_stdout", "module_stderr")
 
 
 class MixedSecretsModule(AnsibleModule):  # type: ignore[misc] # ansible-core has no types
-    """A module with such an option."""
+    """A module that neither returns nor logs its arguments, and has no secret in its messages and diffs."""
+
+    def __init__(self, argument_spec: Mapping[str, Any], **options: Any) -> None:
+        super().__init__({**argument_spec, "hidden": {"type": "list", "elements": "str", "default": []}}, **options)
+
+    @property
+    def redactor(self) -> Redactor:
+        """Hides the values of `hidden`."""
+        return Redactor(map(str, getattr(self, "params", {}).get("hidden") or ()))
 
     def log(self, msg: str, log_args: dict[str, Any] | None = None) -> None:
         """Write to the system log. Only the entry that lists the module's arguments has `log_args`."""
         if log_args:
             msg, log_args = "Invoked with arguments that may hold secrets", None
         super().log(msg, log_args=log_args)
+
+    def warn(self, warning: str, **options: Any) -> None:
+        """Add a warning to the result."""
+        super().warn(self.redactor.values(warning), **options)
+
+    def exit_json(self, **result: Any) -> Any:
+        """End the module."""
+        super().exit_json(**redacted_result(result, self.redactor))
+
+    def fail_json(self, msg: str, **result: Any) -> Any:
+        """End the module with a failure."""
+        super().fail_json(**redacted_result({**result, "msg": msg}, self.redactor))
+
+
+def redacted_result(result: Mapping[str, Any], redactor: Redactor) -> dict[str, Any]:
+    """A module's result without its arguments, and without secrets in its messages, output and diffs."""
+    texts = {key: redactor.values(result[key]) for key in _TEXTS if key in result}
+    diff = {"diff": _redacted_diff(result["diff"], redactor)} if "diff" in result else {}
+    return {**result, **texts, **diff, "invocation": {}}
+
+
+def _redacted_diff(diff: Any, redactor: Redactor) -> Any:
+    if isinstance(diff, list):
+        return [_redacted_diff(one, redactor) for one in diff]
+    if not all(isinstance(diff.get(side), str) for side in ("before", "after")):
+        return redactor.values(diff)
+    before, after = redactor.difference(diff["before"], diff["after"])
+    return {**diff, "before": before, "after": after}
 
 
 def hide(module: AnsibleModule, secrets: Iterable[str]) -> None:

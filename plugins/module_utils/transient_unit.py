@@ -4,8 +4,10 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from tempfile import NamedTemporaryFile
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
@@ -145,8 +147,17 @@ def start(name: str, program: Program, run: Run) -> Unit:
     """
     require_not_running(query(name, run))
     stop(name, run)
-    run(start_command(name, program))
+    # Variables and arguments may be secret, and systemd would log the arguments as the unit's description
+    with NamedTemporaryFile("w", encoding="utf-8") as file:  # read before systemd-run returns
+        file.writelines(f'{key}="{_escaped(value)}"\n' for key, value in program.environment.items())
+        file.flush()
+        properties = {"Description": name, "EnvironmentFile": file.name, **program.properties}
+        run(start_command(name, replace(program, environment={}, properties=properties)))
     return query(name, run)
+
+
+def _escaped(value: str) -> str:
+    return re.sub(r'(["\\`$])', r"\\\1", value)
 
 
 def stop(name: str, run: Run) -> Unit:

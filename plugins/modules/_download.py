@@ -33,6 +33,7 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - ansible.builtin.files
   - lambdafs.cluster.attributes
 """
@@ -52,7 +53,7 @@ content:
 """
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import NO_LOG, MixedSecretsModule, hide
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule, hide
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._download import download
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._proxy import without_secrets
 
@@ -62,7 +63,7 @@ def main() -> None:
     """Run the module."""
     module = MixedSecretsModule(
         argument_spec={
-            "url": {"type": "str", "required": True, "no_log": NO_LOG},
+            "url": {"type": "str", "required": True},
             "setting": {"type": "str", "required": True},
             "dest": {"type": "path"},
             "checksum": {"type": "str"},

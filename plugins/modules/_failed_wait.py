@@ -23,6 +23,7 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - lambdafs.cluster.attributes.info
 """
 
@@ -42,8 +43,8 @@ quote:
 
 import time
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._journal import (
     journal_command,
     quote_journal,
@@ -53,13 +54,13 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._jour
 @reports_errors
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = MixedSecretsModule(
         argument_spec={"unit": {"type": "str", "required": True}, "failure": {"type": "str", "required": True}},
         supports_check_mode=True,
     )
     unit = module.params["unit"]
     _code, journal, _errors = module.run_command(journal_command(unit), check_rc=True, errors="replace")
-    module.exit_json(changed=False, quote=quote_journal(unit, journal, time.time()))
+    module.exit_json(changed=False, quote=quote_journal(unit, module.redactor.known(journal), time.time()))
 
 
 if __name__ == "__main__":

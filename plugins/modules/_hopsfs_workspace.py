@@ -42,6 +42,7 @@ options:
     type: str
     default: ""
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - lambdafs.cluster.attributes
 """
 
@@ -81,6 +82,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import one_at_a_time
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._inodes import Inodes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._workspace import (
     Workspace,
@@ -142,7 +144,7 @@ def _apply(module: AnsibleModule) -> dict[str, Any]:
 @reports_errors
 def main() -> None:
     """Run and report."""
-    module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
+    module = MixedSecretsModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     require_pymysql(module)
     try:
         with one_at_a_time(module, module.params["environment"]["HADOOP_CONF_DIR"]):

@@ -12,10 +12,8 @@ description:
   - This module is internal to the collection's roles and may change in any release.
   - Evaluates the role's settings, inspects the host, and returns the plan. Changes nothing.
   - The plan's type is documented beside its function in C(module_utils).
-  - Ansible does not display the plan, and an error shows no value from Ansible Vault and no secret part of a setting.
-  - In a run with C(-v) or C(--diff), the plan's C(no_log) is true if it holds such a value, and so is C(secret) of each
-    file that does. A task that passes on other parts of the plan sets its own C(no_log) from it.
-  - From C(-vvv) on, the connection prints what the inspection finds. So the task sets C(no_log) as in the example.
+  - The plan has secrets, so no callback gets it. An error shows no value from Ansible Vault and no secret
+    part of a setting.
 options:
   name:
     description: The plan. C(PLANS) in the action plugin names its function.
@@ -50,7 +48,6 @@ EXAMPLES = r"""
   lambdafs.cluster._host_plan:
     name: ndb_common
     inputs: {upgrading: false, peer_plans: [_ndb_common_plan]}
-  no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_common_plan
 """
 

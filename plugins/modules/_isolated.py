@@ -13,7 +13,8 @@ version_added: 0.2.0
 description:
   - Runs a module on the control node without variables such as E(HELM_DRIVER) and E(GIT_DIR), which the keyword
     C(environment) cannot remove. Variables for proxies, CA bundles and credentials are kept.
-  - The result, and the support for check mode and diff mode, are those of the module.
+  - The result, and the support for check mode and diff mode, are those of the module. Its arguments are neither
+    returned nor logged, and a failure shows no secret of a setting.
   - This action is internal to the collection's roles and may change in any release.
 options:
   module:

@@ -27,6 +27,7 @@ options:
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - lambdafs.cluster.attributes.info
   - lambdafs.cluster._openwhisk_release
 """
@@ -51,9 +52,9 @@ problems:
 
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._admission import (
     admission_problems,
     exposure,
@@ -74,7 +75,7 @@ def main() -> None:
         "log_keeper": {"type": "dict"},
         "subnet": {"type": "str", "default": ""},
     }
-    module = AnsibleModule(argument_spec=options, supports_check_mode=True)
+    module = MixedSecretsModule(argument_spec=options, supports_check_mode=True)
 
     def work(release: Release) -> dict[str, Any]:
         nodes = release.select("/api/v1/nodes", "")

@@ -57,6 +57,7 @@ options:
         description: Permissions of this file. Defaults to O(mode).
         type: raw
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - ansible.builtin.files
   - lambdafs.cluster.attributes
 """
@@ -90,7 +91,7 @@ files:
 
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import NO_LOG, MixedSecretsModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config import (
     ConfigError,
     hide_secrets_of,
@@ -102,7 +103,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
 @reports_errors
 def main() -> None:
     """Write and report."""
-    properties = {"type": "dict", "no_log": NO_LOG}
+    properties = {"type": "dict"}
     file_format = {"type": "str", "choices": list(FORMATS)}
     module = MixedSecretsModule(
         argument_spec={

@@ -64,6 +64,7 @@ options:
         description: Expected permissions. Not compared if omitted.
         type: raw
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - lambdafs.cluster.attributes.info
 """
 
@@ -91,7 +92,7 @@ differing:
 """
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import NO_LOG, MixedSecretsModule, hide
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule, hide
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.expected_files import differs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config import hide_secrets_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import FORMATS
@@ -109,9 +110,9 @@ def main() -> None:
                 "required": True,
                 "options": {
                     "path": {"type": "path", "required": True},
-                    "properties": {"type": "dict", "no_log": NO_LOG},
+                    "properties": {"type": "dict"},
                     "format": {"type": "str", "choices": list(FORMATS)},
-                    "content": {"type": "str", "no_log": NO_LOG},
+                    "content": {"type": "str"},
                     "line": {"type": "str"},
                     "prefix": {"type": "str"},
                     "block": {"type": "str"},

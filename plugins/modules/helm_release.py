@@ -167,6 +167,7 @@ options:
     type: path
     version_added: 0.5.0
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - lambdafs.cluster.attributes
 """
 
@@ -233,7 +234,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._environment impo
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Release
 from ansible_collections.lambdafs.cluster.plugins.module_utils._merging import merged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import named_secrets
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import named_secrets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._plain_http import unpublish_http
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._sidecar import QUEUE_KEY, add_queue
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._watch import Watch
@@ -342,7 +344,8 @@ def run(module: AnsibleModule) -> Outcome:
         add_objects(chart, given["objects"])
         values = with_chart(merged(plain, given["secret_values"]), digest(chart), given["origin"])
         services = [Replacement("Service", name, keep_pods=False) for name in given["recreate_services"]]
-        cluster = KubernetesCluster(given["kubeconfig"], target, given["log_dir"] or "", named_secrets(values))
+        secrets = [*named_secrets(values), *given["hidden"]]
+        cluster = KubernetesCluster(given["kubeconfig"], target, given["log_dir"] or "", secrets)
         wanted = Wanted(
             chart,
             values,
@@ -360,7 +363,7 @@ def run(module: AnsibleModule) -> Outcome:
 @reports_errors
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = MixedSecretsModule(
         argument_spec=ARGUMENT_SPEC, required_if=[("state", "present", ["chart"])], supports_check_mode=True
     )
     try:

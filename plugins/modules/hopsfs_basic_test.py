@@ -60,6 +60,7 @@ options:
     type: float
     default: 300
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - lambdafs.cluster.attributes.info
 """
 
@@ -89,9 +90,9 @@ output:
   elements: str
 """
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import one_at_a_time
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_basic_test import (
     MAIN_CLASS,
     TestFailed,
@@ -105,7 +106,7 @@ MOST_FILES = 100
 @reports_errors
 def main() -> None:
     """Run and report."""
-    module = AnsibleModule(
+    module = MixedSecretsModule(
         argument_spec={
             "jar": {"type": "path", "required": True},
             "hadoop_home": {"type": "path", "required": True},

@@ -80,6 +80,7 @@ options:
     type: float
     default: 60
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - lambdafs.cluster.attributes
 """
 
@@ -119,8 +120,8 @@ output:
   elements: str
 """
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_client_config import WrongConfig
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hopsfs_format import (
     FormatFailed,
@@ -136,7 +137,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connectio
 @reports_errors
 def main() -> None:
     """Run and report."""
-    module = AnsibleModule(
+    module = MixedSecretsModule(
         argument_spec={
             "hadoop_home": {"type": "path", "required": True},
             "conf_dir": {"type": "path", "required": True},

@@ -89,6 +89,7 @@ options:
     type: float
     default: 30
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - lambdafs.cluster.attributes.info
 """
 
@@ -119,6 +120,7 @@ from pathlib import Path
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._environment import isolated
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._sidecar import add_queue
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import (
@@ -220,7 +222,7 @@ def _describe(findings: Sequence[Finding], state: str) -> str:
 @reports_errors
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
+    module = MixedSecretsModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     try:
         with isolated():
             manifest = rendered(module)

@@ -52,6 +52,8 @@ options:
         connection is lost. It is given to O(owner), and is not used in check mode.
     type: path
     version_added: 0.6.0
+extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
 attributes:
   check_mode:
     description: Can run in check mode.
@@ -91,9 +93,9 @@ import shutil
 import tempfile
 from pathlib import Path
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._file_lock import one_at_a_time
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import packing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import SYSTEMS, BundleError, sha256_of
 
@@ -103,7 +105,7 @@ _PATHS = ("hadoop_home", "java_home", "benchmark_dir", "basic_test_jar")
 @reports_errors
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = MixedSecretsModule(
         argument_spec={
             "system": {"type": "str", "required": True, "choices": list(SYSTEMS)},
             **{name: {"type": "path", "required": True} for name in _PATHS},
@@ -126,7 +128,7 @@ def main() -> None:
         with one_at_a_time(module, callers):
             contents, warnings = packing.plan(driver)
             for name, content in contents.items():
-                packing.write(content, directory / name)
+                packing.write(content, directory / name, given["hidden"])
             for path in (directory, *(directory / name for name in contents)):
                 shutil.chown(path, given["owner"])
             archives = {name: sha256_of(directory / name) for name in contents}

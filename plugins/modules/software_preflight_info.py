@@ -81,6 +81,7 @@ options:
     type: bool
     default: true
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - lambdafs.cluster.attributes.info
 """
 
@@ -96,8 +97,8 @@ EXAMPLES = r"""
 
 RETURN = r""" # """
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software import preflight
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._remedies import (
     after_the_software,
@@ -119,7 +120,7 @@ _WANTED = {
 @reports_errors
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = MixedSecretsModule(
         argument_spec={
             "region": {"type": "str", "required": True},
             "tiers": {"type": "list", "elements": "dict", "required": True},

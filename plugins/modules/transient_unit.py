@@ -44,7 +44,7 @@ options:
     type: path
     default: /
   environment:
-    description: Additional environment variables. Other users can read them, so do not pass secrets.
+    description: Additional environment variables. They are on no command line, and other users cannot read them.
     type: dict
     default: {}
   output:
@@ -65,6 +65,7 @@ options:
     type: int
     default: 3600
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - lambdafs.cluster.attributes
 attributes:
   check_mode:
@@ -109,15 +110,15 @@ unit:
 
 from dataclasses import asdict
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit import ARGUMENTS, UnitError, apply
 
 
 @reports_errors
 def main() -> None:
     """Run and report."""
-    module = AnsibleModule(
+    module = MixedSecretsModule(
         argument_spec=ARGUMENTS, required_if=[("state", "started", ["argv"])], supports_check_mode=True
     )
     try:

@@ -61,6 +61,7 @@ options:
         type: raw
         required: true
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - lambdafs.cluster.attributes
 """
 
@@ -88,7 +89,7 @@ changed_paths:
 from pathlib import Path
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import NO_LOG, MixedSecretsModule, hide
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule, hide
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import remember
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import ensure
 
@@ -106,7 +107,7 @@ def main() -> None:
                 "options": {
                     "path": {"type": "path", "required": True},
                     "state": {"type": "str", "choices": ["directory", "file"], "default": "file"},
-                    "content": {"type": "str", "default": "", "no_log": NO_LOG},
+                    "content": {"type": "str", "default": ""},
                     "secret": {"type": "bool", "default": False, "no_log": False},
                     "force": {"type": "bool", "default": True},
                     "owner": {"type": "str"},

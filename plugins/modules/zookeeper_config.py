@@ -52,6 +52,7 @@ options:
     type: str
     default: zookeeper
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - lambdafs.cluster.attributes
 """
 
@@ -81,7 +82,7 @@ files:
 """
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import NO_LOG, MixedSecretsModule, hide
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule, hide
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.configuration import apply, plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.files import IdentityChanged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.settings import secrets_of
@@ -93,7 +94,7 @@ def main() -> None:
     module = MixedSecretsModule(
         argument_spec={
             "path": {"type": "path", "required": True},
-            "settings": {"type": "dict", "required": True, "no_log": NO_LOG},
+            "settings": {"type": "dict", "required": True},
             "server_id": {"type": "int", "required": True},
             "data_log_dir": {"type": "path"},
             "super_password_file": {"type": "path", "required": True, "no_log": False},

@@ -75,6 +75,7 @@ options:
         type: str
         default: zookeeper
 extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
   - lambdafs.cluster.vm.files
   - lambdafs.cluster.vm.restart
   - lambdafs.cluster.attributes.info
@@ -149,7 +150,7 @@ running:
   returned: success
   type: bool
 command:
-  description: The command that started that process. Empty if there is no process.
+  description: The command that started that process, without Java's options. Empty if there is no process.
   returned: success
   type: str
   version_added: 0.2.0
@@ -228,7 +229,7 @@ apt:
 from pathlib import Path
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import NO_LOG, MixedSecretsModule, hide
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule, hide
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import fingerprints
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.configuration import is_configured
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.server import Layout, describe_server
@@ -255,7 +256,7 @@ def main() -> None:
             "expected": {
                 "type": "dict",
                 "options": {
-                    "settings": {"type": "dict", "required": True, "no_log": NO_LOG},
+                    "settings": {"type": "dict", "required": True},
                     "prometheus_settings": {"type": "dict", "default": {}},
                     "server_id": {"type": "int", "required": True},
                     "super_password_file": {"type": "path", "required": True, "no_log": False},
@@ -268,6 +269,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     values = dict(module.params)
+    del values["hidden"]
     restart_asked_ago, files, expected = (values.pop(name) for name in ("restart_asked_ago", "files", "expected"))
     hide(module, secrets_of(expected["settings"] if expected else {}))  # hide only the secrets in results
     layout = Layout(

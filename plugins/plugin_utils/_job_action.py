@@ -53,7 +53,12 @@ class JobAction(ActionBase):  # type: ignore[misc] # ansible-core has no types
 
     def execute(self) -> dict[str, Any]:
         """The result of one run of the task's module."""
-        return dict(self._execute_module(task_vars=self._variables, wrap_async=bool(self._task.async_val)))
+        is_async = bool(self._task.async_val)
+        return dict(self._execute_module(module_args=self.arguments(), task_vars=self._variables, wrap_async=is_async))
+
+    def arguments(self) -> dict[str, Any]:
+        """The arguments of that run."""
+        return dict(self._task.args)
 
     def call(self, module: str, arguments: Mapping[str, Any]) -> dict[str, Any]:
         """The result of a module of the collection, when its job has ended.

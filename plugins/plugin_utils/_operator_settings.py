@@ -18,11 +18,14 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets impo
     leaves,
 )
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
-from jinja2 import Environment, TemplateSyntaxError, nodes
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._template_references import (
+    OF_THIS_MACHINE,
+    references,
+    used_variables,
+)
 
 _IMPLIED = "__lambdafs_implied"
 """The variable in which the inventory lists the defaults and the remembered sizing that it has set."""
-_OF_THIS_MACHINE = {"lookup", "query", "q", "expanduser", "expandvars", "realpath"}
 _OF_ANY_RUN = {"groups", "group_names", "hostvars", "inventory_hostname", "omit"}
 _DELIMITER = re.compile(r"\{(?=[{%#])")
 
@@ -63,16 +66,9 @@ class OperatorSettings:
         return name in self._hidden or self._reveals(value.get(key) if key and isinstance(value, Mapping) else value)
 
     def _reveals(self, value: Any) -> bool:
-        pending = [*leaves(value)]
-        seen: set[str] = set()
-        while pending:
-            leaf = pending.pop()
-            if isinstance(leaf, EncryptedString):
-                return True
-            for used in _references(leaf) - seen:
-                seen.add(used)
-                pending += leaves(self._variables.get(used))
-        return not seen.isdisjoint(self._hidden)
+        used = used_variables(value, self._variables)
+        raw = leaves([value, *map(self._variables.get, used)])
+        return not used.isdisjoint(self._hidden) or any(isinstance(leaf, EncryptedString) for leaf in raw)
 
     def _portable(self, value: Any, in_secret_place: bool) -> Any:
         if isinstance(value, Mapping):
@@ -88,22 +84,10 @@ class OperatorSettings:
         return Secret(found) if has_secret(found, in_secret_place or self._reveals(value)) else _escaped(found)
 
     def _stays(self, value: object) -> bool:
-        used = _references(value) - _OF_ANY_RUN - {*self._shared}
+        used = references(value) - _OF_ANY_RUN - {*self._shared}
         return is_trusted_as_template(value) and not any(
-            one in _OF_THIS_MACHINE or one in self._variables for one in used
+            one in OF_THIS_MACHINE or one in self._variables for one in used
         )
-
-
-def _references(value: object) -> set[str]:
-    """The variables, functions and filters of a template."""
-    if not is_trusted_as_template(value):
-        return set()
-    try:
-        tree = Environment(autoescape=True).parse(str(value))
-    except TemplateSyntaxError:
-        return set(_OF_THIS_MACHINE)  # so that Ansible evaluates it, and reports the error
-    filters = {node.name.removeprefix("ansible.builtin.") for node in tree.find_all(nodes.Filter)}
-    return {node.name for node in tree.find_all(nodes.Name)} | (filters & _OF_THIS_MACHINE)
 
 
 def _escaped(value: Any) -> Any:

@@ -1,63 +1,117 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The parts of a host's settings that no output may show: those from Ansible Vault, and those that look secret."""
+"""The secrets in a host's settings: the values from Ansible Vault, and the parts that look secret."""
 
 from __future__ import annotations
 
-import shlex
-from collections.abc import Iterable, Mapping
+import json
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
 from ansible.errors import AnsibleError
+from ansible.parsing.vault import EncryptedString
 from ansible.template import Templar
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import Secret, leaves, marked
-from ansible_collections.lambdafs.cluster.plugins.plugin_utils._operator_settings import OperatorSettings
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor, is_distinctive, secret_parts
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import SECRET_VALUES, has_secret_key, leaves
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._template_references import used_variables
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import encrypted_names
 
-# A shorter text is part of too many others
-_SHORTEST = 4
-_MASK = "********"
+OF_SERVICES = (
+    "driver_vm_environment",
+    "driver_vm_properties",
+    "hopsfs_namenode_jvm_options",
+    "ndb_sql_extra_settings",
+    "zookeeper_extra_settings",
+    "zookeeper_jvm_options",
+)
+"""The settings that the services on the hosts get, and may print."""
+PASSED_THROUGH = (
+    *OF_SERVICES,
+    "benchmark_environment",
+    "benchmark_java_options",
+    "eks_openwhisk_invoker_options",
+    "eks_openwhisk_values",
+    "file_system_namenode_properties",
+)
+URLS = (
+    "driver_vm_basic_test_archive",
+    "driver_vm_benchmark_archive",
+    "driver_vm_helm",
+    "driver_vm_hopsfs_archive",
+    "driver_vm_jdk_archive",
+    "driver_vm_kubectl",
+    "driver_vm_kubectl_releases",
+    "driver_vm_lambdafs_archive",
+    "driver_vm_ndb_client_archive",
+    "eks_openwhisk_chart",
+    "eks_openwhisk_chart_git",
+    "eks_openwhisk_chart_repository",
+    "eks_openwhisk_namenode_jar",
+    "lambdafs_operator_address_url",
+    "ndb_common_apt_key",
+    "ndb_common_apt_repository",
+    "ndb_common_archive",
+    "zookeeper_archive",
+)
+MIXED = (*PASSED_THROUGH, *URLS)
+"""The settings that may hold a secret beside ordinary values. A password setting has `no_log` in its spec instead."""
 
 
-class Secrets:
-    """Secret texts."""
+def secrets_in(templar: Templar, loader: Any, names: Iterable[str] = MIXED) -> set[str]:
+    """The secrets in these settings of the templar's host, except in a value that cannot be evaluated."""
+    variables = templar.available_variables
+    given = {name: variables[name] for name in names if name in variables}
+    directories = [*variables.get("ansible_inventory_sources", []), variables.get("playbook_dir", ".")]
+    encrypted = encrypted_names(loader, directories)
+    found: set[str] = set()
+    for name, value in given.items():
+        evaluated = _evaluated(templar, value)
+        found.update(_named(evaluated), *map(secret_parts, _texts(evaluated)))
+        protected = [evaluated] if name in encrypted else _from_vault(name, value, templar, encrypted)
+        # A file may wrap a long value, or split it into options
+        found.update(filter(is_distinctive, (part for text in _texts(protected) for part in (text, *text.split()))))
+    return found
 
-    def __init__(self, values: Iterable[object] = ()) -> None:
-        texts = {str(value).strip() for value in values if not isinstance(value, bool | None)}
-        forms = {form for text in texts if len(text) >= _SHORTEST for form in (text, shlex.quote(text))}
-        self._texts = sorted(forms, key=len, reverse=True)
 
-    @classmethod
-    def of(cls, names: Iterable[str], templar: Templar, loader: Any) -> Secrets:
-        """Those in these settings of the templar's host, except in one that cannot be evaluated."""
-        variables = templar.available_variables
-        hidden = encrypted_names(loader, [*variables.get("ansible_inventory_sources", []), variables["playbook_dir"]])
-        settings = OperatorSettings(variables, templar, (), hidden)
-        found = []
-        for name in filter(variables.__contains__, names):
-            with suppress(AnsibleError):
-                found += [leaf.value for leaf in leaves(marked(settings.portable(name))) if isinstance(leaf, Secret)]
-        return cls(leaves(found))
+def for_sharing(templar: Templar, loader: Any, others: Iterable[str] = ()) -> Redactor:
+    """Redacts results. A password such as 1234 is found only by its place, because a measured value may equal it."""
+    return Redactor(filter(is_distinctive, [*secrets_in(templar, loader), *others]))
 
-    def are_in(self, value: Any) -> bool:
-        """Whether a part of the value contains one."""
-        return any(text in str(leaf) for text in self._texts for leaf in leaves(value))
 
-    def masked(self, value: Any) -> Any:
-        """A copy without them."""
-        if isinstance(value, Mapping):
-            return {key: self.masked(item) for key, item in value.items()}
-        if isinstance(value, list):
-            return [self.masked(item) for item in value]
-        for text in self._texts if isinstance(value, str) else ():
-            value = value.replace(text, _MASK)
-        return value
+def _from_vault(name: str, value: Any, templar: Templar, encrypted: Collection[str]) -> list[Any]:
+    """The encrypted values in a setting and in the variables that it uses."""
+    variables = templar.available_variables
+    used = used_variables(value, variables)
+    raw = leaves([value, *(variables.get(one) for one in used)])
+    found = [str(leaf) for leaf in raw if isinstance(leaf, EncryptedString)]
+    if SECRET_VALUES in used and SECRET_VALUES in variables:  # in a job, from a credential
+        found.append(json.loads(str(variables[SECRET_VALUES])).get(name))
+    return [*found, *(_evaluated(templar, variables.get(one)) for one in used if one in encrypted)]
 
-    def marked(self, value: Any) -> Any:
-        """A copy in which each entry for vm_files is `secret` if its content has one."""
-        if isinstance(value, Mapping):
-            if "path" in value and self.are_in(value.get("content", "")):
-                return {**value, "secret": True}
-            return {key: self.marked(item) for key, item in value.items()}
-        return [self.marked(item) for item in value] if isinstance(value, list) else value
+
+def _evaluated(templar: Templar, value: Any) -> Any:
+    """The value, with None for each part that needs a variable which this task lacks."""
+    if isinstance(value, Mapping):
+        return {key: _evaluated(templar, item) for key, item in value.items()}
+    if isinstance(value, list):
+        return [_evaluated(templar, item) for item in value]
+    with suppress(AnsibleError):
+        return templar.template(value)
+    return None
+
+
+def _named(value: Any) -> Iterator[str]:
+    """The values whose key is the name of a secret, and private keys."""
+    if isinstance(value, Mapping):
+        for key, item in value.items():
+            yield from _texts(item) if has_secret_key(value, key) else _named(item)
+    elif isinstance(value, list):
+        for item in value:
+            yield from _named(item)
+    elif "PRIVATE KEY-----" in str(value):
+        yield str(value)
+
+
+def _texts(value: Any) -> Iterator[str]:
+    return (str(leaf) for leaf in leaves(value) if not isinstance(leaf, bool | None))

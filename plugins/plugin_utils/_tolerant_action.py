@@ -20,9 +20,13 @@ class TolerantAction(ActionBase):  # type: ignore[misc] # ansible-core has no ty
         """The module's result, or `problem`."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         try:
-            found = dict(self._execute_module(task_vars=task_vars))
+            found = dict(self._execute_module(module_args=self.arguments(), task_vars=task_vars))
         except AnsibleError as error:
             found = {"failed": True, "msg": error.message}
         if found.get("failed"):
             return result | {"changed": False, "problem": failure_text(found)}
         return result | found
+
+    def arguments(self) -> dict[str, Any]:
+        """The module's arguments."""
+        return dict(self._task.args)

@@ -107,4 +107,5 @@ class AwsAction(ActionBase):  # type: ignore[misc] # ansible-core has no types
 
     def _run_module(self, task_vars: dict[str, Any] | None) -> dict[str, Any]:
         is_async = bool(self._task.async_val) and not self._connection.has_native_async
-        return dict(self._execute_module(task_vars=task_vars, wrap_async=is_async))
+        found = self._execute_module(task_vars=task_vars, wrap_async=is_async)
+        return {key: value for key, value in found.items() if key != "invocation"}  # a URL in it may have a login

@@ -13,8 +13,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evidence import TRUNCATED, Evidence, fit
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import Redactor
 
 _SECRET_FILES = ("ndb_password*", "backup_passphrase*", "vm_ssh_key*", "openwhisk/tls.key*")
 

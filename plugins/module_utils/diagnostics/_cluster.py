@@ -18,17 +18,17 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes impor
     Release,
     name_of,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import (
+    Redactor,
+    is_secret_name,
+    named_secrets,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evidence import (
     TRUNCATED,
     Evidence,
     last_lines,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._namenode_logs import namenode_logs
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import (
-    Redactor,
-    is_secret_name,
-    named_secrets,
-)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import parse
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 

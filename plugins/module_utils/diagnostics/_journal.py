@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import Redactor
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._start_progress import last_error
 
 _ENTRY = re.compile(r"(\d+\.\d+) (\S+?)(?:\[\d+\])?: (.*)")

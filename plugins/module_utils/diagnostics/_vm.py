@@ -16,8 +16,8 @@ from functools import partial
 from pathlib import Path
 from time import monotonic
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import named_secrets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evidence import Evidence, last_lines
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import named_secrets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import parse
 
 _UNITS = ("zookeeper*.service", "ndb-*.service", "hopsfs-*.service", "lambdafs-*.service")

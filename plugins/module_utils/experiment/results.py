@@ -19,6 +19,7 @@ from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import (
     completeness_problems,
     workload_seconds,
@@ -174,11 +175,12 @@ def _with_mode(manifest: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def _with_tuning(manifest: Mapping[str, Any], axis: str) -> Mapping[str, Any]:
-    """Label a run of a release up to 0.6.0 with its settings."""
+    """Label a run of a release up to 0.6.0 with its settings. Up to 0.8.0, labels had the passwords in Java options."""
     labels = manifest.get("labels") or {}
-    if TUNING in labels or labels.get("system") not in PLATFORMS:
+    if labels.get("system") not in PLATFORMS:
         return manifest
-    return {**manifest, "labels": {**labels, TUNING: stored_tuning(manifest, PLATFORMS[labels["system"]], axis)}}
+    tuning = labels[TUNING] if TUNING in labels else stored_tuning(manifest, PLATFORMS[labels["system"]], axis)
+    return {**manifest, "labels": {**labels, TUNING: Redactor().values(tuning)}}
 
 
 def is_kept_report(folder: Path) -> bool:

@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from pathlib import Path
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor, is_distinctive
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import hadoop_files
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import has_hadoop
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import BundleError, file_names
@@ -88,8 +89,8 @@ def plan(driver: Driver) -> tuple[dict[str, Content], list[str]]:
     return {file_names(part, driver.system)[0]: content for part, content in parts.items()}, warnings
 
 
-def write(content: Content, target: Path) -> None:
-    """Write one file of the bundle.
+def write(content: Content, target: Path, secrets: Sequence[str] = ()) -> None:
+    """Write one file of the bundle. A property is emptied if it has a secret's name, or one of `secrets`.
 
     Raises:
         BundleError: a configuration file cannot be parsed, so that its secrets cannot be removed.
@@ -98,11 +99,12 @@ def write(content: Content, target: Path) -> None:
     if not content.top:
         shutil.copyfile(content.source, target)
         return
+    redactor = Redactor(filter(is_distinctive, secrets))
     # Python 3.8 has no parenthesized context managers
     with target.open("wb") as raw, gzip.GzipFile("", "wb", 6, raw, mtime=0) as compressed:  # noqa: SIM117
         with tarfile.open(fileobj=compressed, mode="w|", format=tarfile.PAX_FORMAT) as archive:
             for path, relative in _walk(content.source, "", content.excluded, ()):
-                _add(archive, path, relative, f"{content.top}/{relative}".rstrip("/"))
+                _add(archive, path, relative, f"{content.top}/{relative}".rstrip("/"), redactor)
 
 
 def _walk(path: Path, relative: str, excluded: Sequence[str], parents: tuple[Path, ...]) -> Iterator[tuple[Path, str]]:
@@ -117,14 +119,14 @@ def _walk(path: Path, relative: str, excluded: Sequence[str], parents: tuple[Pat
                 yield from _walk(child, name, excluded, (*parents, path.resolve()))
 
 
-def _add(archive: tarfile.TarFile, path: Path, relative: str, name: str) -> None:
+def _add(archive: tarfile.TarFile, path: Path, relative: str, name: str, redactor: Redactor) -> None:
     info = tarfile.TarInfo(name)
     info.mtime, info.mode = _MTIME, 0o755 if path.stat().st_mode & 0o111 else 0o644
     if path.is_dir():
         info.type = tarfile.DIRTYPE
         archive.addfile(info)
     elif relative.startswith("etc/hadoop/") and path.suffix in _FORMATS:
-        cleaned = _without_secrets(path)
+        cleaned = _without_secrets(path, redactor)
         info.size = len(cleaned)
         archive.addfile(info, io.BytesIO(cleaned))
     else:
@@ -133,11 +135,14 @@ def _add(archive: tarfile.TarFile, path: Path, relative: str, name: str) -> None
             archive.addfile(info, stream)
 
 
-def _without_secrets(path: Path) -> bytes:
+def _without_secrets(path: Path, redactor: Redactor) -> bytes:
     """A configuration file in which every secret property is empty."""
     content = path.read_bytes()
     text = content.decode("utf-8", errors="replace")
-    if not any(map(hadoop_files.is_secret, re.split(r"[\s<=:]+", text))):
+    # A properties file escapes characters with a backslash
+    if not redactor.finds(text + text.replace("\\", "")) and not any(
+        map(hadoop_files.is_secret, re.split(r"[\s<=:]+", text))
+    ):
         return content
     try:
         properties = hadoop_files.parse(text, _FORMATS[path.suffix])
@@ -146,5 +151,9 @@ def _without_secrets(path: Path) -> bytes:
             f"{path} may hold a secret and cannot be parsed ({error}), expected a configuration file: "
             "repair it, or move it out of that directory"
         ) from error
-    secrets = {name: "" for name, value in properties.items() if value and hadoop_files.is_secret(name)}
+    secrets = {
+        name: ""
+        for name, value in properties.items()
+        if value and (hadoop_files.is_secret(name) or redactor.finds(value))
+    }
     return hadoop_files.edit(text, _FORMATS[path.suffix], secrets).encode() if secrets else content

@@ -12,6 +12,7 @@ from itertools import chain
 from pathlib import Path
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import Object, Release, name_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._cluster import (
     _as_yaml,
     _event_line,
@@ -20,7 +21,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._clus
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._evidence import Evidence, fit
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._journal import quote_output
-from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._redaction import Redactor
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import containers, last_crash, state
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._refusals import WORKLOADS, obstacles
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.diagnosis import SHOWN, diagnosis

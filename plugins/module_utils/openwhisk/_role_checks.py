@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import kubectl
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._proxy import without_secrets
 
 _KEY = re.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}:[A-Za-z0-9]{64}$")
 # Prefixes of the chart's default keys
@@ -92,7 +93,7 @@ def openwhisk_jar_problems(
             )
     # In check mode, the jar may not have been downloaded or unpacked yet
     elif not (check_mode and (selected["url"] or host != "localhost")):
-        wanted = selected["source"] or f"jar with {main_class} in λFS's Hadoop distribution"
+        wanted = without_secrets(selected["source"]) or f"jar with {main_class} in λFS's Hadoop distribution"
         yield (
             f"Found no {wanted} on {host}, expected the NameNode jar: set eks_openwhisk_namenode_jar to its path there "
             "or on the control node, or to its URL, or deploy a λFS driver (lambdafs_driver_lambdafs_count) with "

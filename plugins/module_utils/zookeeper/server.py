@@ -239,7 +239,8 @@ def describe_server(
         "data": asdict(read_data(layout.data_dir, layout.log_dir)),
         "configuration": asdict(read_configuration(zoo_cfg)),
         "running": is_running(unit),
-        "command": started_command(RUN_DIR, UNIT) if is_running(unit) else "",
+        # The options may be secret
+        "command": re.sub(" -.* -cp ", " -cp ", started_command(RUN_DIR, UNIT)) if is_running(unit) else "",
         "started_at": unit.get("ExecMainStartTimestamp", ""),
         "restart_reasons": (
             restart_reasons(RUN_DIR, zoo_cfg, UNIT_DIR / UNIT) + process_reasons(unit, restart_asked_ago)

@@ -13,6 +13,7 @@ import hashlib
 from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import is_distinctive
 from ansible_collections.lambdafs.cluster.plugins.module_utils.java_value import as_text
 
 DYNAMIC_FILE_KEY = "dynamicConfigFile"
@@ -63,7 +64,8 @@ def differences(running: Mapping[str, str], wanted: Mapping[str, str]) -> list[s
     found: list[str] = []
     for name in sorted({*running, *wanted} - {DYNAMIC_FILE_KEY}):
         before, now = running.get(name), wanted.get(name)
-        if before != now and is_secret(name):
+        # Any longer value may be from Ansible Vault
+        if before != now and (is_secret(name) or any(map(is_distinctive, (before or "", now or "")))):
             found.append(f"{name} changed")
         elif before != now:
             found.append(f"{name}: {before or 'unset'} -> {now or 'unset'}")

@@ -4,6 +4,7 @@
     name: hopsfs-namenode.service
     state: "{{ __backup_namenodes_running | ternary('started', 'stopped') }}"
     enabled: "{{ __backup_namenodes_running }}"
+  no_log: true # the unit's status has its Java options
   connection: ssh
   delegate_to: "{{ item }}"
   become: true

@@ -43,7 +43,7 @@ argument_specs:
         type: dict
         default: {}
         description:
-          - Additional environment variables of leader and followers, such as C(LD_LIBRARY_PATH); no secrets.
+          - Additional environment variables of leader and followers, such as C(LD_LIBRARY_PATH).
       benchmark_heap_gib:
         type: int
         default: 2

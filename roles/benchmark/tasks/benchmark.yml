@@ -32,7 +32,6 @@
         output: "{{ __benchmark_run_dir }}/leader.log"
         properties: "{{ __benchmark_private_home if __benchmark_has_private_home and benchmark_followers else {} }}"
         seconds: "{{ benchmark_timeout }}"
-      no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
       vars:
         ansible_ssh_retries: 0 # a second start could run the benchmark twice
       become: true
@@ -56,7 +55,6 @@
         environment: "{{ __benchmark_environment }}"
         output: "{{ __benchmark_run_dir }}/follower.log"
         seconds: "{{ benchmark_timeout }}"
-      no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
       vars:
         __benchmark_heap: "{{ __benchmark_follower_heap }}"
       loop: "{{ benchmark_followers }}"

@@ -91,13 +91,10 @@
   changed_when: false
 
 - name: Get the Hadoop version
-  ansible.builtin.command:
+  lambdafs.cluster._program_output:
     argv: ["{{ benchmark_hadoop_home }}/bin/hdfs", version]
-  environment: "{{ __benchmark_environment }}"
-  no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
+    environment: "{{ __benchmark_environment }}"
   register: __benchmark_hadoop_version
-  check_mode: false
-  changed_when: false
 
 - name: Gather facts about the VMs
   ansible.builtin.setup:
@@ -111,4 +108,6 @@
 # Before the run, so that an unreadable setting does not waste it
 - name: Record the settings for the manifest
   ansible.builtin.set_fact:
-    __benchmark_recorded: "{{ dict(__benchmark_setting_names | zip(query('ansible.builtin.vars', *__benchmark_setting_names))) }}"
+    __benchmark_recorded: "{{ lookup('lambdafs.cluster._redacted', value=__benchmark_given) }}"
+  vars:
+    __benchmark_given: "{{ dict(__benchmark_setting_names | zip(query('ansible.builtin.vars', *__benchmark_setting_names))) }}"

@@ -11,6 +11,7 @@
   ansible.builtin.slurp:
     src: "{{ __benchmark_run_dir }}/outcome.json"
   register: __benchmark_outcome_file
+  no_log: true # its problems quote the leader's output
   failed_when: false # without one, the leader was not started, which the manifest says
 
 - name: List the results
@@ -42,6 +43,11 @@
   loop: "{{ benchmark_followers | difference(__benchmark_lost) }}"
   delegate_to: "{{ item }}"
 
+- name: Remove the secrets from the output
+  lambdafs.cluster._redact_logs:
+    path: "{{ __benchmark_results }}"
+    state_dir: "{{ __lambdafs_state_dir }}"
+
 - name: Check that the logs show a complete run
   lambdafs.cluster.benchmark_log_info:
     path: "{{ __benchmark_results }}"
@@ -50,7 +56,7 @@
     manifest:
       outcome: "{{ __benchmark_leader_outcome }}"
       <<: &inputs
-        plan: "{{ __benchmark_plan }}"
+        plan: "{{ __benchmark_plan | combine({'argv': lookup('lambdafs.cluster._redacted', value=__benchmark_leader_argv)}) }}"
         config: "{{ __benchmark_config | lambdafs.cluster.benchmark_config }}"
         workload: >-
           {{ __benchmark_settings | lambdafs.cluster.benchmark_workload if benchmark_name == 'random_workload' else {} }}
@@ -114,7 +120,7 @@
         collection: "{{ lookup('community.general.collection_version', 'lambdafs.cluster') }}"
         ansible: "{{ ansible_version.full }}"
         java: "{{ __benchmark_java_versions.results | map(attribute='stderr_lines') | map('first') | unique }}"
-        hadoop: "{{ __benchmark_hadoop_version.stdout_lines }}"
+        hadoop: "{{ __benchmark_hadoop_version.stdout.splitlines() }}"
         hadoop_archive_checksum: "{{ _driver_vm_plan.software.hadoop.checksum | default('') }}"
       client:
         hadoop_checksum: "{{ __benchmark_builds.results[0].checksum }}"

@@ -26,6 +26,7 @@
   delegate_to: "{{ item }}"
   become: true
   register: __benchmark_journals
+  no_log: true # Java prints the options in JAVA_TOOL_OPTIONS
   changed_when: false
   failed_when: false # the last task reports it
   ignore_unreachable: true
@@ -46,12 +47,16 @@
     dest: "{{ __benchmark_results }}/namenodes/{{ item.item }}.log"
     mode: "0600"
   loop: "{{ __benchmark_journals.results | default([]) | selectattr('stdout_lines', 'defined') }}"
-  loop_control:
-    label: "{{ item.item }}"
+  no_log: true
   diff: false
   connection: local
   delegate_to: localhost
   become: false
+
+- name: Remove the secrets from the NameNodes' logs
+  lambdafs.cluster._redact_logs:
+    path: "{{ __benchmark_results }}/namenodes"
+    state_dir: "{{ __lambdafs_state_dir }}"
 
 - name: Report missing NameNode logs
   ansible.builtin.debug:

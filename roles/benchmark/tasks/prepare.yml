@@ -37,7 +37,9 @@
         mode: "0644"
       - path: "{{ __benchmark_run_dir }}/plan.json"
         content: "{{ __benchmark_plan | to_nice_json }}\n"
-        mode: "0644"
+        owner: "{{ lambdafs_ssh_user }}"
+        group: "{{ __lambdafs_ssh_group }}"
+        mode: "0600"
 
 - name: List earlier results
   ansible.builtin.find:

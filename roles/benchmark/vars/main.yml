@@ -156,6 +156,10 @@ __benchmark_outcome: >-
                __benchmark_queue_before | default(__benchmark_queue_after)
                | lambdafs.cluster._queue_outcome(__benchmark_queue_after), list_merge='append') }}
 __benchmark_leader_outcome: >-
+  {{ __benchmark_written_outcome
+     | combine({'problems': lookup('lambdafs.cluster._redacted', value=__benchmark_written_outcome.problems)}
+               if __benchmark_written_outcome.problems | default([]) else {}) }}
+__benchmark_written_outcome: >-
   {{ (__benchmark_outcome_file.content | b64decode | from_json) if __benchmark_outcome_file.content is defined
      else {'phase': 'not started', 'problems': ['the leader was not started']} }}
 # None before the earlier ones were listed

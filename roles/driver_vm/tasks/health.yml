@@ -1,13 +1,10 @@
 ---
 # Hadoop and Java start slowly, so they are checked once per run, and only if the run installed or wrote something
 - name: Check that Hadoop runs
-  ansible.builtin.command:
+  lambdafs.cluster._program_output:
     argv: ["{{ driver_vm_hadoop_home }}/bin/hdfs", version]
-    chdir: /
-  environment: "{{ _driver_vm_plan.environment }}"
-  no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
+    environment: "{{ _driver_vm_plan.environment }}"
   register: __driver_vm_version
-  changed_when: false
   when: not ansible_check_mode and __driver_vm_version is not defined and not __driver_vm_is_unchanged
 
 - name: Check that Java runs

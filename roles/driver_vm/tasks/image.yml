@@ -7,7 +7,6 @@
     inputs:
       recorded: "{{ __lambdafs_software_tags | default({}) }}"
       bundle_plans: "{{ __driver_vm_plan_names }}"
-  no_log: "{{ ansible_verbosity > 2 }}"
   register: __driver_vm_planned
   loop: [lambdafs, hopsfs]
   loop_control:
@@ -29,6 +28,3 @@
     library_path: "{{ driver_vm_library_path }}"
     finds_namenode_jar: "{{ lambdafs_eks | bool and eks_openwhisk_namenode_jar | default('', true) in ['', 'none'] }}"
     runs_basic_test: "{{ lambdafs_eks | bool and file_system_basic_test | default('auto') != 'never' }}"
-  no_log: "{{ ansible_verbosity > 2 }}" # the options are then printed, with the URLs
-  vars:
-    ansible_no_target_syslog: true

@@ -16,5 +16,4 @@
       ssh_group: "{{ __lambdafs_ssh_group }}"
       state_dir: "{{ __lambdafs_state_dir }}"
       on_aws: "{{ __lambdafs_on_aws }}"
-  no_log: "{{ ansible_verbosity > 2 }}"
   register: _driver_vm_plan

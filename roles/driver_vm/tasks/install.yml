@@ -17,22 +17,22 @@
   until: __driver_vm_installed is succeeded
   when: _driver_vm_plan.missing_packages | length > 0
 
+# A result repeats its loop's item, so that has no URL
 - name: Install the missing software archives
   ansible.builtin.include_role:
     name: lambdafs.cluster.software_archive
     tasks_from: unpack.yml
     apply:
       tags: [driver, install]
-      no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
   vars:
     _software_archive_source: "{{ __driver_vm_item.source }}"
     _software_archive_checksum: "{{ __driver_vm_item.checksum }}"
     _software_archive_setting: "{{ __driver_vm_item.setting }}"
     _software_archive_dest: "{{ __driver_vm_item.directory }}"
-  loop: "{{ _driver_vm_plan.missing_archives }}"
+    __driver_vm_item: "{{ _driver_vm_plan.missing_archives | selectattr('name', '==', __driver_vm_name) | first }}"
+  loop: "{{ _driver_vm_plan.missing_archives | map(attribute='name') }}"
   loop_control:
-    loop_var: __driver_vm_item
-    label: "{{ __driver_vm_item.name }}"
+    loop_var: __driver_vm_name
 
 - name: Create the missing directories of the basic test and kubectl
   lambdafs.cluster.vm_files:
@@ -47,17 +47,16 @@
     tasks_from: transfer.yml
     apply:
       tags: [driver, install]
-      no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
   vars:
     _software_archive_source: "{{ __driver_vm_item.source }}"
     _software_archive_checksum: "{{ __driver_vm_item.checksum }}"
     _software_archive_setting: "{{ __driver_vm_item.setting }}"
     _software_archive_dest: "{{ __driver_vm_item.path }}"
     _software_archive_mode: "{{ __driver_vm_item.mode }}"
-  loop: "{{ _driver_vm_plan.missing_files }}"
+    __driver_vm_item: "{{ _driver_vm_plan.missing_files | selectattr('path', '==', __driver_vm_path) | first }}"
+  loop: "{{ _driver_vm_plan.missing_files | map(attribute='path') }}"
   loop_control:
-    loop_var: __driver_vm_item
-    label: "{{ __driver_vm_item.path }}"
+    loop_var: __driver_vm_path
 
 - name: Record the links for the teardown
   lambdafs.cluster._record_paths:

@@ -6,7 +6,6 @@
     inputs:
       recorded: "{{ __lambdafs_software_tags | default({}) }}"
       bundle_plans: "{{ __driver_vm_plan_names }}"
-  no_log: "{{ ansible_verbosity > 2 }}"
   register: __driver_vm_record
 
 - name: Record the deployment's software

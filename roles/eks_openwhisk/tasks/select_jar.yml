@@ -3,6 +3,7 @@
   ansible.builtin.set_fact:
     __eks_openwhisk_jar: >-
       {{ __eks_openwhisk_jar_settings | lambdafs.cluster._jar_source(__lambdafs_software_tags | default({})) }}
+  no_log: true # its URL may have a login
   vars:
     __eks_openwhisk_jar_settings:
       jar: "{{ eks_openwhisk_namenode_jar | lambdafs.cluster._or_empty }}"

@@ -62,9 +62,10 @@
   ansible.builtin.set_fact:
     __experiment_inspection:
       platform: "{{ driver_vm_system }}"
-      build: >-
-        {{ _benchmark_client
-           | lambdafs.cluster._build_parts(__experiment_client_files,
-                                           __experiment_configuration.results | map(attribute='content'),
-                                           __experiment_namenodes if driver_vm_system == 'lambdafs' else {}) }}
+      build: "{{ lookup('lambdafs.cluster._redacted', value=__experiment_parts) }}"
       free_bytes: "{{ __experiment_namespace.free_bytes }}"
+  vars:
+    __experiment_parts: >-
+      {{ _benchmark_client
+         | lambdafs.cluster._build_parts(__experiment_client_files, __experiment_configuration.results | map(attribute='content'),
+                                         __experiment_namenodes if driver_vm_system == 'lambdafs' else {}) }}

@@ -10,6 +10,7 @@
       ansible.builtin.systemd_service:
         name: hopsfs-namenode.service
         state: restarted
+      no_log: true # the unit's status has its Java options
       loop: "{{ __lambdafs_scaled.namenode_hopsfs }}"
       delegate_to: "{{ item }}"
 

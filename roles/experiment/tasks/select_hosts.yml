@@ -4,6 +4,7 @@
   ansible.builtin.systemd_service:
     name: hopsfs-namenode.service
     state: stopped
+  no_log: true # the unit's status has its Java options
   loop: "{{ groups['namenode_hopsfs'] | difference(__lambdafs_scaled.namenode_hopsfs) }}"
   delegate_to: "{{ item }}"
   become: true

@@ -2,10 +2,9 @@
 # The variables become facts of λFS's driver only, so the control node can restore the deployment from its own
 - name: Set the variables of this point
   ansible.builtin.set_fact:
-    "{{ item.key }}": "{{ item.value }}" # noqa: var-naming[no-jinja]
-  loop: "{{ __experiment_variables | dict2items }}"
-  loop_control:
-    label: "{{ item.key }}"
+    "{{ item }}": "{{ __experiment_variables[item] }}" # noqa: var-naming[no-jinja]
+  loop: "{{ __experiment_variables | list }}"
+  no_log: true # the NameNodes' properties include the user's
 
 - name: Select the deployments that share the room for NameNodes
   ansible.builtin.set_fact: # noqa: var-naming[no-role-prefix]
@@ -14,13 +13,11 @@
 
 - name: Check that no extra variable overrides them
   ansible.builtin.assert:
-    that: lookup('ansible.builtin.vars', item.key) == item.value
+    that: lookup('ansible.builtin.vars', item) == __experiment_variables[item]
     fail_msg: >-
-      {{ item.key }} is passed with -e, expected the experiment to control it: move your value to group_vars
+      {{ item }} is passed with -e, expected the experiment to control it: move your value to group_vars
     quiet: true
-  loop: "{{ __experiment_variables | dict2items }}"
-  loop_control:
-    label: "{{ item.key }}"
+  loop: "{{ __experiment_variables | list }}"
 
 - name: Check that OpenWhisk accepts them and that the NameNodes fit on the invoker nodes
   ansible.builtin.include_role:

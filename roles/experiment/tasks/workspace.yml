@@ -10,5 +10,4 @@
     login_ca: "{{ file_system_sql_ca | default('', true) }}"
   become: true
   register: __experiment_namespace
-  no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
   failed_when: __experiment_namespace is failed and not __experiment_defers_error | default(false)

@@ -20,12 +20,12 @@ __experiment_sizing:
   straggler_mitigation: "{{ lambdafs_straggler_mitigation | bool }}"
   hopsfs_handlers: "{{ lambdafs_hopsfs_handlers | int }}"
   # The control node's, because an axis changes the driver's
-  tuning: >-
-    {{ hostvars['localhost']
-       | lambdafs.cluster._deployment_tuning(hostvars['localhost']._eks_openwhisk_capacity | default({})) }}
+  tuning: "{{ lookup('lambdafs.cluster._redacted', value=__experiment_tuning) }}"
   scheduler: >-
     {{ hostvars['localhost'].eks_openwhisk_values.scheduler.enabled
        | default(hostvars['localhost'].eks_openwhisk_scheduler | default(false)) | bool }}
+__experiment_tuning: >-
+  {{ hostvars['localhost'] | lambdafs.cluster._deployment_tuning(hostvars['localhost']._eks_openwhisk_capacity | default({})) }}
 
 # The file system whose VMs the system that is being measured runs on
 __experiment_platforms: {lambdafs: lambdafs, hopsfs: hopsfs, hopsfs_cache: hopsfs}

@@ -37,7 +37,6 @@
     log_dir: "{{ file_system_log_dir }}"
     timeout: "{{ file_system_basic_test_timeout }}"
   register: __file_system_basic_test
-  no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
   when: __file_system_namespace.entries == 0
 
 - name: Report the result of the basic test

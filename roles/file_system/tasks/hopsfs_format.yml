@@ -13,7 +13,6 @@
     timeout: "{{ file_system_format_timeout }}"
     lock_timeout: "{{ file_system_lock_timeout }}"
   register: __file_system_format
-  no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
   failed_when:
     - __file_system_format is failed
     - not (__file_system_format.schema_outdated | default(false) and __file_system_may_update_schema)

@@ -15,13 +15,13 @@
         driver_vm_namenode_hosts: "{{ hopsfs_namenode_hosts }}"
 
     - name: Write the NameNode's systemd unit
-      ansible.builtin.template:
-        src: hopsfs-namenode.service.j2
-        dest: "{{ __hopsfs_namenode_unit }}"
-        owner: root
-        group: root
-        mode: "0644"
-      no_log: "{{ _driver_vm_plan.no_log | default(false) }}"
+      lambdafs.cluster.vm_files:
+        files:
+          - path: "{{ __hopsfs_namenode_unit }}"
+            content: "{{ lookup('ansible.builtin.template', 'hopsfs-namenode.service.j2') }}"
+            owner: root
+            group: root
+            mode: "0644"
 
     - name: Inspect the NameNode service again
       ansible.builtin.import_tasks: inspect_unit.yml

@@ -47,6 +47,7 @@
     daemon_reload: true
     enabled: true
     state: started
+  no_log: true # the unit's status has its Java options
   when: not ansible_check_mode or __hopsfs_namenode_service.loaded
 
 - name: Wait for newly started NameNodes to accept connections

@@ -6,5 +6,4 @@
     inputs:
       upgrading: "{{ _ndb_common_upgrading }}"
       peer_plans: "{{ _ndb_common_plan_names }}"
-  no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_common_plan

@@ -47,8 +47,6 @@
   ansible.builtin.include_role:
     name: lambdafs.cluster.software_archive
     rolespec_validate: false
-    apply:
-      no_log: "{{ _ndb_common_plan.no_log | default(false) }}"
   vars:
     _software_archive_source: "{{ _ndb_common_plan.archive.source }}"
     _software_archive_checksum: sha256:{{ ndb_common_archive_checksum }}

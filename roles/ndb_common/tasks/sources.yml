@@ -7,3 +7,4 @@
     components: "{{ ndb_common_apt_component }}"
     signed_by: "{{ _ndb_common_plan.keyring }}"
     enabled: "{{ omit if _ndb_common_plan.apt.packages else false }}"
+  no_log: true # the URL may have a login

@@ -8,7 +8,6 @@
     inputs:
       upgrading: "{{ _ndb_common_upgrading }}"
       peer_plans: "{{ _ndb_common_plan_names }}"
-  no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_datanode_plan
 
 - name: Check that the data is not on an instance store

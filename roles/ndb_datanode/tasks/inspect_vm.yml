@@ -8,5 +8,4 @@
       upgrading: "{{ _ndb_common_upgrading }}"
       peer_plans: "{{ _ndb_common_plan_names }}"
       zookeeper_directories: "{{ _zookeeper_plan.directories | default([]) }}"
-  no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_datanode_plan

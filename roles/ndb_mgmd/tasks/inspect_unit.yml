@@ -10,5 +10,4 @@
       zookeeper_directories: "{{ _zookeeper_plan.directories | default([]) }}"
       data_node_plan: _ndb_datanode_plan
       config_ini: "{{ ndb_mgmd_conf_dir }}/config.ini"
-  no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_mgmd_plan

@@ -9,5 +9,4 @@
       peer_plans: "{{ _ndb_common_plan_names }}"
       zookeeper_directories: "{{ _zookeeper_plan.directories | default([]) }}"
       my_cnf: "{{ __ndb_sql_my_cnf }}"
-  no_log: "{{ ansible_verbosity > 2 }}"
   register: _ndb_sql_plan

@@ -15,7 +15,6 @@
     super_password_file: "{{ zookeeper_super_password_file }}"
     owner: "{{ _zookeeper_plan.owner.owner }}"
     group: "{{ _zookeeper_plan.owner.group }}"
-  no_log: "{{ _zookeeper_plan.no_log | default(false) }}"
   when: not _zookeeper_plan.has_settings
 
 - name: Write the systemd units of ZooKeeper and its metrics exporter

@@ -37,6 +37,7 @@
       {{ omit if not __zookeeper_is_established
          else 'restarted' if _zookeeper_plan.server.restart_reasons | length > 0 and not __zookeeper_serves
          else 'started' }}
+  no_log: true # the unit's status has its Java options
   when:
     - inventory_hostname in __zookeeper_steps.start
     - not ansible_check_mode or _zookeeper_plan.server.unit_loaded

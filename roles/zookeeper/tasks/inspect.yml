@@ -5,5 +5,4 @@
     name: zookeeper
     render: false
     files: "{{ __zookeeper_files }}"
-  no_log: "{{ ansible_verbosity > 2 }}"
   register: _zookeeper_plan

@@ -41,7 +41,6 @@
     rolespec_validate: false
     apply:
       tags: [zookeeper, install]
-      no_log: "{{ _zookeeper_plan.no_log | default(false) }}"
   vars:
     _software_archive_source: "{{ _zookeeper_plan.archive.source }}"
     _software_archive_checksum: sha512:{{ zookeeper_archive_checksum }}

@@ -24,7 +24,6 @@
     owner: "{{ _zookeeper_plan.owner.owner }}"
     group: "{{ _zookeeper_plan.owner.group }}"
     members: "{{ __zookeeper_tier.initial_members[inventory_hostname] }}"
-  no_log: "{{ _zookeeper_plan.no_log | default(false) }}"
   register: __zookeeper_initial_members
 
 - name: Start the new ZooKeeper server
@@ -33,4 +32,5 @@
     state: >-
       {{ 'restarted' if _zookeeper_plan.server.running
          and (__zookeeper_initial_members is changed or _zookeeper_plan.server.restart_reasons | length > 0) else 'started' }}
+  no_log: true # the unit's status has its Java options
   when: not ansible_check_mode or _zookeeper_plan.server.unit_loaded

@@ -6,5 +6,4 @@
     files: "{{ __zookeeper_files }}"
     inputs:
       zoo_cfg: "{{ __zookeeper_zoo_cfg }}"
-  no_log: "{{ ansible_verbosity > 2 }}"
   register: _zookeeper_plan

@@ -55,6 +55,7 @@
     name: "{{ item }}"
     enabled: false
     state: stopped
+  no_log: true # the unit's status has its Java options
   loop: [zookeeper-exporter.service, zookeeper.service]
   when: inventory_hostname in zookeeper_leaving_hosts
   tags: [zookeeper, service]

@@ -11,6 +11,7 @@
   ansible.builtin.systemd_service:
     name: zookeeper.service
     state: restarted
+  no_log: true # the unit's status has its Java options
   delegate_to: "{{ __zookeeper_restarted | last }}"
 
 - name: Wait until every member is in sync

@@ -1,4 +1,4 @@
-"""No verbosity shows a value from Ansible Vault, or a secret part of a setting, that a plan has read."""
+"""Neither the most verbose output nor a callback gets a secret from a plan, or from the tasks that use one."""
 
 from __future__ import annotations
 
@@ -14,8 +14,9 @@ import pytest
 from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible_collections.lambdafs.cluster.plugins.action._host_plan import PLANS
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, options_of
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import MIXED, URLS
 
-from tests.unit.playbook_tasks import static_tasks
+from tests.e2e.leaks import Recording
 from tests.unit.roles.role_templates import PLAN_ACTION, task_of_plan
 from tests.unit.static_hosts import play
 from tests.unit.test_guards import no_units
@@ -31,9 +32,12 @@ TEXTS = {
 # Any other text in one of these ends the plan with an error
 NAMING = re.compile("_(hosts|drivers|clients|programs|device)$")
 STRICT = [name for name, spec in TEXTS.items() if "choices" in spec or NAMING.search(name)]
+SOURCES = [name for name in URLS if name in TEXTS]
 VAULT = VaultLib([("default", VaultSecret(b"password"))])
-# From -vvv on, the connection prints the output of the modules that a plan runs
-NO_LOG = "{{ ansible_verbosity > 2 }}"
+FAILING = {
+    "argv": ["sh", "-c", 'echo "cannot use $lambdafs here" >&2; exit 1'],
+    "environment": "{{ _driver_vm_plan.environment }}",
+}
 NO_NETWORK = """
 import socket
 socket.socket.connect_ex = lambda self, address: 101  # the lookup of the default route finds none
@@ -63,13 +67,12 @@ def plan_task(name: str, check: bool = False, **keywords: Any) -> dict[str, Any]
     variables = {"role_path": str(ROLES / PLANS[name][1][-1])} | keywords.pop("vars", {})
     return {
         PLAN_ACTION: task_of_plan(name)[PLAN_ACTION] | {"check": check},
-        "no_log": NO_LOG,
         "vars": variables,
     } | keywords
 
 
 def run(directory: Path, tasks: list[dict[str, Any]], **variables: Any) -> str:
-    """The most verbose output of a dry run on one host of every tier. Its `ssh` runs the command on this machine."""
+    """The output and the events of a dry run on one host of every tier. Its `ssh` runs commands on this machine."""
     ssh = directory / "fake-ssh"
     ssh.write_text(f'#!/bin/sh\nfor last; do :; done\nPYTHONPATH={directory} exec sh -c "$last"\n', encoding="utf-8")
     (directory / "sitecustomize.py").write_text(NO_NETWORK, encoding="utf-8")
@@ -92,25 +95,25 @@ def run(directory: Path, tasks: list[dict[str, Any]], **variables: Any) -> str:
     playbook = directory / "play.json"
     playbook.write_text(json.dumps([one]), encoding="utf-8")
     options = ("-vvvvvv", "--check", "--diff", "--tags=planned", f"--vault-password-file={directory}/password")
-    code, output = play(playbook, inventory, *options, PATH=no_units(directory))
+    environment = {"PATH": no_units(directory)}
+    recording = Recording.start(directory / "recording", environment)
+    del environment["ANSIBLE_VAULT_PASSWORD_FILE"]
+    code, output = play(playbook, inventory, *options, **environment)
     assert code == 0, output[-3000:]
-    return output
+    return output + (recording.directory / "events").read_text(encoding="utf-8")
 
 
 def leaks(output: str) -> set[str]:
     return set(re.findall(rf".{{0,40}}{MARK}[\w-]*", output))
 
 
-def test_every_plan_hides_the_output_of_its_connection():
-    tasks = (task for file in ROLES.glob("*/tasks/*.yml") for task in static_tasks(file))
-    plans = [task for task in tasks if PLAN_ACTION in task.content]
-    assert plans
-    assert {task.file for task in plans if task.content.get("no_log") != NO_LOG} == set()
-
-
 @pytest.mark.slow
 def test_plans_and_their_errors_show_no_setting_from_vault(tmp_path):
-    write_vault(tmp_path / "host_vars/vm", {name: f"/{MARK}-{name}" for name in TEXTS if name not in STRICT})
+    write_vault(
+        tmp_path / "host_vars/vm",
+        {name: f"/{MARK}-{name}" for name in TEXTS if name in MIXED and name not in SOURCES}
+        | dict.fromkeys(SOURCES, f"http://a:{MARK}-login@127.0.0.1:9/a.tar"),
+    )
     (tmp_path / "host_vars/vm/other.yml").write_bytes(VAULT.encrypt(f"other: {MARK}-other"))
     tasks = [plan_task(name, register="plan") for name in PLANS]
     tasks += [{"assert": {"that": "plan.settings.lambdafs == zookeeper_extra_settings.lambdafs"}}]
@@ -118,7 +121,7 @@ def test_plans_and_their_errors_show_no_setting_from_vault(tmp_path):
     # Wrong choices end a plan before it reads the others
     for role, has_choices in product(ROLE_NAMES, (True, False)):
         names = [name for name in STRICT if name.startswith(role) and ("choices" in TEXTS[name]) == has_choices]
-        wrong = {name: planted(name, "{{ other }}") for name in names}
+        wrong = {name: planted(name, "{{ other }}") for name in names if not name.endswith("_device")}
         tasks += [plan_task(role, has_choices, ignore_errors=True, vars=wrong)] if wrong else []
     output = run(tmp_path, tasks, ndb_datanode_data_device="")
     assert leaks(output) == set()
@@ -134,7 +137,15 @@ def test_the_tasks_behind_a_plan_show_no_secret_part(tmp_path):
         {"include_role": {"name": "lambdafs.cluster.zookeeper", "tasks_from": "configure"}},
         plan_task("driver_vm", register="_driver_vm_plan"),
         {"lambdafs.cluster.vm_files": {"files": ["{{ _driver_vm_plan.profile }}"]}},
+        {"lambdafs.cluster._program_output": FAILING, "ignore_errors": True},
+        {"debug": {"msg": "{{ lookup('lambdafs.cluster._redacted', value=driver_vm_environment) }}"}},
+        {"lambdafs.cluster._redact_logs": {"path": str(tmp_path), "state_dir": str(tmp_path)}, "check_mode": False},
     ]
+    log = tmp_path / "leader.log"
+    log.write_bytes(f"Picked up {MARK}'driver_vm_environment\r\n".encode() + b"\xff 1234 ops")
     output = run(tmp_path, tasks, zookeeper_jvm_options=[f"-Dssl.keyStore.password={MARK}"])
     assert leaks(output) == set()
-    assert "zookeeper.service" in output
+    assert [
+        text for text in ("+tickTime=", "+export lambdafs=", "cannot use (hidden) here") if text not in output
+    ] == []
+    assert log.read_bytes() == b"Picked up (hidden)\r\n\xff 1234 ops"

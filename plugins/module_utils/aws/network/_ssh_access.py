@@ -18,6 +18,7 @@ from typing import Any
 from ansible.module_utils.urls import open_url
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
 from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import call
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor, secret_parts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._own_group import own_group
 
 Rules = dict[str, str]
@@ -112,4 +113,5 @@ def _own_address(url: str) -> str:
     try:
         return str(ipaddress.IPv4Address(open_url(url, timeout=10).read(64).decode("ascii").strip()))
     except (HTTPException, OSError, ValueError) as error:
-        raise ValueError(f"{url} did not return this machine's IPv4 address: {error}") from None
+        message = f"{url} did not return this machine's IPv4 address: {error}"
+        raise ValueError(Redactor(secret_parts(url)).values(message)) from None

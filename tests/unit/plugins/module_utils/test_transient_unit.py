@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -133,3 +135,17 @@ def test_stopping_an_absent_unit_changes_nothing() -> None:
     before, after = units.apply(arguments("stopped"), False, systemd)
     assert before == after
     assert systemd.told == []
+
+
+def test_variables_are_in_a_private_file_and_arguments_not_in_the_description() -> None:
+    systemd, files = Systemd("absent"), []
+
+    def run(command: Sequence[str]) -> str:
+        paths = [Path(word.partition("File=")[2]) for word in command if "EnvironmentFile=" in word]
+        files.extend((path.stat().st_mode & 0o777, path.read_text(encoding="utf-8")) for path in paths)
+        return systemd(command)
+
+    units.start("u", replace(PROGRAM, environment={"KEY": 'hush "$a\\'}), run)
+    assert files == [(0o600, 'KEY="hush \\"\\$a\\\\"\n')]
+    assert "--property=Description=u" in systemd.told[0]
+    assert "hush" not in str(systemd.told)

@@ -45,7 +45,7 @@ def manifest(host: str, runtime: str) -> str:
 def left(monkeypatch: pytest.MonkeyPatch, text: str) -> Module:
     """The module after its run for a release."""
     module = Module()
-    monkeypatch.setattr(openwhisk_images_info, "AnsibleModule", lambda **_options: module)
+    monkeypatch.setattr(openwhisk_images_info, "MixedSecretsModule", lambda **_options: module)
     monkeypatch.setattr(openwhisk_images_info, "rendered", lambda _module: text)
     with pytest.raises(Ended):
         openwhisk_images_info.main()

@@ -10,7 +10,7 @@ import json
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
-from urllib.parse import quote
+from urllib.parse import quote, unquote
 
 HIDDEN = "(hidden)"
 _WORDS = r"(?:passw(?:or)?d|passphrase|secret|token|superdigest|authorization|(?:access|api|private|secret)[._-]?key)"
@@ -31,6 +31,16 @@ _PATTERNS = {
     ".eyj": r"()eyJ[\w-]{10,500}\.eyJ[\w-]+\.[\w-]+",  # a JSON Web Token
     "private key": r"(-BEGIN [A-Z ]*PRIVATE KEY-----)[\w\s+/=\\]+",
 }
+# The value of an option such as -Dssl.keyStore.password=, and the login and the query of a URL. The name stays
+_PARTS = re.compile(
+    rf"""(?<![\w-])(?P<option>-[\w.-]{{0,200}}{_WORDS}=)(?:[^\s"']+|"[^"]*"|'[^']*')"""
+    r"""|(?P<login>://)[^\s/"']+(?=@)|(?P<query>(?<=[\w/])\?)(?=[\w-]+=)[^\s"']+""",
+    re.IGNORECASE,
+)
+_PART_VALUES = re.compile(
+    rf"""{_WORDS}=(?:"([^"]*)"|'([^']*)'|([^\s;&]+))|://([^\s/]+)@|(?<=[\w/])\?(\S+)""", re.IGNORECASE
+)
+_ORDINARY = re.compile(r"\d{,7}|[A-Za-z]{,7}")
 # Anything shorter matches ordinary text, whose gaps would then reveal it
 _SHORTEST = 4
 
@@ -44,10 +54,38 @@ class Redactor:
         forms = {form for secret in whole | lines if len(secret) >= _SHORTEST for form in _encodings(secret)}
         self._forms = sorted(forms, key=len, reverse=True)
 
-    def text(self, text: str) -> str:
-        """The text without secrets."""
+    def finds(self, text: str) -> bool:
+        """Whether the text has one of the given secrets."""
+        return any(form in text for form in self._forms)
+
+    def known(self, text: str) -> str:
+        """The text without the given secrets."""
         for form in self._forms:
             text = text.replace(form, HIDDEN)
+        return text
+
+    def values(self, value: Any) -> Any:
+        """A text or JSON data without the given secrets, and without the secret parts of options and URLs.
+
+        Unlike `text`, it keeps the rest of a line, such as a message's advice or a command's other options.
+        """
+        if isinstance(value, Mapping):
+            return {key: self.values(item) for key, item in value.items()}
+        if isinstance(value, list | tuple):
+            return [self.values(item) for item in value]
+        if isinstance(value, int) and not isinstance(value, bool) and str(value) in self._forms:
+            return HIDDEN
+        return _PARTS.sub(_hide_part, self.known(value)) if isinstance(value, str) else value
+
+    def difference(self, before: str, after: str) -> tuple[str, str]:
+        """Both sides of a diff. A removed line may have an old secret, so it is hidden if the new text has one."""
+        kept, has_secret = set(after.splitlines()), self.finds(after)
+        lines = (line if line in kept else HIDDEN if has_secret else self.text(line) for line in before.splitlines())
+        return self.values("\n".join(lines) + before[len(before.rstrip("\n")) :][:1]), self.values(after)
+
+    def text(self, text: str) -> str:
+        """The text without secrets."""
+        text = self.known(text)
         lowered = text.lower()
         for needed, pattern in _PATTERNS.items():
             if needed in lowered:
@@ -79,6 +117,22 @@ def named_secrets(value: Any, name: str = "") -> list[str]:
     return [value] if isinstance(value, str) and is_secret_name(name) else []
 
 
+def secret_parts(text: str) -> Iterator[str]:
+    """The values of assignments such as `password=`, and the logins and queries of URLs."""
+    for *assigned, login, query in _PART_VALUES.findall(text):
+        password = login.partition(":")[2]
+        yield from filter(None, (*assigned, login, unquote(login), password, unquote(password), query))
+
+
+def is_distinctive(text: str) -> bool:
+    """Whether a text is more than a short word or number, which ordinary output has too."""
+    return not _ORDINARY.fullmatch(text)
+
+
+def _hide_part(found: re.Match[str]) -> str:
+    return f"{found['option'] or found['login'] or found['query']}{HIDDEN}"
+
+
 def _hide_assignments(block: re.Match[str]) -> str:
     text, lowered = block[0], block[0].lower()
     return _ASSIGNMENT.sub(rf"\g<1>{HIDDEN}", text) if any(part in lowered for part in _WORD_PARTS) else text
@@ -86,6 +140,9 @@ def _hide_assignments(block: re.Match[str]) -> str:
 
 def _encodings(secret: str) -> Iterator[str]:
     yield from (secret, json.dumps(secret)[1:-1], html.escape(secret, quote=False), quote(secret, safe=""))
+    # As quoted for a shell, for YAML and for systemd
+    yield from (secret.replace("'", "'\"'\"'"), secret.replace("'", "''"))
+    yield json.dumps(secret.replace("%", "%%"), ensure_ascii=False)[1:-1]
     if re.fullmatch(r"[0-9a-fA-F-]{36}:\w{64}", secret):  # OpenWhisk stores the halves of a key separately
         yield from _encodings(secret.partition(":")[2])
     raw = secret.encode()

@@ -1,0 +1,71 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _program_output
+short_description: Internal. Return the output of a program that changes nothing
+version_added: 0.9.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Unlike the keyword C(environment), it puts no variable on a command line.
+options:
+  argv:
+    description: The program and its arguments. It runs in the root directory, and must exit with 0.
+    type: list
+    elements: str
+    required: true
+  environment:
+    description: Additional environment variables.
+    type: dict
+    default: {}
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster._mixed_secrets
+  - lambdafs.cluster.attributes.info
+"""
+
+EXAMPLES = r"""
+- name: Get the Hadoop version
+  lambdafs.cluster._program_output:
+    argv: [/opt/hadoop/bin/hdfs, version]
+    environment: {JAVA_HOME: /opt/jdk}
+"""
+
+RETURN = r"""
+stdout:
+  description: The standard output, without secrets.
+  returned: success
+  type: str
+"""
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule
+
+
+@reports_errors
+def main() -> None:
+    """Run the module."""
+    module = MixedSecretsModule(
+        argument_spec={
+            "argv": {"type": "list", "elements": "str", "required": True},
+            "environment": {"type": "dict", "default": {}},
+        },
+        supports_check_mode=True,
+    )
+    argv = module.params["argv"]
+    environment = {name: str(value) for name, value in module.params["environment"].items()}
+    code, output, errors = module.run_command(argv, cwd="/", environ_update=environment, expand_user_and_vars=False)
+    if code:
+        module.fail_json(
+            msg=f"{' '.join(argv)} exited with code {code} ({' '.join((errors or output).split())}), expected 0: "
+            "correct the cause on the host, or driver_vm_environment"
+        )
+    module.exit_json(changed=False, stdout=output)
+
+
+if __name__ == "__main__":
+    main()
