@@ -11,8 +11,11 @@ from tests.e2e.backups import SMALL
 from tests.e2e.builds import write_bundle
 from tests.e2e.deadline import ADMINISTRATOR, create_policies
 from tests.e2e.eks_versions import PREVIOUS
+from tests.e2e.leaks import SUPER_USER_FILE, VERBOSE, Recording
 from tests.e2e.packaging import checkout, git_url, tarball
+from tests.e2e.planted_secrets import plant, served_tools
 from tests.e2e.site import COMPLETE, QUICK_CHECKPOINTS, SHORT_DRAIN, running_site
+from tests.e2e.writers import ENSEMBLE
 
 __all__ = ["account", "checkout", "endpoint", "environment", "git_url", "tarball"]
 
@@ -22,12 +25,13 @@ def deployed(tmp_path_factory):
     """Returns a deployment with the given settings. Consecutive modules with the same settings share one.
 
     A setting can name addresses of the lab as `NET.4.10`. Keyword arguments are the lab's variables.
+    With `recorded`, it has planted secrets, its runs are recorded, and the first one has -vvv and --diff.
     """
     current = {}
     with ExitStack() as stack:
 
-        def deploy(*settings, **lab_variables):
-            key = settings, frozenset(lab_variables.items())
+        def deploy(*settings, recorded=False, **lab_variables):
+            key = settings, recorded, frozenset(lab_variables.items())
             if key not in current:
                 current.clear()
                 stack.close()
@@ -36,7 +40,11 @@ def deployed(tmp_path_factory):
                     running_site("shared", root, f"backup_location={root}/backups", **lab_variables)
                 )
                 site.settings = (*(one.replace("NET.", site.address("")) for one in settings), *site.settings)
-                site.play("site.yml").succeeded()
+                if recorded:
+                    site.recording = Recording.start(root / "recording", site.environment)
+                    tools = stack.enter_context(served_tools(root / "tools", site.address("0.1"), "helm"))
+                    plant(site.checkout, site.environment, tools)
+                site.play("site.yml", *(VERBOSE if recorded else ())).succeeded()
                 current[key] = site
             return current[key]
 
@@ -53,6 +61,14 @@ def databases(deployed):
 def complete(deployed):
     """Every tier."""
     return deployed(*COMPLETE, QUICK_CHECKPOINTS)
+
+
+@pytest.fixture(scope="module")
+def recorded(deployed):
+    """The same with planted secrets."""
+    site = deployed(*COMPLETE, QUICK_CHECKPOINTS, recorded=True)
+    site.recording.add_generated(site.state, site.ssh(site.instance(ENSEMBLE[0]), f"sudo cat {SUPER_USER_FILE}"))
+    return site
 
 
 @pytest.fixture(scope="module")

@@ -21,6 +21,7 @@ from tests.e2e.drivers import DRIVER, on_driver
 from tests.e2e.experiments import SHORT_BENCHMARK
 from tests.e2e.faults import unreachable
 from tests.e2e.journals import failing
+from tests.e2e.leaks import VERBOSE
 from tests.e2e.openwhisk import Platform
 from tests.e2e.shell import extra_vars
 from tests.e2e.writers import ENSEMBLE
@@ -31,9 +32,11 @@ ACTION_PODS = "--selector=user-action-pod=true"
 
 
 @pytest.fixture(scope="module")
-def site(complete):
-    complete.play("playbooks/scale.yml", "-e", "lambdafs_client_count=0 lambdafs_hopsfs_namenode_count=1").succeeded()
-    return complete
+def site(recorded):
+    recorded.play(
+        "playbooks/scale.yml", "-e", "lambdafs_client_count=0 lambdafs_hopsfs_namenode_count=1", *VERBOSE
+    ).succeeded()
+    return recorded
 
 
 @pytest.fixture(scope="module")
@@ -122,12 +125,17 @@ def test_ssh_works_through_a_bastion_from_the_users_own_configuration(site, tmp_
 )
 def test_a_benchmark_stores_the_namenode_logs_of_its_run(site, platform, command):
     log_in_a_namenode(site, platform, "before-the-benchmark")
-    site.shell(command, *SHORT_BENCHMARK).succeeded()
+    site.shell(command, *SHORT_BENCHMARK, *VERBOSE).succeeded()
     results = max((site.state / "benchmarks").glob("2*"))
     logs = {path.stem: path.read_text(encoding="utf-8") for path in (results / "namenodes").iterdir()}
     pods = {pod["metadata"]["name"] for pod in platform.kubectl("get", "pods", ACTION_PODS)["items"]}
     assert logs and set(logs) <= ({hopsfs_namenode(site)} if "hopsfs" in command else pods)
     assert "before-the-benchmark" not in "".join(logs.values())
+
+
+def test_no_run_so_far_has_left_a_secret(site):
+    """The next tests write secrets into logs."""
+    assert site.recording.leaks(site.state, site.key.parent) == []
 
 
 @pytest.fixture(scope="module")

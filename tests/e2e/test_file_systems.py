@@ -27,13 +27,17 @@ pytestmark = pytest.mark.e2e
 
 
 @pytest.fixture(scope="module")
-def site(complete):
-    return complete
+def site(recorded):
+    return recorded
 
 
 @pytest.fixture(scope="module")
 def platform(site):
     return Platform(site)
+
+
+def test_the_verbose_first_run_shows_no_secret(site):
+    assert site.recording.leaks(site.state, site.key.parent) == []
 
 
 def test_the_status_page_shows_release_api_and_deployments(site, platform):

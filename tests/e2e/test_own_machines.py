@@ -21,7 +21,9 @@ from lab.own_machines import HOME, JAVA_8, SSH_PORT, control_network
 from tests.e2e.experiments import SHORT_BENCHMARK
 from tests.e2e.foreign_files import damaged, plant, with_their_directories
 from tests.e2e.journals import failing
+from tests.e2e.leaks import SUPER_USER_FILE, Recording
 from tests.e2e.own_machines import HOSTS, INVENTORY, PAGE, SQL_PORT, researcher
+from tests.e2e.planted_secrets import plant_references
 from tests.e2e.result import Task
 from tests.e2e.snapshots import STAYING, differences, snapshot
 
@@ -52,6 +54,12 @@ def fresh(tmp_path_factory):
         user.on("node3", "mkdir -p /data/ndb")
         user.logged_in("node1", "echo 'ServerAliveInterval 30' > .ssh/config")
         yield user
+
+
+@pytest.fixture(scope="module", autouse=True)
+def recording(fresh):
+    plant_references(fresh.checkout / INVENTORY)
+    return Recording.start(fresh.home.with_name("recording"), fresh.environment)
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -158,6 +166,11 @@ def test_both_file_systems_respond(user, first_run):
 def test_each_driver_logs_in_to_its_client_although_they_share_the_home(user, driver, client):
     command = f"ssh -F /etc/lambdafs/ssh/config -o BatchMode=yes {user.machines.addresses[client]} hostname"
     assert user.logged_in(driver, command).strip() == client
+
+
+def test_the_first_run_shows_no_secret(user, recording):
+    recording.add_generated(user.state_dir, user.on("node1", f"cat {SUPER_USER_FILE}"))
+    assert recording.leaks(user.state_dir, user.machines.lab.files.state_dir) == []
 
 
 def test_hadoop_gets_java_8(user):
@@ -285,8 +298,9 @@ def test_a_load_balancer_with_an_ip_address_replaces_the_node_port(user):
     ],
     ids=lambda arguments: Path(arguments.split()[0]).stem,
 )
-def test_a_playbook_works(user, arguments):
+def test_a_playbook_works(user, recording, arguments):
     user.play(arguments).succeeded()
+    recording.add_generated(user.state_dir)
 
 
 def test_a_teardown_without_confirmation_or_in_check_mode_changes_nothing(user):
@@ -365,3 +379,8 @@ def test_the_backup_on_a_host_restores_the_file_systems(user):
     user.shell("ansible-playbook -i inventory/own site.yml").succeeded()
     user.shell("ansible-playbook -i inventory/own playbooks/restore.yml -e confirm_restore=lambdafs").succeeded()
     assert ("/serverless" in root_entries(user, "node1"), "/serverful" in root_entries(user, "node2")) == (True, True)
+
+
+def test_no_run_has_left_a_secret(user, recording):
+    recording.add_generated(user.state_dir)
+    assert recording.leaks(user.state_dir, user.machines.lab.files.state_dir, user.home / "lambdafs-backups") == []

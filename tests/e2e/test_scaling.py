@@ -41,9 +41,9 @@ SHORT = extra_vars(
 
 
 @pytest.fixture(scope="module")
-def site(complete):
-    on_driver(complete, "hdfs dfs -mkdir /kept")
-    return complete
+def site(recorded):
+    on_driver(recorded, "hdfs dfs -mkdir /kept")
+    return recorded
 
 
 def test_clients_come_and_nothing_else_changes(site):
