@@ -61,6 +61,11 @@ class BecomeFailure:
                 f"{found}; its sudo is sudo-rs, expected one whose password prompt this Ansible recognizes: set "
                 "ansible_become_exe for the host to the original sudo, which is sudo.ws on Ubuntu, or use Ansible 15"
             )
+        if self._needs_terminal:
+            return (
+                f"{found}; its sudoers has the rule requiretty, expected sudo to work without a terminal: set "
+                "ansible_pipelining to false for the host, or add 'Defaults:YOUR_LOGIN !requiretty' with visudo"
+            )
         if not self._is_about_password:
             return f"{found}; expected ansible_user to run any command with sudo: install sudo, or correct its rules"
         if self.has_password:
@@ -70,12 +75,16 @@ class BecomeFailure:
     def ends_run(self, playbook: str, tags: Collection[str]) -> bool:
         """Whether the run is certain to need this host's root, or would report its servers as unreachable."""
         if playbook == "status":
-            return self._is_about_password or self._has_unknown_prompt
+            return self._is_about_password or self._has_unknown_prompt or self._needs_terminal
         return "all" in tags and playbook not in _WITHOUT_SOME_HOSTS
 
     @property
     def _is_about_password(self) -> bool:
         return bool(_ABOUT_PASSWORD.search(self.text))
+
+    @property
+    def _needs_terminal(self) -> bool:
+        return "must have a tty" in self.text
 
     @property
     def _has_unknown_prompt(self) -> bool:

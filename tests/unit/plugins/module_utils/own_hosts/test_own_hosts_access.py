@@ -17,7 +17,8 @@ from tests.unit.static_hosts import play
 
 SUDO, SUDO_RS = "Sudo version 1.9.13p3", "sudo-rs 0.2.5"
 TIMEOUT, MISSING = "Timeout (12s) waiting for privilege escalation prompt", "Missing sudo password"
-REMEDIES = ("pass -K", "sudo.ws", "ansible_become_password", "ansible_user")
+NO_TTY = "sudo: sorry, you must have a tty to run sudo"
+REMEDIES = ("pass -K", "sudo.ws", "ansible_become_password", "ansible_user", "ansible_pipelining")
 
 
 @pytest.mark.parametrize(
@@ -29,6 +30,8 @@ REMEDIES = ("pass -K", "sudo.ws", "ansible_become_password", "ansible_user")
         ("Incorrect sudo password", True, SUDO_RS, (2, 22), "ansible_become_password"),
         ("Incorrect sudo password", True, SUDO, (2, 19), "ansible_become_password"),
         ("/bin/sh: 1: sudo: not found", False, "", (2, 19), "ansible_user"),
+        (NO_TTY, False, SUDO, (2, 19), "ansible_pipelining"),
+        (f"Premature end of stream waiting for become success. {NO_TTY}", True, SUDO, (2, 19), "ansible_pipelining"),
     ],
 )
 def test_a_failure_of_sudo_has_one_remedy(text, has_password, program, core, remedy):
@@ -43,6 +46,7 @@ def test_a_failure_of_sudo_has_one_remedy(text, has_password, program, core, rem
         ("site", "openwhisk", MISSING, False),
         ("status", "ndb", MISSING, True),
         ("status", "all", TIMEOUT, False),
+        ("status", "all", NO_TTY, True),
         ("backup", "all", MISSING, False),
     ],
 )
