@@ -10,6 +10,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import dataclass
 from typing import Any, TypedDict
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tier_index import own_host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_source
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._archive_names import archive_name
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import differing_files
@@ -68,6 +69,11 @@ class Host:
     def name(self) -> str:
         """The host's name in the inventory."""
         return str(self["inventory_hostname"])
+
+    @property
+    def is_own_machine(self) -> bool:
+        """Whether the host is one of the user's own machines."""
+        return bool(own_host(self.hostvars.get(self.name, {})))
 
     def registered(self, names: Iterable[str], host: str = "") -> Iterator[Mapping[str, Any]]:
         """Yield the successful results that this host, or the given one, has registered under these names."""

@@ -11,6 +11,7 @@ version_added: 0.8.0
 description:
   - This module is internal to the collection's roles and may change in any release.
   - If O(dest) exists, as after a teardown that has left a user's files there, it gets only the files that it lacks.
+  - Nothing is moved if a file there differs from the archive's, or is further code. Other files cause a warning.
 options:
   src:
     description: The unpacked directory.
@@ -33,11 +34,19 @@ EXAMPLES = r"""
     dest: /opt/zookeeper
 """
 
+RETURN = r"""
+problem:
+  description: Why nothing was moved, with the remedy; otherwise empty.
+  returned: success
+  type: str
+"""
+
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import install_tree
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import find_leftovers, install_tree
 
 
 @reports_errors
@@ -47,10 +56,19 @@ def main() -> None:
     module = AnsibleModule(argument_spec={"src": path, "dest": path}, supports_check_mode=True)
     source, destination = Path(module.params["src"]), Path(module.params["dest"])
     if module.check_mode:
-        module.exit_json(changed=True)
+        module.exit_json(changed=True, problem="")
     if not source.is_dir():
         module.fail_json(msg=f"the archive has no directory {source.name}, expected that as its top one: replace it")
-    module.exit_json(changed=install_tree(source, destination))
+    leftovers = find_leftovers(source, destination)
+    if names := [str(path) for path in leftovers.conflicting]:
+        problem = (
+            f"found {abridged(names, 10)}, which the archive has with other content or not at all; expected "
+            f"{destination} to equal the archive: move these out of that directory, and run again"
+        )
+        module.exit_json(changed=False, problem=problem)
+    if names := [str(path) for path in leftovers.others]:
+        module.warn(f"{destination} already has files that are not in its archive, which stay: {abridged(names, 5)}")
+    module.exit_json(changed=install_tree(source, destination), problem="")
 
 
 if __name__ == "__main__":

@@ -134,7 +134,7 @@ routed_address:
   type: str
   version_added: 0.7.0
 unlinked:
-  description: The entries of O(links) that do not point to their target.
+  description: The entries of O(links) that do not point to their target, or whose target is known to be incomplete.
   returned: success
   type: list
   elements: str

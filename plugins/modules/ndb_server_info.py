@@ -39,6 +39,12 @@ options:
     description: Directory of the unpacked archive. Empty if there is no archive.
     type: str
     default: ''
+  require_record:
+    description:
+      - Whether the archive counts as installed only if C(/etc/lambdafs/installed) says so, as on your own machines.
+    type: bool
+    default: false
+    version_added: 0.9.0
   user:
     description: The user that the NDB processes run as.
     type: str
@@ -277,6 +283,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages imp
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_directory import sql_data_dir
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_disk import OPTIONS, describe_disk
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.server import METHODS, Layout, describe
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import is_unpacked
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import fingerprints
 
 
@@ -290,6 +297,7 @@ def main() -> None:
             "preinstalled_bin_dir": {"type": "path", "default": "/usr/local/bin"},
             "preinstalled_base_dir": {"type": "path", "default": "/usr/local/mysql"},
             "archive_home": {"type": "str", "default": ""},
+            "require_record": {"type": "bool", "default": False},
             "user": {"type": "str", "default": "mysql"},
             "keyring": {"type": "str", "default": "", "no_log": False},
             "package_version": {"type": "str", "default": ""},
@@ -308,6 +316,7 @@ def main() -> None:
         preinstalled_bin_dir=Path(values["preinstalled_bin_dir"]),
         preinstalled_base_dir=Path(values["preinstalled_base_dir"]),
         archive_home=Path(values["archive_home"]) if values["archive_home"] else None,
+        is_unpacked=not values["require_record"] or is_unpacked(Path(values["archive_home"])),
     )
     try:
         found = describe(

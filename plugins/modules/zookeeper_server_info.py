@@ -29,6 +29,12 @@ options:
     description: Directory of the unpacked Apache archive.
     type: path
     default: /opt/zookeeper
+  require_record:
+    description:
+      - Whether the archive counts as installed only if C(/etc/lambdafs/installed) says so, as on your own machines.
+    type: bool
+    default: false
+    version_added: 0.9.0
   conf_dir:
     description: Directory of C(zoo.cfg).
     type: path
@@ -230,6 +236,7 @@ from pathlib import Path
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils._mixed_secrets import MixedSecretsModule, hide
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import is_unpacked
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.fingerprints import fingerprints
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.configuration import is_configured
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.server import Layout, describe_server
@@ -248,6 +255,7 @@ def main() -> None:
             },
             "preinstalled_home": {"type": "path", "default": "/opt/zookeeper"},
             "archive_home": {"type": "path", "default": "/opt/zookeeper"},
+            "require_record": {"type": "bool", "default": False},
             "conf_dir": {"type": "path", "required": True},
             "data_dir": {"type": "path", "required": True},
             "log_dir": {"type": "path", "required": True},
@@ -275,6 +283,7 @@ def main() -> None:
     layout = Layout(
         method=values.pop("method"),
         user=values.pop("user"),
+        is_unpacked=not values.pop("require_record") or is_unpacked(Path(values["archive_home"])),
         **{name: Path(value) for name, value in values.items()},
     )
     try:

@@ -16,6 +16,7 @@ from shutil import which
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._java import find_java_8, is_offered
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import unfinished_links
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import (
     describe_unit,
     is_running,
@@ -203,7 +204,7 @@ def describe(
         "java_home": str(java_home or ""),
         "java_installed": bool(java_home and (java_home / "bin/java").exists()),
         "java_offered": is_offered(wanted.jdk_package) if jdk == "package" and has_apt and not java_home else None,
-        "unlinked": unlinked(links),
+        "unlinked": list(dict.fromkeys([*unlinked(links), *unfinished_links(links)])),
         "own_clock": may_set_clock(read_text(Path("/proc/1/status")) or "", container),
         "time_service": time_service(show_unit),
         "units": {

@@ -85,6 +85,7 @@ def common_plan(host: Host, nodes: list[dict[str, Any]], programs: list[str], **
         preinstalled_bin_dir=image[0],
         preinstalled_base_dir=image[1],
         archive_home=archive["home"] if archive["source"] else "",
+        require_record=host.is_own_machine and bool(archive["source"]),
         user=host["ndb_common_user"],
         keyring=_KEYRING,
         package_version=version,

@@ -47,12 +47,16 @@ SYSTEM_PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 
 @dataclass(frozen=True)
 class Layout:
-    """The installation method and candidate locations. `archive_home` is None if no archive is given."""
+    """The installation method and candidate locations.
+
+    `archive_home` is None if no archive is given, and `is_unpacked` is false if it is incomplete.
+    """
 
     method: str
     preinstalled_bin_dir: Path
     preinstalled_base_dir: Path
     archive_home: Path | None
+    is_unpacked: bool = True
 
 
 @dataclass(frozen=True)
@@ -175,7 +179,8 @@ def describe(
         # When a restore needs it, the repository may be out of reach
         programs = [*programs, "ndb_restore"]
     paths = {program: installation.path_of(program) for program in programs}
-    missing = [program for program in programs if not installation.has(program)]
+    is_partial = installation.method == "archive" and not layout.is_unpacked
+    missing = [program for program in programs if is_partial or not installation.has(program)]
     # For a symlink, ldd would look for the bundled libraries beside the link
     needs = {
         program: vm_libraries.read_ldd(run(["ldd", str(path.resolve())]))

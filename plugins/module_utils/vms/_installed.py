@@ -4,13 +4,15 @@
 
 A path is recorded before it is created. Each line is a JSON value: a path, or `{"file": PATH, "stamp": STAMP}` for a
 file or link of an archive. The first is `HEADER`, unless release 0.7.0 or older has set the host up.
+
+`{"unpacked": DIRECTORY, "is_complete": BOOLEAN}` precedes and follows the files of an archive. 0.8.0 wrote none.
 """
 
 from __future__ import annotations
 
 import json
 import os
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -23,11 +25,15 @@ HEADER = '{"format": 1}\n'
 
 @dataclass(frozen=True)
 class Installed:
-    """The content of the record. Unless it `is_complete`, it began after the first installation."""
+    """The content of the record. Unless it `is_complete`, it began after the first installation.
+
+    `unpacked` says for the directory of each archive whether its installation has finished.
+    """
 
     is_complete: bool
     paths: set[Path] = field(default_factory=set)
     stamps: dict[Path, str] = field(default_factory=dict)
+    unpacked: dict[Path, bool] = field(default_factory=dict)
 
 
 def real_path(path: Path) -> Path:
@@ -41,9 +47,14 @@ def stamp_of(path: Path) -> str:
     return f"{found.st_size} {int(found.st_mtime)}"
 
 
+def is_marked(root: Path = Path("/")) -> bool:
+    """Whether a deployment on the user's own machines has claimed the host."""
+    return (root / OWNER_FILE[1:]).exists()
+
+
 def remember(paths: Iterable[Path], root: Path = Path("/"), stamps: Mapping[Path, str] | None = None) -> None:
     """Record those of the paths, and of their parents, that do not exist yet. A host without a mark has no record."""
-    if not (root / OWNER_FILE[1:]).exists():
+    if not is_marked(root):
         return
     wanted = {one for path in map(real_path, paths) for one in (path, *path.parents)}
     stamped = {real_path(path): stamp for path, stamp in (stamps or {}).items()}
@@ -52,10 +63,19 @@ def remember(paths: Iterable[Path], root: Path = Path("/"), stamps: Mapping[Path
         for path in sorted(wanted)
         if not os.path.lexists(path)
     ]
-    if new:
+    _append(new, root)
+
+
+def remember_unpacked(directories: Iterable[Path], is_complete: bool, root: Path = Path("/")) -> None:
+    """Record whether these directories have all files of their archives."""
+    _append([{"unpacked": str(real_path(path)), "is_complete": is_complete} for path in directories], root)
+
+
+def _append(entries: Sequence[object], root: Path) -> None:
+    if entries and is_marked(root):
         with (root / RECORD_FILE[1:]).open("a", encoding="ascii") as stream:
             # A run that was killed may have left half a line
-            stream.write("".join(f"\n{json.dumps(entry)}" for entry in new))
+            stream.write("".join(f"\n{json.dumps(entry)}" for entry in entries))
             stream.flush()
             os.fsync(stream.fileno())
 
@@ -69,7 +89,9 @@ def read_installed(root: Path = Path("/")) -> Installed:
         with suppress(ValueError, KeyError, TypeError):
             entry = json.loads(line)
             entry = {"file": entry} if isinstance(entry, str) else entry
-            if (path := Path(entry["file"])).is_absolute():
+            if "unpacked" in entry:
+                found.unpacked[Path(entry["unpacked"])] = entry["is_complete"]
+            elif (path := Path(entry["file"])).is_absolute():
                 found.paths.add(path)
                 found.stamps.pop(path, None)
                 if "stamp" in entry:

@@ -49,6 +49,7 @@ def host_state(host: Host, **options: Any) -> ServerState:
         method=_method(host),
         preinstalled_home=host["zookeeper_preinstalled_home"],
         archive_home=host.archive("zookeeper_archive")["home"],
+        require_record=host.is_own_machine and _method(host) == "archive",
         conf_dir=host["zookeeper_conf_dir"],
         data_dir=host["zookeeper_data_dir"],
         log_dir=host["zookeeper_data_log_dir"],

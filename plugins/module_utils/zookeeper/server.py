@@ -40,7 +40,7 @@ _SERVER_CLASSES = ("QuorumPeerMain", "ZooKeeperServerMain")
 
 @dataclass(frozen=True)
 class Layout:
-    """The installation method and the paths on the VM."""
+    """The installation method and the paths on the VM. `is_unpacked` is false if `archive_home` is incomplete."""
 
     method: str
     preinstalled_home: Path
@@ -50,6 +50,7 @@ class Layout:
     log_dir: Path
     exporter: Path
     user: str
+    is_unpacked: bool = True
 
 
 @dataclass(frozen=True)
@@ -108,7 +109,7 @@ def find_installation(layout: Layout) -> Installation:
     return Installation(
         method=method,
         home=str(home),
-        installed=any(home.glob("lib/zookeeper-[0-9]*.jar")),
+        installed=(method == "preinstalled" or layout.is_unpacked) and any(home.glob("lib/zookeeper-[0-9]*.jar")),
         # ZooKeeper 3.4 has its jar in the home directory
         version=version_of([*home.glob("lib/zookeeper-[0-9]*.jar"), *home.glob("zookeeper-[0-9]*.jar")]),
         classpath=f"{home}/conf:{home}/lib/*",

@@ -1,5 +1,5 @@
 ---
-# The directory gets its final name only when it is complete
+# A new directory gets its final name only when it is complete
 - name: Transfer the archive
   ansible.builtin.import_tasks: transfer.yml
   vars:
@@ -27,6 +27,7 @@
   lambdafs.cluster._install_tree:
     src: "{{ __software_archive_staging ~ ('/' ~ _software_archive_top_dir if _software_archive_top_dir is defined else '') }}"
     dest: "{{ _software_archive_dest }}"
+  register: __software_archive_moved
 
 - name: Remove the archive and the staging directory
   ansible.builtin.file:
@@ -35,3 +36,10 @@
   loop:
     - "{{ __software_archive_staging }}"
     - "{{ __software_archive_file }}"
+
+# After the cleanup, because a teardown does not know the files in the staging directory
+- name: Check that no file was in the way of the archive
+  ansible.builtin.assert:
+    that: __software_archive_moved.problem | length == 0
+    fail_msg: "{{ inventory_hostname }}: {{ __software_archive_moved.problem }}"
+    quiet: true
