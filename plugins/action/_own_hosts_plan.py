@@ -15,6 +15,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connec
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._datanode_size import datanode_memory_mb
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._listing import listing
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._logins import login_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._network import parse_subnet
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._plan import Plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE, Record, read_record
@@ -28,6 +29,7 @@ _SPEC = {
     "playbook": {"type": "str", "required": True},
     "subnet": {"type": "str", "default": ""},
     "confirm_new_hosts": {"type": "str", "default": ""},
+    "confirm_new_login": {"type": "str", "default": ""},
     "directory": {"type": "path", "required": True},
     "settings": {"type": "dict", "required": True},
     "found": {"type": "dict", "required": True},
@@ -55,7 +57,12 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         is_confirmed = playbook == "site" and options["confirm_new_hosts"].strip() == cluster
         plan = Plan(cluster, groups, recorded, found, options["settings"], subnet, is_confirmed)
         problems = sorted(
-            [*plan.problems(), *port_problems(plan), *([] if playbook == "backup" else plan.move_problems())]
+            [
+                *plan.problems(),
+                *login_problems(plan, playbook, options["confirm_new_login"]),
+                *port_problems(plan),
+                *([] if playbook == "backup" else plan.move_problems()),
+            ]
         )
         replicas = (
             _number(hostvars, "localhost", "lambdafs_ndb_replicas") or setting_defaults()["lambdafs_ndb_replicas"]

@@ -28,6 +28,10 @@ options:
     description: The name of the deployment, if its recorded machines are gone.
     type: str
     default: ""
+  confirm_new_login:
+    description: The logins that may replace the recorded ones, separated by commas.
+    type: str
+    default: ""
   directory:
     description: The state directory.
     type: path

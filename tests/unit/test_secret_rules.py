@@ -38,6 +38,7 @@ HARMLESS = {
         "benchmark/run: debug",
         "benchmark/set_up: _record_paths",
         "benchmark/set_up: command",
+        "benchmark/set_up: file",
         "eks_openwhisk/capacity: openwhisk_capacity_info",
         "eks_openwhisk/prepare: k8s",
         "eks_openwhisk/uninstall: _openwhisk_uninstall",

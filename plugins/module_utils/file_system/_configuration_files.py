@@ -17,7 +17,7 @@ NAMES = {"hdfs_site": "hdfs-site.xml", "core_site": "core-site.xml", "ndb_config
 
 
 def hadoop_files(
-    facts: dict[str, Any], role: str, directory: str, extra: Mapping[str, Any], group: str = ""
+    facts: dict[str, Any], role: str, directory: str, extra: Mapping[str, Any], group: str = "", only_user: str = ""
 ) -> list[dict[str, Any]]:
     """Return the `path`, `format` and `properties` of each file.
 
@@ -27,9 +27,11 @@ def hadoop_files(
         role: as for `hadoop_properties`.
         directory: where the files are stored.
         extra: the user's properties, by kind of file.
-        group: the group that may read the database password. With it, each file also gets a `group` and a `mode`.
+        group: the group that may read the database password. With it, each file also gets its permissions.
+        only_user: the user that may read the password in place of that group, which may have other members.
     """
     files = []
+    private = {"owner": only_user, "mode": "0600"} if only_user else {"group": group, "mode": "0640"}
     for kind, name in NAMES.items():
         secret = kind == "ndb_config"
         file: dict[str, Any] = {
@@ -38,7 +40,7 @@ def hadoop_files(
             "properties": hadoop_properties(ChainMap({"extra": extra.get(kind)}, facts), kind, role),
         }
         if group:
-            file.update({"group": group, "mode": "0640"} if secret else {"group": "root", "mode": "0644"})
+            file.update({"owner": "root", "group": "root", "mode": "0644", **(private if secret else {})})
         files.append(file)
     return files
 

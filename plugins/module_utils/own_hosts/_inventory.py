@@ -10,6 +10,7 @@ from difflib import get_close_matches
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import Groups
 
+HADOOP_GROUPS = ("driver_lambdafs", "client_lambdafs", "driver_hopsfs", "client_hopsfs", "namenode_hopsfs")
 _TIERS = [tier.group for tier in ALL]
 _REQUIRED = ("zookeeper", "ndb_mgmd", "ndb_datanode")
 # A host has one Hadoop distribution, and a benchmark's leader and follower use the same port and directory

@@ -112,6 +112,11 @@ class Plan:
             for name, host in self.hosts.items()
         }
 
+    @property
+    def deployed(self) -> dict[str, Host]:
+        """The record of each listed host, unless it has lost its mark."""
+        return {name: host for name, host in self._earlier.items() if self._is_ours(name)}
+
     @cached_property
     def absent(self) -> list[str]:
         """The recorded hosts that the inventory does not list."""
@@ -299,7 +304,10 @@ class Plan:
         is_same = earlier and abs(earlier.memory_mb - found["memory_mb"]) < found["memory_mb"] / 20
         memory_mb = earlier.memory_mb if earlier and is_same else found["memory_mb"]
         login = found["user"], found["group"], found["home"]
-        return Host(address, *login, memory_mb, list(found["host_keys"]), ssh_port=found["ssh_port"])
+        # Also after a reinstallation, because a shared home outlives it
+        former = sorted({earlier.user, *earlier.former_users} - {found["user"]}) if earlier else []
+        keys = list(found["host_keys"])
+        return Host(address, *login, memory_mb, keys, ssh_port=found["ssh_port"], former_users=former)
 
     def _given_address(self, name: str) -> str:
         return str(self.settings[name].get("private_ip_address") or "").strip()

@@ -17,12 +17,16 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import fi
 HOSTS_FILE = "hosts.json"
 # Format 1 lacks ssh_port and datanode_memory_mb
 _FORMAT = 2
-_OPTIONAL = ("generation", "is_being_removed")
+_OPTIONAL = ("generation", "is_being_removed", "former_users")
 
 
 @dataclass(frozen=True)
 class Host:
-    """One machine. `indexes` has its index in each of its tiers, from which the IDs of its servers derive."""
+    """One machine.
+
+    `indexes` has its index in each of its tiers, from which the IDs of its servers derive. `former_users` are the
+    logins that preceded `user`, whose homes may have entries of the deployment.
+    """
 
     address: str
     user: str
@@ -32,6 +36,7 @@ class Host:
     host_keys: list[str]
     indexes: dict[str, int] = field(default_factory=dict)
     ssh_port: int = 22
+    former_users: list[str] = field(default_factory=list)
 
 
 @dataclass(frozen=True)
@@ -55,7 +60,9 @@ class Record:
     @property
     def text(self) -> str:
         """The content of HOSTS_FILE."""
-        stored = {key: value for key, value in asdict(self).items() if value or key not in _OPTIONAL}
+        stored = asdict(
+            self, dict_factory=lambda items: {key: one for key, one in items if one or key not in _OPTIONAL}
+        )
         return json.dumps({"format": _FORMAT, **stored}, indent=2, sort_keys=True) + "\n"
 
 

@@ -9,10 +9,10 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inventory import HADOOP_GROUPS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import owner_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE
 
-_HADOOP_GROUPS = ("driver_lambdafs", "client_lambdafs", "driver_hopsfs", "client_hopsfs", "namenode_hopsfs")
 _ON_EVERY_HOST = "other packages that site.yml has installed, system users such as mysql and zookeeper, and ~/.ansible"
 _RESULTS = ("backup_passphrase", "benchmarks", "experiments", "monitoring", "support")
 
@@ -55,7 +55,7 @@ def own_teardown_plan(
     # Unless the user has set it, lambdafs_eks is false because lambdafs_kubeconfig is missing
     misses_release = has_release and not has_kubeconfig and "lambdafs_eks" in hosts_plan["settings"]["localhost"]
     unfinished = list(_unfinished([name for name in missing if name not in lost_hosts], misses_release))
-    with_hadoop = {name for group in _HADOOP_GROUPS for name in groups.get(group, ())}
+    with_hadoop = {name for group in HADOOP_GROUPS for name in groups.get(group, ())}
     hadoop_hosts = [name for name in hosts if name in with_hadoop or found[name]["hadoop_home"]]
     to_delete = [f"{name}: {', '.join(found[name]['removed'])}" for name in hosts]
     if is_current and has_kubeconfig and has_release:

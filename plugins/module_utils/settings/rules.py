@@ -47,7 +47,17 @@ SETTINGS_PREFIX = "lambdafs_"
 CONFIRM_PREFIX = "confirm_"
 CONFIRM_VARIABLES = frozenset(
     f"confirm_{action}"
-    for action in ("eks_upgrade", "format", "lost_hosts", "new_hosts", "new_password", "resize", "shrink", "teardown")
+    for action in (
+        "eks_upgrade",
+        "format",
+        "lost_hosts",
+        "new_hosts",
+        "new_login",
+        "new_password",
+        "resize",
+        "shrink",
+        "teardown",
+    )
 )
 # Maps each removed setting to its replacement
 REMOVED_VARIABLES: dict[str, str] = {}

@@ -4,7 +4,10 @@
 
 - name: Compare the benchmark utility's files with the settings
   lambdafs.cluster.hadoop_config_info:
-    files: "{{ [{'path': __benchmark_jar, 'state': 'file'}, {'path': __benchmark_key, 'state': 'file'}] + __benchmark_setup }}"
+    files: >-
+      {{ [{'path': __benchmark_jar, 'state': 'file'},
+          {'path': __benchmark_key, 'state': 'file', 'owner': lambdafs_ssh_user if __benchmark_has_private_home else none}]
+         + __benchmark_setup }}
   become: true
   vars:
     ansible_become_user: "{{ lambdafs_ssh_user }}" # the home may deny root

@@ -27,3 +27,11 @@
     ansible_become_user: "{{ lambdafs_ssh_user }}"
   throttle: 1 # the drivers may share the home
   when: __benchmark_installed
+
+- name: Give the key of a former login to the current one
+  ansible.builtin.file:
+    path: "{{ __benchmark_key }}"
+    owner: "{{ lambdafs_ssh_user }}"
+    group: "{{ __lambdafs_ssh_group }}"
+    follow: false
+  when: __benchmark_installed and __benchmark_has_private_home and not ansible_check_mode

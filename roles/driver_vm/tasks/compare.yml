@@ -2,7 +2,6 @@
 - name: Compare Hadoop's configuration with the deployment
   lambdafs.cluster.hadoop_config:
     files: "{{ __driver_vm_hadoop_files }}"
-    owner: root
   check_mode: true
   diff: false
   register: __driver_vm_compared

@@ -9,7 +9,6 @@
 - name: Write Hadoop's configuration
   lambdafs.cluster.hadoop_config:
     files: "{{ __driver_vm_hadoop_files }}"
-    owner: root
   register: __driver_vm_written
 
 # For commands that run without a login shell, as with sudo

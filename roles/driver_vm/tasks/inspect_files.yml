@@ -2,8 +2,7 @@
 - name: Check the Hadoop, SSH and NTP configuration for drift
   lambdafs.cluster.hadoop_config_info:
     files: >-
-      {{ __driver_vm_hadoop_files | map('combine', {'owner': 'root'})
-         + _driver_vm_plan.expected_files + [__driver_vm_key_line] + __driver_vm_identity_files }}
+      {{ __driver_vm_hadoop_files + _driver_vm_plan.expected_files + [__driver_vm_key_line] + __driver_vm_identity_files }}
   become: true
   vars:
     ansible_become_user: "{{ lambdafs_ssh_user }}" # the home may deny root

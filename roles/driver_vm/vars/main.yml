@@ -85,4 +85,9 @@ _driver_vm_facts:
 # and ndb-config.properties
 __driver_vm_hadoop_files: >-
   {{ _driver_vm_facts | lambdafs.cluster._hadoop_files('client' if driver_vm_system == 'lambdafs' else 'hopsfs',
-                                                        driver_vm_conf_dir, driver_vm_properties, __lambdafs_ssh_group) }}
+                                                        driver_vm_conf_dir, driver_vm_properties, __lambdafs_ssh_group,
+                                                        '' if __driver_vm_group_reads_password else lambdafs_ssh_user) }}
+# On AWS, the login has a group of its own. A NameNode that runs as a third user reads the file as a member of the group
+__driver_vm_group_reads_password: >-
+  {{ __lambdafs_on_aws
+     or ('namenode_hopsfs' in group_names and hopsfs_namenode_user | default('root') not in ['root', lambdafs_ssh_user]) }}

@@ -23,6 +23,7 @@
     playbook: "{{ __lambdafs_scope.playbook }}"
     subnet: "{{ lambdafs_subnet | lambdafs.cluster._or_empty }}"
     confirm_new_hosts: "{{ confirm_new_hosts | default('') | lambdafs.cluster._or_empty }}"
+    confirm_new_login: "{{ confirm_new_login | default('') | lambdafs.cluster._or_empty }}"
     directory: "{{ __lambdafs_state_dir }}"
     settings: "{{ __own_hosts_checked.settings }}"
     found: "{{ ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {'found': '__own_hosts_found'}) }}"

@@ -242,3 +242,19 @@ def test_the_routing_rule_follows_its_setting(
     assert made.value("_driver_vm_plan.query.client_address") == (
         "10.0.1.7" if system == "lambdafs" and not wanted else ""
     )
+
+
+@pytest.mark.parametrize(
+    ("given", "permissions"),
+    [
+        ({}, ("alice", "root", "0600")),
+        ({"hopsfs_namenode_user": "hdfs"}, ("alice", "root", "0600")),
+        ({"hopsfs_namenode_user": "hdfs", "group_names": ["namenode_hopsfs"]}, ("root", "users", "0640")),
+        ({"lambdafs_cloud": "aws"}, ("root", "users", "0640")),
+    ],
+)
+def test_the_primary_group_on_own_machines_cannot_read_the_password(given: Any, permissions: Any) -> None:
+    login = {"lambdafs_cloud": "none", "lambdafs_ssh_user": "alice", "__lambdafs_host": {"group": "users"}}
+    file = roles(**login | {"group_names": []} | given).value("__driver_vm_hadoop_files")[-1]
+    assert (file["group"], file["mode"]) == permissions[1:]
+    assert file["owner"] == permissions[0]

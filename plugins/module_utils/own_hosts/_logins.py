@@ -1,0 +1,38 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Keeps a run with another login from taking the file systems away from the deployment's user."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._inventory import HADOOP_GROUPS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._plan import Plan
+
+# These give no file to the login
+_FOR_ANY_LOGIN = ("backup", "status", "support_bundle", "teardown")
+
+
+def login_problems(plan: Plan, playbook: str, confirmed: str) -> Iterator[str]:
+    """A message if a host with Hadoop is reached with another login than the recorded one.
+
+    Args:
+        plan: the hosts of the run.
+        playbook: its name.
+        confirmed: confirm_new_login, the logins that site.yml may hand the deployment over to, separated by commas.
+    """
+    accepted = {login.strip() for login in confirmed.split(",")} if playbook == "site" else set()
+    changed = {
+        name: (earlier.user, plan.hosts[name].user)
+        for name, earlier in plan.deployed.items()
+        if earlier.user != plan.hosts[name].user and not earlier.indexes.keys().isdisjoint(HADOOP_GROUPS)
+    }
+    logins = {new for _former, new in changed.values()}
+    if playbook not in _FOR_ANY_LOGIN and not logins <= accepted:
+        former = abridged([f"{user}@{name}" for name, (user, _new) in changed.items()], 4)
+        yield (
+            f"This run logs in as {', '.join(sorted(logins))}, expected the deployment's login ({former}), which would "
+            "lose the use of hdfs and of the drivers' SSH key: set ansible_user to that login, and authorize your key "
+            f"for it. To hand the deployment over, run site.yml with -e confirm_new_login={','.join(sorted(logins))}"
+        )
