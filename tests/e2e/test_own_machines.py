@@ -17,7 +17,7 @@ from pathlib import Path
 import pytest
 
 from lab import podman
-from lab.own_machines import HOME, JAVA_8, SSH_PORT, control_network
+from lab.own_machines import HOME, JAVA_8, SSH_PORT, USER, control_network
 from tests.e2e.experiments import SHORT_BENCHMARK
 from tests.e2e.foreign_files import damaged, plant, with_their_directories
 from tests.e2e.journals import failing
@@ -34,6 +34,13 @@ CLUSTER_PORTS = {2181, 2888, 3888, 1186, 2202, SQL_PORT}
 TEARDOWN = "playbooks/teardown.yml -e confirm_teardown=lambdafs"
 STOP_SSH = "systemctl stop ssh; pkill sshd; ! systemctl is-active ssh"
 BACKUPS_ON_A_HOST = "/var/lib/lambdafs/backups"
+# A colleague in the user's primary group, with a local home, sudo, and the same SSH key
+ADD_BOB = f"""set -e
+useradd --create-home --gid researchers --shell /bin/bash bob
+echo 'bob ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/bob
+runuser --user {USER} -- cat {HOME}/.ssh/authorized_keys |
+    runuser --login bob -c 'mkdir .ssh; cat > .ssh/authorized_keys'
+"""
 # What belongs to the owner of node1: a parent directory, MariaDB's process and units, and the default Java
 OF_THE_OWNER = (
     "stat -c '%U:%G %a' /scratch; systemctl show -p MainPID -p LoadState mariadb mysql; mariadb -Ne 'SELECT @@port'; "
@@ -50,6 +57,8 @@ def fresh(tmp_path_factory):
         (user.checkout / "group_vars/all/settings.yml").write_text(
             "lambdafs_stop_after: 8h\n", encoding="ascii"
         )  # AWS's
+        for host in HOSTS:
+            user.on(host, ADD_BOB)
         user.on("node1", "install -d -m 1777 /scratch")
         user.on("node3", "mkdir -p /data/ndb")
         user.logged_in("node1", "echo 'ServerAliveInterval 30' > .ssh/config")
@@ -205,6 +214,31 @@ def test_a_second_run_with_a_reordered_inventory_changes_nothing(user):
 
 def test_a_tier_is_checked_alone_with_a_limit(user):
     user.play("site.yml --tags zookeeper --limit localhost,node2").unchanged()
+
+
+def password_readers(user, host):
+    command = "cat /opt/hadoop-*fs/etc/hadoop/ndb-config.properties >/dev/null"
+    return user.on(
+        host, f"for one in {USER} bob; do if runuser --user $one -- {command}; then echo $one; fi; done"
+    ).split()
+
+
+def test_another_login_neither_reads_the_password_nor_takes_the_deployment_over(user):
+    result = user.play("site.yml -e ansible_user=bob").failed("confirm_new_login=bob", f"{USER}@node1")
+    assert result.changed_hosts.keys() <= {"localhost"}
+    assert [password_readers(user, host) for host in HOSTS] == [[USER]] * len(HOSTS)
+
+
+def test_sudo_that_requires_a_terminal_works_without_pipelining(user):
+    user.on("node4", "echo 'Defaults requiretty' > /etc/sudoers.d/tty")
+    user.play("playbooks/status.yml").failed("node4", "requiretty", "ansible_pipelining")
+    settings = user.checkout / INVENTORY / "host_vars/node4.yml"
+    settings.parent.mkdir(exist_ok=True)
+    settings.write_text("ansible_pipelining: false\n", encoding="ascii")
+    result = user.play("site.yml --tags driver --limit localhost,node4")
+    user.on("node4", "rm /etc/sudoers.d/tty")
+    settings.unlink()
+    result.unchanged()
 
 
 def test_another_state_directory_does_not_take_the_deployment_over(user):
