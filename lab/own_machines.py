@@ -13,7 +13,7 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from lab import lifecycle, network, podman, preconditions, routes, shared_home
+from lab import image, lifecycle, network, podman, preconditions, routes, shared_home
 from lab.errors import LabError
 from lab.hadoop.own_builds import JDK
 from lab.kubernetes import addresses, nodes, packages
@@ -94,6 +94,10 @@ class Machines:
         return self.lab.files.state_dir / "ssh_config"
 
     @property
+    def known_hosts(self) -> Path:
+        return self.lab.files.state_dir / "known_hosts"
+
+    @property
     def kubeconfig(self) -> Path:
         return self.lab.files.state_dir / "kubeconfig"
 
@@ -105,6 +109,12 @@ class Machines:
     def container(self, name: str) -> str:
         """The name of a machine in podman."""
         return f"{self.lab.name}-{name}"
+
+    def with_spare(self, name: str) -> Machines:
+        """Start a further machine at the next addresses, and return all machines."""
+        grown = Machines(self.lab, (*self.names, name))
+        _start_machine(grown, name)
+        return grown
 
     def _numbered(self, subnet: ipaddress.IPv4Network) -> dict[str, str]:
         return {name: str(subnet[_FIRST_MACHINE + index]) for index, name in enumerate(self.names)}
@@ -128,11 +138,12 @@ def running(lab: LabSettings, names: Sequence[str], report: Report) -> Iterator[
     with ExitStack() as stack:
         stack.callback(lifecycle.down, lab.name, False, report)
         lab.files.state_dir.mkdir(parents=True, mode=0o700)
-        vm_image, kubernetes = lifecycle.prepare(lab, report)
+        _vm_image, kubernetes = lifecycle.prepare(lab, report)
         _write_bundle(lab.files.hadoop_archives, machines.bundle)
         report("starting the machines")
-        _start_machines(machines, vm_image)
-        _write_ssh_config(machines)
+        _prepare_machines(machines)
+        for name in names:
+            _start_machine(machines, name)
         report(f"installing MariaDB on {names[0]}")
         podman.podman("exec", machines.container(names[0]), "sh", "-c", _INSTALL_MARIADB)
         machines.kubeconfig.symlink_to(stack.enter_context(_cluster(lab, kubernetes)).kubeconfig)
@@ -165,40 +176,39 @@ def _write_bundle(archives: Path, bundle: Path) -> None:
     (bundle / "SHA256SUMS").write_text("".join(kept.values()), encoding="ascii")
 
 
-def _start_machines(machines: Machines, vm_image: str) -> None:
+def _prepare_machines(machines: Machines) -> None:
+    """Create what the machines share: both networks, the home, and the operator's SSH configuration."""
     lab, files = machines.lab, machines.lab.files
-    lan, control = network.network_name(lab.name), network.network_name(f"{lab.name}.control")
     subnet = control_network(lab)
     network.ensure(lab)
-    podman.create_network(lab.name, control, str(subnet), str(subnet[1]))
+    podman.create_network(lab.name, network.network_name(f"{lab.name}.control"), str(subnet), str(subnet[1]))
     routes.fence(str(subnet))
+    shared_home.mount(files, USER, _USER_ID, files.operator_public_key.read_text(encoding="ascii"))
+    shared = f"Host *\n    IdentityFile {files.operator_key}\n    UserKnownHostsFile {machines.known_hosts}\n"
+    machines.ssh_config.write_text(shared, encoding="utf-8")
+
+
+def _start_machine(machines: Machines, name: str) -> None:
+    lab, files, address = machines.lab, machines.lab.files, machines.control_addresses[name]
+    lan, control = network.network_name(lab.name), network.network_name(f"{lab.name}.control")
     key = files.operator_public_key.read_text(encoding="ascii")
-    homes = shared_home.mount(files, USER, _USER_ID, key)
-    options = (f"--volume={homes}:{Path(HOME).parent}", "--cap-add=NET_ADMIN")  # root may change the routing
-    for name, address in machines.control_addresses.items():
-        new = podman.NewContainer(lab.name, control, vm_image, name, address, name, key, files.journals, options)
-        podman.create(new)
-        podman.start(new.name)
-        podman.connect(new.name, lan, machines.addresses[name])
-        # podman gives each network a default route
-        podman.in_network_of(new.name, "ip", "route", "flush", "exact", "0.0.0.0/0")
-        podman.in_network_of(new.name, "ip", "route", "add", "default", "via", str(subnet[1]))
-        for one in (lan, control):
-            network.pin_address_of(one)
-        podman.podman("cp", str((files.hadoop_archives / JDK).resolve()), f"{new.name}:/tmp/{JDK}")
-        podman.podman("exec", new.name, "sh", "-c", _SET_UP)
-
-
-def _write_ssh_config(machines: Machines) -> None:
-    files = machines.lab.files
-    known_hosts = files.state_dir / "known_hosts"
-    known, hosts = [], []
-    for name, address in machines.control_addresses.items():
-        known += [f"[{address}]:{SSH_PORT} {line}\n" for line in podman.host_keys(machines.container(name))]
-        hosts.append(f"Host {name}.*\n    HostName {address}\n")
-    known_hosts.write_text("".join(known), encoding="ascii")
-    shared = f"Host *\n    IdentityFile {files.operator_key}\n    UserKnownHostsFile {known_hosts}\n"
-    machines.ssh_config.write_text("".join([*hosts, shared]), encoding="utf-8")
+    # root may change the routing
+    options = (f"--volume={shared_home.parent(files)}:{Path(HOME).parent}", "--cap-add=NET_ADMIN")
+    new = podman.NewContainer(lab.name, control, image.name(lab.vm), name, address, name, key, files.journals, options)
+    podman.create(new)
+    podman.start(new.name)
+    podman.connect(new.name, lan, machines.addresses[name])
+    # podman gives each network a default route
+    podman.in_network_of(new.name, "ip", "route", "flush", "exact", "0.0.0.0/0")
+    podman.in_network_of(new.name, "ip", "route", "add", "default", "via", str(control_network(lab)[1]))
+    for one in (lan, control):
+        network.pin_address_of(one)
+    podman.podman("cp", str((files.hadoop_archives / JDK).resolve()), f"{new.name}:/tmp/{JDK}")
+    podman.podman("exec", new.name, "sh", "-c", _SET_UP)
+    with machines.known_hosts.open("a", encoding="ascii") as known:
+        known.writelines(f"[{address}]:{SSH_PORT} {line}\n" for line in podman.host_keys(new.name))
+    with machines.ssh_config.open("a", encoding="utf-8") as config:
+        config.write(f"Host {name}.*\n    HostName {address}\n")
 
 
 @contextmanager

@@ -10,8 +10,8 @@ from lab.errors import LabError
 from lab.settings import LabFiles
 
 
-def mount(files: LabFiles, user: str, user_id: int, authorized_key: str) -> Path:
-    """Create and mount the home; returns its parent directory, since not even podman may inspect the home itself.
+def mount(files: LabFiles, user: str, user_id: int, authorized_key: str) -> None:
+    """Create and mount the home.
 
     Args:
         user_id: also the ID of the user's group.
@@ -21,7 +21,7 @@ def mount(files: LabFiles, user: str, user_id: int, authorized_key: str) -> Path
     """
     if not shutil.which("bindfs"):
         raise LabError("bindfs was not found in PATH; run `make system-test`")
-    stored, home = files.state_dir / "home", _parent(files) / user
+    stored, home = files.state_dir / "home", parent(files) / user
     home.mkdir(parents=True)
     stored.mkdir(mode=0o700)
     (stored / ".ssh").mkdir(mode=0o700)
@@ -33,17 +33,17 @@ def mount(files: LabFiles, user: str, user_id: int, authorized_key: str) -> Path
         *("bindfs", "--no-allow-other", f"--force-user={user_id}", f"--force-group={user_id}", "--chown-ignore"),
         *(str(stored), str(home)),
     )
-    return home.parent
 
 
 def unmount(files: LabFiles) -> None:
     """Unmount the home if there is one, which ends its bindfs."""
-    if not _parent(files).exists():
+    if not parent(files).exists():
         return
-    for home in _parent(files).resolve().iterdir():
+    for home in parent(files).resolve().iterdir():
         if f" {home} " in Path("/proc/self/mounts").read_text(encoding="utf-8").replace("\\040", " "):
             commands.output("umount", "--no-canonicalize", "--lazy", str(home))
 
 
-def _parent(files: LabFiles) -> Path:
+def parent(files: LabFiles) -> Path:
+    """The directory that machines mount, since not even podman may inspect the home itself."""
     return files.state_dir / "users"
