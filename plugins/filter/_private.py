@@ -176,6 +176,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._ssh_config i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._checks import (
     zookeeper_ensemble_problems,
     zookeeper_join_problems,
+    zookeeper_replacement_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._plan import zookeeper_tier_plan
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._credentials_expiry import expiry_warning
@@ -331,6 +332,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     volume_plan,
     zookeeper_ensemble_problems,
     zookeeper_join_problems,
+    zookeeper_replacement_problems,
     zookeeper_suspects,
     zookeeper_tier_plan,
 ]

@@ -114,6 +114,28 @@ def zookeeper_join_problems(
         )
 
 
+def zookeeper_replacement_problems(hosts: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
+    """Check that the members with data are a quorum, without which the new hosts of the others cannot join.
+
+    Args:
+        hosts: by host of the play, its `plan`.
+    """
+    plans = {name: host["plan"] for name, host in hosts.items() if host["plan"]}
+    members = {name: set(plan["server"]["configuration"]["member_ids"]) for name, plan in plans.items()}
+    blank = [name for name, plan in plans.items() if plan["server"]["data"]["blank"]]
+    new = {plans[name]["id"]: name for name in blank if not members[name]}
+    remaining = {name: ids for name, ids in members.items() if ids and name not in blank}
+    if remaining and all(2 * len(ids - new.keys()) <= len(ids) for ids in remaining.values()):
+        _conf_dir, *directories = plans[next(iter(remaining))]["directories"]
+        yield (
+            f"{', '.join(new.values())} replace ZooKeeper members, and {', '.join(remaining)} alone have no quorum; "
+            "expected most members to have their data: bring a lost member back. To start a new ensemble instead, run "
+            f"'systemctl stop zookeeper' on {', '.join(remaining)}, rename "
+            f"{' and '.join(f'{one}/version-2' for one in directories)} there, and run site.yml again. It recreates "
+            "the NameNodes' znodes; the file systems are in NDB"
+        )
+
+
 def zookeeper_ensemble_problems(live: Mapping[str, Any], ids: Sequence[int], tree: Mapping[str, Any]) -> Iterator[str]:
     """Compare the members with the inventory's `ids`. `tree` is the result of zookeeper_tree in check mode."""
     if list(live["member_ids"]) != list(ids):

@@ -4,6 +4,6 @@
   vars:
     __zookeeper_preflight: true
 
-- name: Check the missing packages and the version of the distribution's ZooKeeper
-  ansible.builtin.include_tasks: package_lists.yml
-  when: _zookeeper_plan.packages | length > 0
+- name: Check a host that lacks packages or data
+  ansible.builtin.include_tasks: new_host.yml
+  when: _zookeeper_plan.packages | length > 0 or _zookeeper_plan.server.data.blank

@@ -14,10 +14,11 @@
 
 - name: Create the znodes of the NameNode deployments
   lambdafs.cluster.zookeeper_tree:
-    hosts: "{{ _zookeeper_own.host }}:{{ zookeeper_client_port }}"
+    hosts: "{{ __zookeeper_tree_server.host }}:{{ zookeeper_client_port }}"
     count: "{{ zookeeper_deployments }}"
     prefix: "{{ zookeeper_tree_prefix }}"
     prune: "{{ zookeeper_tree_prune }}"
+  delegate_to: "{{ __zookeeper_tree_server.name }}"
   run_once: true
   when: _zookeeper_live.quorum
   tags: [zookeeper, configure]

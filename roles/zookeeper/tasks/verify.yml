@@ -16,7 +16,7 @@
 
 - name: Find missing znodes
   lambdafs.cluster.zookeeper_tree:
-    hosts: "{{ _zookeeper_own.host }}:{{ zookeeper_client_port }}"
+    hosts: "{{ __zookeeper_tree_server.host }}:{{ zookeeper_client_port }}"
     count: "{{ zookeeper_deployments }}"
     prefix: "{{ zookeeper_tree_prefix }}"
   check_mode: true
@@ -24,6 +24,7 @@
   register: __zookeeper_tree
   failed_when: __zookeeper_tree.created is not defined
   changed_when: false
+  delegate_to: "{{ __zookeeper_tree_server.name }}"
   run_once: true
   when: _zookeeper_live.quorum
   tags: [zookeeper, health]

@@ -51,3 +51,7 @@ __zookeeper_steps: "{{ __zookeeper_tier.steps }}"
 __zookeeper_serves: "{{ inventory_hostname in __zookeeper_tier.serving }}"
 # The server on which the membership is changed
 __zookeeper_member: "{{ __zookeeper_tier.member_hosts | first | default(inventory_hostname) }}"
+# The server on which the znodes are read and written. In check mode, a new host has neither a server nor the client library
+__zookeeper_tree_server: >-
+  {{ __zookeeper_servers
+     | selectattr('name', '==', __zookeeper_member if ansible_check_mode else inventory_hostname) | first }}

@@ -6,6 +6,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._checks
     settings_problems,
     zookeeper_ensemble_problems,
     zookeeper_join_problems,
+    zookeeper_replacement_problems,
 )
 
 from tests.unit.problems import assert_names
@@ -96,3 +97,25 @@ def test_ensemble():
     live = {"member_ids": [1, 2]}
     assert_names(zookeeper_ensemble_problems(live, [1, 2], {"created": []}))
     assert_names(zookeeper_ensemble_problems(live, [1, 2, 3], {"created": ["/a"], "wanted": 5}), "1, 2, 3", "/a")
+
+
+@pytest.mark.parametrize(
+    ("members", "is_rejected"),
+    [
+        (["", "", ""], False),
+        (["0", "", ""], False),
+        (["012", "012", ""], False),
+        (["012", "", ""], True),
+        (["01234", "01234", "01234", "", ""], False),
+        (["01234", "01234", "", "", ""], True),
+        (["0", "01234", "", "", ""], False),  # the second was removed, and joins again
+    ],
+)
+def test_new_hosts_replace_only_a_minority_of_the_members(members, is_rejected):
+    def plan(server_id, ids):
+        server = {"data": {"blank": not ids}, "configuration": {"member_ids": list(map(int, ids))}}
+        return {"id": server_id, "server": server, "directories": ["/conf", "/data", "/logs"]}
+
+    hosts = {f"zk-{number}": {"plan": plan(number, ids)} for number, ids in enumerate(members)}
+    problems = list(zookeeper_replacement_problems(hosts))
+    assert ["/data/version-2 and /logs/version-2" in one for one in problems] == [True] * is_rejected
