@@ -14,6 +14,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connec
     port_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._datanode_size import datanode_memory_mb
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._down import down_tiers, needed_tiers, without
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._listing import listing
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._logins import login_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._network import parse_subnet
@@ -27,6 +28,7 @@ from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values imp
 _SPEC = {
     "cluster_name": {"type": "str", "required": True},
     "playbook": {"type": "str", "required": True},
+    "tags": {"type": "list", "elements": "str", "default": []},
     "subnet": {"type": "str", "default": ""},
     "confirm_new_hosts": {"type": "str", "default": ""},
     "confirm_new_login": {"type": "str", "default": ""},
@@ -56,11 +58,14 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         cluster, playbook = options["cluster_name"], options["playbook"]
         is_confirmed = playbook == "site" and options["confirm_new_hosts"].strip() == cluster
         plan = Plan(cluster, groups, recorded, found, options["settings"], subnet, is_confirmed)
+        system = given(hostvars, "localhost", ["benchmark_system"]).get("benchmark_system", "lambdafs")
+        down = down_tiers(plan, needed_tiers(playbook, options["tags"], str(system)))
+        used = without(plan, down)
         problems = sorted(
             [
-                *plan.problems(),
-                *login_problems(plan, playbook, options["confirm_new_login"]),
-                *port_problems(plan),
+                *([*plan.other_machines_problems()] or used.problems()),
+                *login_problems(used, playbook, options["confirm_new_login"]),
+                *port_problems(used),
                 *([] if playbook == "backup" else plan.move_problems()),
             ]
         )
@@ -82,7 +87,9 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "origin": plan.origin,
             "absent": plan.absent,
             "unreachable_hosts": [f"{name} is unreachable: {reason}" for name, reason in plan.unreachable.items()],
-            "undeployed": plan.undeployed,
+            "undeployed": [name for name in plan.undeployed if name not in down],
+            "down": down,
+            "used": list(used.running_tiers),
             "unmarked": plan.unmarked,
             "exposure": list(plan.exposure_warnings()),
             "mark": {"path": OWNER_FILE, "content": f"{plan.owner}\n"},

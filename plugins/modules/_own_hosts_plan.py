@@ -20,6 +20,11 @@ options:
     description: Name of the playbook that the user runs.
     type: str
     required: true
+  tags:
+    description: The playbook's tags that the run selects.
+    type: list
+    elements: str
+    default: []
   subnet:
     description: The network of the cluster, or an empty string.
     type: str
@@ -101,7 +106,16 @@ origin:
   returned: success
   type: str
 undeployed:
-  description: The hosts with a tier that C(site.yml) has not set up.
+  description: The hosts with a tier that C(site.yml) has not set up, and that the playbook needs.
+  returned: success
+  type: list
+  elements: str
+down:
+  description: For each other host, the tiers that C(site.yml) has not set up. They count as down.
+  returned: success
+  type: dict
+used:
+  description: The hosts of the inventory's tiers, without those whose tiers all count as down.
   returned: success
   type: list
   elements: str

@@ -11,6 +11,10 @@ __backup_own_store:
   origin: "{{ _own_hosts_plan.origin | default(_state_deployment.origin) | default('') }}"
 __backup_source_store: "{{ __backup_own_store | combine({'cluster': backup_cluster}) }}"
 
+# On the user's own machines, the tiers that site.yml has not set up: by host, and of this host
+__backup_down: "{{ _own_hosts_plan.down | default({}) }}"
+__backup_down_tiers: "{{ __backup_down[inventory_hostname] | default([]) }}"
+
 # What tasks/find_host.yml has recorded
 __backup_zookeeper_servers: >-
   {{ __lambdafs_zookeeper_staying | map('extract', hostvars) | map(attribute='__backup_zookeeper_server', default='') | select }}
@@ -41,7 +45,8 @@ __backup_passphrase_hint: "The passphrase for its secrets is in {{ __backup_pass
 __backup_passphrase_problem: >-
   No passphrase decrypts the secrets of {{ _backup_source.name }}, expected the one that it was written with in
   LAMBDAFS_BACKUP_PASSPHRASE, backup_passphrase or {{ __backup_passphrase_file }}.
-__backup_drivers: "{{ groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([]) }}"
+__backup_drivers: >-
+  {{ (groups['driver_lambdafs'] | default([]) + groups['driver_hopsfs'] | default([])) | reject('in', __backup_down) }}
 # For each file of the state directory, whether it is in use; a secret that a setting supplies has no file
 __backup_generated_secrets:
   backup_passphrase: "{{ backup_passphrase is falsy }}"

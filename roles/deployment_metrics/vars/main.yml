@@ -13,7 +13,7 @@ __deployment_metrics_jobs:
     hosts: "{{ __lambdafs_hosts }}"
     port: 9100
   zookeeper:
-    hosts: "{{ __lambdafs_zookeeper_staying }}"
+    hosts: "{{ __lambdafs_zookeeper_staying | select('in', __lambdafs_hosts) }}"
     port: "{{ zookeeper_metrics_port | default(7000) }}"
   ndb:
     hosts: "{{ __lambdafs_ndb_sql_hosts }}"

@@ -14,6 +14,15 @@
     quiet: true
   when: __lambdafs_scope.playbook != 'site'
 
+- name: Warn that hosts which are not set up count as down
+  ansible.builtin.debug:
+    msg: >-
+      {{ item.key }} is not set up as {{ item.value | join(', ') }}, so {{ __lambdafs_scope.playbook }}.yml continues without
+      it. To set it up, run site.yml
+  loop: "{{ _own_hosts_plan.down | dict2items }}"
+  loop_control:
+    label: "{{ item.key }}"
+
 - name: Warn that no security group protects ZooKeeper and NDB
   ansible.builtin.debug:
     msg: >-

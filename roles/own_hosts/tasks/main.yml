@@ -21,6 +21,7 @@
   lambdafs.cluster._own_hosts_plan:
     cluster_name: "{{ lambdafs_cluster_name }}"
     playbook: "{{ __lambdafs_scope.playbook }}"
+    tags: "{{ __lambdafs_scope.tags }}"
     subnet: "{{ lambdafs_subnet | lambdafs.cluster._or_empty }}"
     confirm_new_hosts: "{{ confirm_new_hosts | default('') | lambdafs.cluster._or_empty }}"
     confirm_new_login: "{{ confirm_new_login | default('') | lambdafs.cluster._or_empty }}"
@@ -51,7 +52,7 @@
 
 - name: Replace what is read from AWS
   ansible.builtin.set_fact: # noqa: var-naming[no-role-prefix]
-    __lambdafs_hosts: "{{ __own_hosts_checked.paths | list }}"
+    __lambdafs_hosts: "{{ _own_hosts_plan.used }}"
     __lambdafs_listed: "{{ _own_hosts_plan.listing }}"
     __lambdafs_may_be_booting: false
     __lambdafs_software_tags: "{{ __lambdafs_records | lambdafs.cluster._recorded_software }}"
