@@ -23,6 +23,7 @@ DOCUMENTATION:
         - The optional C(write_only_deployments) defaults to V(2), and C(access_time_precision_ms) to V(0).
         - Other optional keys are C(random_http_percent) and C(straggler_mitigation) for λFS clients, and C(hopsfs_cache)
           (true if omitted) and C(hopsfs_handlers) for HopsFS.
+        - The optional C(ndb_datanodes) (list of C(host:port)) is written for NameNodes, so that a change restarts them.
       type: dict
       required: true
     kind:

@@ -112,6 +112,14 @@ outdated_ids:
   returned: always
   type: list
   elements: int
+stranded_ids:
+  description:
+    - The outdated data nodes that know a data node at another address or port. They need a system restart instead of a
+      rolling one. Requires O(generations).
+  returned: always
+  type: list
+  elements: int
+  version_added: 0.9.0
 newcomer_ids:
   description:
     - Data nodes that the running configuration starts without a node group, because they were added to an existing

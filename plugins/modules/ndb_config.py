@@ -167,7 +167,7 @@ options:
       - A change that requires more is rejected. V(initial) erases the data nodes' files; the module itself never
         performs that restart.
       - Changing the number of replicas, removing data nodes, and assigning an address to a different node ID are always
-        rejected.
+        rejected. So is another address for a connected data node, or for one of two management servers.
     type: str
     choices: [node, system, initial]
     default: node

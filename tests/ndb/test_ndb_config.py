@@ -13,7 +13,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.cluster_view 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Management, ManagementError
 from ansible_collections.lambdafs.cluster.plugins.modules import _ndb_config_rollback, ndb_cluster_info, ndb_config
 
-from tests.ndb.cluster import MANAGER, NdbCluster, host_of
+from tests.ndb.cluster import MANAGER, NdbCluster, free_port, host_of
 from tests.ndb.modules import run_module
 
 
@@ -83,8 +83,18 @@ def test_a_changed_parameter_is_applied_and_the_nodes_to_restart_are_reported(
     assert management.generation() == generation + 1
     view = ndb.status().view
     assert view is not None
-    assert query_configurations(view, 30).outdated == [3, 4]
+    configurations = query_configurations(view, 30)
+    assert (configurations.outdated, configurations.stranded) == ([3, 4], [])
     assert configure(ndb, **arguments)["changed"] is False
+
+
+@pytest.mark.usefixtures("configured")
+def test_another_port_of_the_data_nodes_needs_a_system_restart(ndb: NdbCluster) -> None:
+    def stranded(port: int) -> list[int]:
+        assert configure(ndb, datanode_port=port, confirm_restart="system", reload=True)["restart"] == "system"
+        return list(run_module(ndb_cluster_info, connectstring=ndb.connectstring, generations=True)["stranded_ids"])
+
+    assert [stranded(free_port()), stranded(0)] == [[3, 4], []]
 
 
 @pytest.mark.usefixtures("configured")
@@ -138,8 +148,8 @@ def test_a_rollback_restores_what_the_data_nodes_run_with_and_keeps_added_nodes(
 def test_removed_or_moved_nodes_are_rejected(ndb: NdbCluster) -> None:
     nodes = ndb.nodes()
     moved = [{**node, "host": "127.0.9.99"} if node["id"] == 4 else node for node in nodes]
-    refused = configure(ndb, nodes=moved)
-    assert "HostName: 127.0.9.4 -> 127.0.9.99 needs a restart of the whole cluster" in refused["msg"]
+    refused = configure(ndb, nodes=moved, confirm_restart="system")
+    assert "data node 4 would move to 127.0.9.99 but still runs at 127.0.9.4" in refused["msg"]
     renumbered = [{**node, "id": 5} if node["id"] == 4 else node for node in nodes]
     assert "data node 4 at 127.0.9.4 would get ID 5, expected the same ID" in configure(ndb, nodes=renumbered)["msg"]
     fewer = [node for node in nodes if node["kind"] != "datanode"]
@@ -171,6 +181,9 @@ def test_a_manager_that_lost_its_disk_gets_the_clusters_configuration_back(ndb: 
     grown = [*ndb.nodes(), *({"name": f"n{i}", "id": i, "kind": "datanode", "host": host_of(i)} for i in (5, 6))]
     assert configure(ndb, **with_data, kept=kept, nodes=grown, _ansible_check_mode=True)["newcomers"] == [5, 6]
     assert "created with 2" in configure(ndb, **with_data, kept=kept, replicas=1)["msg"]
+    on_spare = {**with_data, "kept": kept.replace(f"={host_of(MANAGER)}\n", "=192.0.2.1\n")}
+    assert "the address 192.0.2.1 " in configure(ndb, **on_spare)["msg"]
+    assert configure(ndb, **on_spare, confirm_restart="system", _ansible_check_mode=True)["restart"] == "system"
     assert configure(ndb, **with_data, kept=kept)["content"] == kept
     ndb.launch(MANAGER)
     ndb.wait_started()

@@ -24,6 +24,7 @@ _IGNORED = frozenset(
         "dfs.storage.driver.jarFile",
         "fs.default.name",
         "io.hops.metadata.ndb.mysqlserver.host",
+        "lambdafs.ndb.datanodes",
         "metadatacache.enabled",
         "serverless.endpoint",
         "serverless.zookeepers.hosts",

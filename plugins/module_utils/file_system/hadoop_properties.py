@@ -110,7 +110,7 @@ def hadoop_properties(facts: Mapping[str, Any], kind: str, role: str) -> dict[st
             leaves what the file has), `ndb_database`, `conf_dir`, `dal_jar` (path of NDB's storage driver; empty where
             the class path has it), `extra` (merged last; null leaves what the file has). Optional: for λFS's clients
             `random_http_percent` and `straggler_mitigation`, for HopsFS `hopsfs_cache` and `hopsfs_handlers`;
-            `write_only_deployments` and `access_time_precision_ms`.
+            `write_only_deployments`, `access_time_precision_ms` and `ndb_datanodes` (`host:port` each).
         kind: one of KINDS.
         role: one of ROLES: a client or a NameNode of λFS, or any VM of HopsFS.
 
@@ -206,6 +206,8 @@ def _ndb_config(facts: Mapping[str, Any], role: str) -> dict[str, Any]:
         **_NDB,
         **(_NDB_NAMENODE if role == "namenode" else {}),
         "com.mysql.clusterj.connectstring": facts["ndb_connectstring"],
+        # Nothing reads it. A NameNode learns the data nodes' addresses only when it starts, so a change restarts it
+        "lambdafs.ndb.datanodes": None if role == "client" else ",".join(facts.get("ndb_datanodes", ())) or None,
         "com.mysql.clusterj.database": facts["ndb_database"],
         "io.hops.metadata.ndb.mysqlserver.host": facts["ndb_sql_host"],
         "io.hops.metadata.ndb.mysqlserver.port": facts["ndb_sql_port"],

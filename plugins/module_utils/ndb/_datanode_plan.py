@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 import posixpath
+import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
@@ -14,7 +15,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._steps import hos
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import _common_plan as common
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_state import lost_groups
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.foreign_servers import foreign_server_problem
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE, of_kind
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import parse_connectstring
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE, MGMD, of_kind
 
 UNIT = "ndb-datanode.service"
 _LABEL = "ndb-data"
@@ -87,6 +89,27 @@ def _host_steps(plan: DataNodePlan, known: Collection[int]) -> dict[str, Any]:
     }
 
 
+def _has_lost_its_managers(plan: DataNodePlan) -> bool:
+    """Whether the node runs, and was started with the address of no present management server."""
+    found = re.search(r"--ndb-connectstring=(\S+)", plan["service"]["command"])
+    managers = {node["host"] for node in of_kind(plan["nodes"], MGMD)}
+    return bool(found and managers.isdisjoint(address.host for address in parse_connectstring(found[1])))
+
+
+def _hosts_to_stop(hosts: Mapping[str, DataNodePlan], started: Collection[int], stranded: Collection[int]) -> list[str]:
+    """The hosts whose nodes stop together for a system restart; empty unless a node runs with an old address.
+
+    A node that is not started stops too, because systemd may be about to start it with the old address again.
+    """
+    if not stranded and not any(plan["id"] not in started and _has_lost_its_managers(plan) for plan in hosts.values()):
+        return []
+    return [
+        name
+        for name, plan in hosts.items()
+        if plan["service"]["loaded"] and (plan["id"] in stranded or plan["id"] not in started)
+    ]
+
+
 def datanode_tier_plan(
     plans: Sequence[DataNodePlan],
     cluster: Mapping[str, Any],
@@ -117,16 +140,20 @@ def datanode_tier_plan(
     # An existing cluster starts its new nodes only after the SQL nodes have learned of them
     new = [node_id for node_id in names if known and node_id not in known]
 
+    stop = _hosts_to_stop(hosts, started, cluster["stranded_ids"])
+    # After a system restart, only the disks have the data
+    running = set() if stop else started
     has_data = {node_id: bool(disks[name]["has_data"]) for node_id, name in in_play.items()}
-    lost = lost_groups(known, int(replicas), has_data, started)
+    lost = lost_groups(known, int(replicas), has_data, running)
     lost_ids = [node_id for group in lost for node_id in group]
     # Node groups in which no node has shown data: a host outside the play may hold the only copy
-    unproven = lost_groups(known or list(names), int(replicas), {**dict.fromkeys(names, False), **has_data}, started)
+    unproven = lost_groups(known or list(names), int(replicas), {**dict.fromkeys(names, False), **has_data}, running)
 
     is_started = started.issuperset(names) and not cluster["outdated_ids"] and not cluster["newcomer_ids"]
     return {
         "steps": {
             **hosts_by_step({name: _host_steps(plan, known) for name, plan in hosts.items()}),
+            "stop": stop,
             "wait": not is_started,
             "restart": [
                 node_id
@@ -135,6 +162,7 @@ def datanode_tier_plan(
             ],
             "record_on_managers": any(set(manager["known_ids"]) != set(names) for manager in managers),
         },
+        "hosts": list(names.values()),
         "known_ids": known,
         "new_ids": new,
         "established_play_ids": [node_id for node_id in in_play if node_id not in new],

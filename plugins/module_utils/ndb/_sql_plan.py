@@ -84,31 +84,37 @@ def host_plan(host: Host) -> SqlNodePlan:
     }
 
 
-def _host_steps(host: Mapping[str, Any]) -> dict[str, Any]:
+def _host_steps(host: Mapping[str, Any], started: int) -> dict[str, Any]:
     """Whether each step is pending on one host."""
     unit, data_nodes = host["plan"]["service"], len(of_kind(host["plan"]["nodes"], DATANODE))
-    engines, counts = (host["status"] or {}).get("query_result", ([], []))
-    # An SQL node learns of new data nodes only when it starts
-    restart = unit["restart_reasons"] or any(int(row["Value"]) < data_nodes for row in counts)
+    engines, rows = (host["status"] or {}).get("query_result", ([], []))
+    counts = {row["Variable_name"]: int(row["Value"]) for row in rows}
+    known, connected = (counts.get(f"Ndb_number_of_{name}", data_nodes) for name in ("data_nodes", "ready_data_nodes"))
+    # An SQL node learns of new data nodes, and of new addresses, only when it starts
+    is_outdated = unit["restart_reasons"] or known < data_nodes
     return {
         "start": not unit["settled"],
-        "restart": restart,
+        "reconnect": not is_outdated and connected < (started or data_nodes),
+        "restart": is_outdated or connected < min(started, data_nodes),
         "wait": not any(row["SUPPORT"] in ("YES", "DEFAULT") for row in engines),
     }
 
 
-def sql_tier_plan(hosts: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
+def sql_tier_plan(hosts: Mapping[str, Mapping[str, Any]], cluster: Mapping[str, Any]) -> dict[str, Any]:
     """Plan the work on the hosts of a play. It fails if one of them was not inspected.
 
     Args:
         hosts: by host of the play: its `plan`, and `status`, the result of the queries for the NDB engine and the
-            number of data nodes. `status` is None until the server was queried.
+            numbers of data nodes. `status` is None until the server was queried.
+        cluster: the result of ndb_cluster_info if SQL nodes were given time to reconnect, otherwise empty.
 
     Returns:
-        `steps`, with the hosts on which each step is pending, and `outdated`, the hosts that do not run with the files
-        on disk.
+        `steps`, with the hosts on which each step is pending; `started`, the number of started data nodes in
+        `cluster`; and `outdated`, the hosts that do not run with the files on disk.
     """
+    started = sum(node["state"] == "started" for node in cluster.get("nodes", ()))
     return {
-        "steps": hosts_by_step({name: _host_steps(host) for name, host in hosts.items()}),
+        "steps": hosts_by_step({name: _host_steps(host, started) for name, host in hosts.items()}),
+        "started": started,
         "outdated": [name for name, host in hosts.items() if host["plan"]["service"]["restart_reasons"]],
     }

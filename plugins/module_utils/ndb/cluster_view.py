@@ -15,6 +15,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management im
     Node,
     PackedConfiguration,
     View,
+    _has_old_endpoints,
     as_result,
     best,
     look_at_all,
@@ -101,12 +102,14 @@ class Configurations:
     """The running configurations of the management server and of each started data node.
 
     `generations` maps node IDs to generations. `outdated` lists the nodes that need a restart to apply the management
-    server's configuration. `newcomers` lists the data nodes that start without a node group.
+    server's configuration. `newcomers` lists the data nodes that start without a node group. `stranded` lists the
+    outdated nodes that a rolling restart cannot update, because they would not connect to a restarted peer.
     """
 
     generations: Mapping[int, int] = field(default_factory=dict)
     outdated: Sequence[int] = ()
     newcomers: Sequence[int] = ()
+    stranded: Sequence[int] = ()
 
 
 def query_configurations(view: View, timeout: float) -> Configurations:
@@ -124,6 +127,7 @@ def query_configurations(view: View, timeout: float) -> Configurations:
         {node_id: configuration.generation for node_id, configuration in running.items()},
         [node_id for node_id, configuration in running.items() if needs_restart(configuration, current)],
         current.newcomers,
+        [node_id for node_id, configuration in running.items() if _has_old_endpoints(configuration, current)],
     )
 
 
@@ -151,6 +155,7 @@ def as_summary(cluster: Cluster, configurations: Configurations) -> dict[str, An
         ],
         "config_generation": cluster.view.generation if cluster.view else None,
         "outdated_ids": list(configurations.outdated),
+        "stranded_ids": list(configurations.stranded),
         "newcomer_ids": list(configurations.newcomers),
         "live_ids": [node.id for node in cluster.nodes if node.kind == "datanode" and node.connected],
     }

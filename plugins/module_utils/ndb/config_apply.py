@@ -110,7 +110,8 @@ class Comparison:
 def read_both(module: AnsibleModule, live: Live, earlier: str, text: str) -> Comparison:
     """Parse both configurations: with ndb_mgmd if it is installed, otherwise as text.
 
-    ndb_mgmd rejects a file whose DataDir does not exist, so it is not used before the first start.
+    ndb_mgmd rejects a file whose DataDir does not exist, so it is not used before the first start. It also rejects one
+    without a management server at a local address, as the earlier file is on a spare.
 
     Args:
         module: for its parameters and its temporary directory.
@@ -127,7 +128,13 @@ def read_both(module: AnsibleModule, live: Live, earlier: str, text: str) -> Com
     after = with_defaults(module, program, text)
     if live.configuration or not earlier:
         return Comparison(live.configuration, _without_new_defaults(live.configuration, after, text))
+    if module.params["host"] in _manager_hosts(text) - _manager_hosts(earlier):
+        return Comparison(config_file.parse(earlier), config_file.parse(text))
     return Comparison(after if earlier == text else with_defaults(module, program, earlier), after)
+
+
+def _manager_hosts(text: str) -> set[str]:
+    return {node.host for node in config_file.of(config_file.parse(text), MGMD)}
 
 
 def _without_new_defaults(

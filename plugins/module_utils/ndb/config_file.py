@@ -20,6 +20,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters import (
     NODE,
     NONE,
+    SYSTEM,
     number_of,
     restart_of,
 )
@@ -196,6 +197,8 @@ def _same(before: str | None, after: str | None) -> bool:
 
 
 def _restart(kind: str, name: str, names: Mapping[str, str]) -> str:
+    if (kind, name) == (MGMD, "hostname"):  # the data nodes lose their arbitrator, and none can stop alone
+        return SYSTEM
     if kind != DATANODE or name in _HARMLESS:
         return NONE
     return restart_of(names.get(name, name))

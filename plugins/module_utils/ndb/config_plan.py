@@ -67,6 +67,36 @@ def move_problems(before: Configuration, after: Configuration) -> list[str]:
     return found
 
 
+def _moved(before: Configuration, after: Configuration, kind: str) -> list[ConfiguredNode]:
+    """The nodes of one kind that get another address, as they were before."""
+    hosts = {node.id: node.host for node in of(after, kind)}
+    return [node for node in of(before, kind) if hosts.get(node.id, node.host) != node.host]
+
+
+def _replacement_problems(before: Configuration, after: Configuration, in_contact: Collection[int]) -> list[str]:
+    """Return a message for each node that cannot get another address, even with a system restart."""
+    # It may have the only current copy of its rows
+    found = [
+        f"data node {node.id} would move to {after[node.id].host} but still runs at {node.host}, expected it to be "
+        f"down: revert the change, or first run 'systemctl disable --now ndb-datanode' at {node.host} while the other "
+        "nodes of its node group are started"
+        for node in _moved(before, after, DATANODE)
+        if node.id in in_contact
+    ]
+    # A management server accepts a new configuration only together with its peer at the old address
+    if any(node.id in after and after[node.id].host == node.host for node in of(before, MGMD)):
+        found += [
+            f"management server {node.id} would move to {after[node.id].host}, expected one of two management servers "
+            f"to keep its address: give the new host the address {node.host}{_on_aws(MGMD)}"
+            for node in _moved(before, after, MGMD)
+        ]
+    return found
+
+
+def _on_aws(kind: str) -> str:
+    return f" (on AWS, list it in lambdafs_ndb_{kind}_private_ips and terminate the new VM)"
+
+
 def _at(configuration: Configuration, kind: str, host: str) -> set[int]:
     return {node.id for node in of(configuration, kind) if node.host == host}
 
@@ -95,11 +125,23 @@ def restart_problems(changes: Sequence[Change], allowed: str) -> list[str]:
         allowed: node, system or initial.
     """
     return [
-        f"{change.text} needs {_WARNINGS[change.restart]}, expected a change that a rolling restart can apply: revert "
-        f"it, or confirm it with ndb_mgmd_confirm_restart={change.restart}"
+        f"{change.text} needs {_WARNINGS[change.restart]}, expected a change that a rolling restart can apply: "
+        f"{_remedy(change)}"
         for change in changes
         if RESTARTS.index(change.restart) > RESTARTS.index(allowed or NODE)
     ]
+
+
+def _remedy(change: Change) -> str:
+    confirmation = f"-e ndb_mgmd_confirm_restart={change.restart}"
+    if change.name.lower() != "hostname":
+        return f"revert it, or confirm it with {confirmation}"
+    # Only a management server that the data nodes know can stop them with a checkpoint
+    first = "stop the clients' writes, whose last seconds would be lost, and " if change.kind == MGMD else ""
+    return (
+        f"give the new host the address {change.before}{_on_aws(change.kind)}, or {first}confirm the downtime with "
+        f"{confirmation}"
+    )
 
 
 def shape_problems(
@@ -115,7 +157,7 @@ def shape_problems(
     """
     return [
         *replica_problems(before, replicas),
-        *move_problems(before, after),
+        *(move_problems(before, after) or _replacement_problems(before, after, in_contact)),
         *removal_problems(before, after, in_contact),
     ]
 

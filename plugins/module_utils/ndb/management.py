@@ -26,6 +26,7 @@ ABSENT = ("NO_CONTACT", "UNKNOWN")
 # storage/ndb/include/mgmapi/mgmapi_config_parameters.h and storage/ndb/include/util/ConfigSection.hpp
 _SYSTEM_SECTIONS, _NODE_SECTIONS = 1000, 2000
 _GENERATION_KEY, _NODE_ID_KEY, _HOST_KEY, _NODE_GROUP_KEY, _PORT_KEY, _TYPE_KEY = 2, 3, 5, 185, 300, 999
+_SERVER_PORT_KEY = 635
 _PARENT_KEY = 0x3FFE
 _MGM_KEYS = (_HOST_KEY, _PORT_KEY)
 _DATA_NODE, _API_NODE, _MGM_NODE = 0, 1, 2
@@ -240,6 +241,16 @@ def needs_restart(running: PackedConfiguration, current: PackedConfiguration) ->
         return found
 
     return essence(running) != essence(current)
+
+
+def _has_old_endpoints(running: PackedConfiguration, current: PackedConfiguration) -> bool:
+    """Whether a data node that runs with one configuration knows a data node at another address or port."""
+    return any(
+        values.get(key) != current.nodes[node_id].get(key)
+        for node_id, values in running.nodes.items()
+        if node_id in current.nodes and values.get(_TYPE_KEY) == current.nodes[node_id].get(_TYPE_KEY) == _DATA_NODE
+        for key in (_HOST_KEY, _SERVER_PORT_KEY)
+    )
 
 
 class Management:

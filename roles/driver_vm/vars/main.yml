@@ -69,6 +69,7 @@ _driver_vm_facts:
   ndb_connectstring: >-
     {{ driver_vm_ndb_mgmd_hosts | map('extract', hostvars, 'private_ip_address')
        | map('regex_replace', '$', ':' ~ driver_vm_ndb_mgmd_port) | join(',') }}
+  ndb_datanodes: "{{ __lambdafs_ndb_datanode_endpoints }}"
   ndb_sql_host: "{{ hostvars[driver_vm_ndb_sql_hosts | first].private_ip_address }}"
   ndb_sql_port: "{{ driver_vm_ndb_sql_port }}"
   ndb_user: "{{ driver_vm_ndb_user }}"

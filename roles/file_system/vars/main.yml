@@ -16,6 +16,7 @@ __file_system_facts:
   ndb_connectstring: >-
     {{ __lambdafs_ndb_mgmd_hosts | map('extract', hostvars, 'private_ip_address')
        | map('regex_replace', '$', ':' ~ file_system_ndb_mgmd_port) | join(',') }}
+  ndb_datanodes: "{{ __lambdafs_ndb_datanode_endpoints }}"
   ndb_sql_host: "{{ __lambdafs_ndb_sql_hosts | map('extract', hostvars, 'private_ip_address') | first }}"
   ndb_sql_port: "{{ file_system_ndb_sql_port }}"
   ndb_user: "{{ lambdafs_ndb_user }}"

@@ -5,6 +5,13 @@
 - name: Check for data loss
   ansible.builtin.import_tasks: guard.yml
 
+- name: Stop all data nodes if they run with an old address
+  ansible.builtin.include_tasks:
+    file: stop_together.yml
+    apply:
+      tags: [ndb, service]
+  when: _ndb_datanode_steps.stop | length > 0
+
 - name: Enable the data node, and start it unless it is new to an existing cluster
   ansible.builtin.systemd_service:
     name: ndb-datanode.service

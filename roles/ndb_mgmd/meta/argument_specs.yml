@@ -174,6 +174,7 @@ argument_specs:
         default: node
         description:
           - The most disruptive restart type that a configuration change may require. A change that requires more fails.
+          - Another address of a data node or of the management server requires V(system), which stops all data nodes.
       ndb_mgmd_confirm_new_configuration:
         type: str
         default: ''

@@ -1,7 +1,7 @@
 ---
 - name: Wait until the SQL node responds
   block:
-    - name: Query the NDB engine status and the number of known data nodes
+    - name: Query the NDB engine status and the numbers of known and connected data nodes
       action: "{{ 'mysql_query' | lambdafs.cluster._mysql_module }}"
       args:
         login_unix_socket: "{{ ndb_sql_socket }}"
@@ -9,7 +9,7 @@
         connect_timeout: "{{ ndb_sql_start_timeout }}"
         query:
           - "{{ __ndb_sql_engine_query }}"
-          - SHOW GLOBAL STATUS LIKE 'Ndb_number_of_data_nodes'
+          - SHOW GLOBAL STATUS WHERE Variable_name IN ('Ndb_number_of_data_nodes', 'Ndb_number_of_ready_data_nodes')
       vars:
         ansible_ssh_retries: "{{ __lambdafs_ssh_retries }}"
       register: __ndb_sql_running

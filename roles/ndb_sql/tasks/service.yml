@@ -13,7 +13,11 @@
   ansible.builtin.include_tasks: wait.yml
   when: inventory_hostname in __ndb_sql_steps.start and not _ndb_sql_plan.service.running
 
-- name: Restart SQL nodes with changed settings, one at a time
+- name: Give running SQL nodes time to connect to all data nodes
+  ansible.builtin.include_tasks: reconnect.yml
+  when: __ndb_sql_steps.reconnect | length > 0
+
+- name: Restart SQL nodes that have changed settings or stay disconnected, one at a time
   ansible.builtin.include_tasks: restart.yml
   loop: "{{ __ndb_sql_steps.restart }}"
   loop_control:

@@ -43,7 +43,7 @@ __ndb_sql_engine_query: SELECT SUPPORT FROM information_schema.ENGINES WHERE ENG
 # What is to be done on the hosts of the play
 __ndb_sql_tier: >-
   {{ ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {'plan': '_ndb_sql_plan', 'status': '__ndb_sql_running'})
-     | lambdafs.cluster._sql_tier_plan }}
+     | lambdafs.cluster._sql_tier_plan(__ndb_sql_data_nodes | default({})) }}
 __ndb_sql_steps: "{{ __ndb_sql_tier.steps }}"
 
 _ndb_sql_databases: "{{ [ndb_sql_database] + ndb_sql_further_databases }}"

@@ -117,6 +117,10 @@ __lambdafs_zookeeper_leaving: "{{ groups['zookeeper'] | default([]) | select('in
 __lambdafs_ndb_managers: "{{ groups['ndb_mgmd'] | default([]) }}"
 __lambdafs_ndb_mgmd_hosts: "{{ __lambdafs_ndb_managers | reject('in', __lambdafs_left_out) | list }}"
 __lambdafs_ndb_datanode_hosts: "{{ groups['ndb_datanode'] | default([]) }}"
+__lambdafs_ndb_datanode_endpoints: >-
+  {{ __lambdafs_ndb_datanode_hosts | map('extract', hostvars, 'private_ip_address') | sort
+     | map('regex_replace', '$', ':' ~ hostvars[__lambdafs_ndb_managers | first].ndb_mgmd_datanode_port | default(2202))
+     if __lambdafs_ndb_managers | length > 0 else [] }}
 __lambdafs_ndb_sql_vms: "{{ groups['ndb_sql'] | default([]) }}"
 # SQL nodes run on the management servers' VMs unless they have their own
 __lambdafs_without_sql_node: "{{ groups['without_sql_node'] | default([]) }}"

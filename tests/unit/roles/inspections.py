@@ -7,7 +7,7 @@ from typing import Any
 
 import yaml
 
-SETTLED = {"loaded": True, "running": True, "settled": True, "restart_reasons": []}
+SETTLED = {"loaded": True, "running": True, "settled": True, "command": "", "restart_reasons": []}
 
 
 def _ndb(options: dict[str, Any]) -> dict[str, Any]:

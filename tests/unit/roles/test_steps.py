@@ -19,6 +19,7 @@ ENSEMBLE = {
 CLUSTER = {
     "nodes": [{"id": number, "kind": "datanode", "state": "started"} for number in (3, 4)],
     "outdated_ids": [],
+    "stranded_ids": [],
     "newcomer_ids": [],
 }
 TWO_OF_EACH = SERVERS | {"ndb_mgmd": ["mgm-0", "mgm-1"]}
@@ -107,6 +108,7 @@ def test_data_nodes(found: dict[str, Any], steps: dict[str, Any]) -> None:
     ("change", "steps"),
     [
         ({"_ndb_datanode_cluster": CLUSTER | {"outdated_ids": [3]}}, {"wait": True, "restart": [3]}),
+        ({"_ndb_datanode_cluster": CLUSTER | {"stranded_ids": [3]}}, {"stop": ["data-0"]}),
         ({"_ndb_datanode_cluster": CLUSTER | {"newcomer_ids": [4]}}, {"wait": True}),
         ({"_ndb_datanode_cluster": CLUSTER | {"nodes": CLUSTER["nodes"][:1]}}, {"wait": True}),
         ({"__ndb_datanode_manager_disks": {"results": [{"known_ids": []}]}}, {"record_on_managers": True}),
@@ -134,6 +136,12 @@ def test_management_servers(found: dict[str, Any], last: dict[str, Any], steps: 
     assert pending("ndb_mgmd", "__ndb_mgmd_steps", found, results, last) == {step: ["mgm-1"] for step in steps}
 
 
+def sql_status(known: int = 2, connected: int = 2) -> dict[str, Any]:
+    counts = {"Ndb_number_of_data_nodes": known, "Ndb_number_of_ready_data_nodes": connected}
+    rows = [{"Variable_name": name, "Value": str(count)} for name, count in counts.items()]
+    return {"query_result": [[{"SUPPORT": "YES"}], rows]}
+
+
 @pytest.mark.parametrize(
     ("found", "status", "steps"),
     [
@@ -142,13 +150,26 @@ def test_management_servers(found: dict[str, Any], last: dict[str, Any], steps: 
         (units("ndb-sql", restart_reasons=["my.cnf"]), None, ["restart"]),
         ({}, {"skipped": True}, ["wait"]),
         ({}, {"query_result": [[{"SUPPORT": "NO"}], []]}, ["wait"]),
-        ({}, {"query_result": [[{"SUPPORT": "YES"}], [{"Value": "1"}]]}, ["restart"]),
+        ({}, sql_status(known=1, connected=1), ["restart"]),
+        ({}, sql_status(connected=1), ["reconnect"]),
     ],
 )
 def test_sql_nodes(found: dict[str, Any], status: Any, steps: list[str]) -> None:
-    results = {"__ndb_sql_running": {"query_result": [[{"SUPPORT": "YES"}], [{"Value": "2"}]]}}
+    results = {"__ndb_sql_running": sql_status()}
     last = {"__ndb_sql_running": status} if status else {}
     assert pending("ndb_sql", "__ndb_sql_steps", found, results, last) == {step: ["mgm-1"] for step in steps}
+
+
+@pytest.mark.parametrize(
+    ("connected", "started", "is_restarted"), [(0, 2, True), (1, 2, True), (1, 1, False), (0, 0, False)]
+)
+def test_an_sql_node_restarts_if_it_stays_disconnected_from_a_started_data_node(
+    connected: int, started: int, is_restarted: bool
+) -> None:
+    results, last = ({"__ndb_sql_running": sql_status(connected=count)} for count in (2, connected))
+    cluster = {"nodes": CLUSTER["nodes"][:started]}
+    steps = pending("ndb_sql", "__ndb_sql_steps", None, results, last, __ndb_sql_data_nodes=cluster)
+    assert steps.get("restart") == (["mgm-1"] if is_restarted else None)
 
 
 @pytest.mark.parametrize(("role", "unit"), [("ndb_sql", "ndb-sql"), ("ndb_mgmd", "ndb-mgmd")])

@@ -230,3 +230,12 @@ def test_both_systems_have_the_same_access_times(role, facts, expected):
 def test_the_configured_write_only_deployments_leave_one_for_reads(role, wanted, expected):
     facts = FACTS | {"write_only_deployments": wanted}
     assert hadoop_properties(facts, "hdfs_site", role)["num.write-only.deployments"] == expected
+
+
+@pytest.mark.parametrize(("role", "changes"), [("namenode", True), ("hopsfs", True), ("client", False)])
+def test_a_data_node_that_moves_changes_the_configuration_of_namenodes(role: str, changes: bool) -> None:
+    before, after = (
+        hadoop_properties({**FACTS, "ndb_datanodes": ["10.0.0.3:2202", other]}, "ndb_config", role)
+        for other in ("10.0.0.4:2202", "10.0.0.5:2202")
+    )
+    assert (before != after) is changes

@@ -19,16 +19,20 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.config_plan i
 NAMES = {"numcpus": "NumCPUs", "hostname": "HostName", "noofreplicas": "NoOfReplicas"}
 
 
-def nodes(*data_nodes: tuple[int, str]) -> list[dict[str, Any]]:
-    found = [{"name": "m", "id": 1, "kind": "mgmd", "host": "10.0.0.1"}]
+def nodes(*data_nodes: tuple[int, str], managers: str = "m") -> list[dict[str, Any]]:
+    found = [{"name": host, "id": i, "kind": "mgmd", "host": host} for i, host in enumerate(managers, 1)]
     return found + [{"name": f"d{i}", "id": i, "kind": "datanode", "host": host} for i, host in data_nodes]
 
 
 def configuration(
-    *data_nodes: tuple[int, str], replicas: int = 2, cpus: int = 4, new: frozenset[int] = frozenset()
+    *data_nodes: tuple[int, str],
+    replicas: int = 2,
+    cpus: int = 4,
+    new: frozenset[int] = frozenset(),
+    managers: str = "m",
 ) -> dict[int, ConfiguredNode]:
     layout = Layout(replicas, 1186, "/m", "/d", 0)
-    return parse(render(nodes(*data_nodes), layout, {"NumCPUs": str(cpus)}, new))
+    return parse(render(nodes(*data_nodes, managers=managers), layout, {"NumCPUs": str(cpus)}, new))
 
 
 TWO = ((3, "a"), (4, "b"))
@@ -101,3 +105,30 @@ def test_a_new_node_that_never_started_may_be_removed() -> None:
 def test_swapped_addresses_are_reported() -> None:
     sentences = refused(configuration(*TWO), configuration((3, "b"), (4, "a")), allowed="system")
     assert len(sentences) == 2
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "address"),
+    [
+        (configuration(*TWO), configuration((3, "a"), (4, "z")), "b"),
+        (configuration(*TWO), configuration(*TWO, managers="x"), "m"),
+        (configuration(*TWO, managers="mn"), configuration(*TWO, managers="xy"), "n"),
+    ],
+)
+def test_a_spare_needs_the_old_address_or_a_system_restart(
+    before: dict[int, ConfiguredNode], after: dict[int, ConfiguredNode], address: str
+) -> None:
+    sentence = refused(before, after)[-1]
+    assert f"the address {address} " in sentence
+    assert sentence.endswith("ndb_mgmd_confirm_restart=system")
+    assert refused(before, after, in_contact=(3,), allowed="system") == []
+
+
+def test_a_data_node_that_still_runs_does_not_move() -> None:
+    (sentence,) = refused(configuration(*TWO), configuration((3, "a"), (4, "z")), in_contact=(4,), allowed="system")
+    assert "ndb-datanode' at b" in sentence
+
+
+def test_one_of_two_management_servers_keeps_its_address() -> None:
+    (sentence,) = refused(configuration(*TWO, managers="mn"), configuration(*TWO, managers="mx"), allowed="system")
+    assert "the address n " in sentence

@@ -7,18 +7,21 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._datanode_pla
 
 IDS = [3, 4, 5, 6]
 NODES = [{"id": number, "name": name, "kind": "datanode"} for number, name in zip(IDS, "abcd", strict=True)]
+NODES += [{"id": 1, "name": "m", "kind": "mgmd", "host": "10.0.0.1"}]
 
 
-def host(has_data=True, known=IDS, restart_reasons=()):
+def host(has_data=True, known=IDS, restart_reasons=(), managers="10.0.0.1:1186"):
     server = {"data_node": {"has_data": has_data, "known_ids": known}}
-    service = {"settled": True, "restart_reasons": restart_reasons}
+    command = f"/opt/bin/ndbmtd --ndb-connectstring={managers}" if managers else ""
+    service = {"loaded": True, "settled": True, "command": command, "restart_reasons": restart_reasons}
     return {"server": server, "service": service, "nodes": NODES, "files": [], "volume": {}}
 
 
-def plan(hosts, started=(), recorded=IDS, outdated=(), replicas=2):
+def plan(hosts, started=(), recorded=IDS, outdated=(), replicas=2, stranded=()):
     cluster = {
         "nodes": [{"id": number, "kind": "datanode", "state": "started"} for number in started],
         "outdated_ids": outdated,
+        "stranded_ids": stranded,
         "newcomer_ids": [],
     }
     plans = [{**one, "id": IDS["abcd".index(name)]} for name, one in hosts.items()]
@@ -61,3 +64,29 @@ def test_there_is_no_plan_for_a_host_that_was_not_inspected():
 def test_changed_and_outdated_nodes_of_the_play_are_restarted():
     hosts = {"a": host(restart_reasons=["the unit"]), "b": host(), "c": host()}
     assert plan(hosts, IDS, outdated=[4, 6])["steps"]["restart"] == [3, 4]
+
+
+def test_nodes_that_know_a_peer_at_its_old_address_stop_together():
+    hosts = {"a": host(False, [], managers=""), "b": host(), "c": host(), "d": host()}
+    found = plan(hosts, [4, 5, 6], stranded=[4, 5, 6])
+    assert (found["steps"]["stop"], found["lost_groups"]) == (list("abcd"), [])
+
+
+@pytest.mark.parametrize(
+    ("managers", "started", "stopped"),
+    [
+        ("10.0.0.11:1186", [], "abcd"),
+        ("10.0.0.11:1186", [4, 5, 6], "a"),
+        ("10.0.0.11:1186", IDS, ""),
+        ("10.0.0.11:1186,10.0.0.1:1186", [], ""),  # a management server that has just started has no contact yet
+        ("", [], ""),
+    ],
+)
+def test_nodes_stop_if_one_dials_only_management_servers_that_are_gone(managers, started, stopped):
+    hosts = {"a": host(managers=managers), **{name: host() for name in "bcd"}}
+    assert plan(hosts, started)["steps"]["stop"] == list(stopped)
+
+
+def test_nodes_that_run_on_former_hosts_are_no_copy_for_a_system_restart():
+    hosts = {"a": host(False), "b": host(False), "c": host(), "d": host()}
+    assert plan(hosts, IDS, stranded=IDS)["lost_groups"] == [[3, 4]]

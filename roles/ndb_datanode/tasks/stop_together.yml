@@ -1,0 +1,19 @@
+---
+# The first half of a system restart, which ndb_mgmd_confirm_restart has allowed. A node keeps dialing the addresses that it
+# was started with, so it would never connect to a peer or a management server that has moved
+- name: Require that every data node can be started again
+  lambdafs.cluster.guard:
+    name: data directory
+    state: required
+    hosts: "{{ __ndb_datanode_tier.hosts }}"
+    action: restart all data nodes together
+  run_once: true
+
+- name: Stop the data node for a system restart
+  ansible.builtin.systemd_service:
+    name: ndb-datanode.service
+    state: stopped
+  when: inventory_hostname in _ndb_datanode_steps.stop
+
+- name: Gather host and cluster state after the stop
+  ansible.builtin.import_tasks: inspect.yml
