@@ -12,6 +12,7 @@ from tests.e2e.builds import write_bundle
 from tests.e2e.deadline import ADMINISTRATOR, create_policies
 from tests.e2e.eks_versions import PREVIOUS
 from tests.e2e.leaks import SUPER_USER_FILE, VERBOSE, Recording
+from tests.e2e.own_machines import researcher
 from tests.e2e.packaging import checkout, git_url, tarball
 from tests.e2e.planted_secrets import plant, served_tools
 from tests.e2e.site import COMPLETE, QUICK_CHECKPOINTS, SHORT_DRAIN, running_site
@@ -49,6 +50,13 @@ def deployed(tmp_path_factory):
             return current[key]
 
         yield deploy
+
+
+@pytest.fixture(scope="session")
+def own_machines(tmp_path_factory):
+    """A researcher with four machines, on which the first module deploys."""
+    with researcher(tmp_path_factory.mktemp("own")) as user:
+        yield user
 
 
 @pytest.fixture(scope="module")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import select
 import shlex
 import shutil
@@ -12,7 +13,8 @@ import sys
 import tempfile
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import reduce
 from pathlib import Path
 from unittest.mock import patch
 
@@ -79,6 +81,10 @@ class Researcher:
         """The same for the user's login shell. Only it can access the home."""
         return self.on(host, shlex.join(["runuser", "--login", own_machines.USER, "--command", script]))
 
+    def with_spares(self, *names: str) -> Researcher:
+        """Start further machines, which the inventory does not list."""
+        return replace(self, machines=reduce(own_machines.Machines.with_spare, names, self.machines))
+
     @contextmanager
     def edited_inventory(self) -> Iterator[dict]:
         """Yields the inventory to change."""
@@ -86,6 +92,15 @@ class Researcher:
         inventory = yaml.safe_load(file.read_text(encoding="utf-8"))
         yield inventory
         file.write_text(yaml.safe_dump(inventory, sort_keys=False), encoding="utf-8")
+
+
+def hdfs(user: Researcher, host: str, arguments: str) -> str:
+    return user.logged_in(host, f"hdfs dfs {arguments}")
+
+
+def root_entries(user: Researcher, host: str) -> set[str]:
+    """The paths in the root directory of a host's file system."""
+    return set(re.findall(r"/\w+$", hdfs(user, host, "-ls /"), re.MULTILINE))
 
 
 @contextmanager

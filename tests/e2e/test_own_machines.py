@@ -1,6 +1,7 @@
 """docs/own_machines.md as it is typed, and the other playbooks that it promises, on hosts like a testbed's.
 
 The tests of this module share one deployment, and run in the order in which they stand.
+test_spare_hosts.py continues with it.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ from tests.e2e.experiments import SHORT_BENCHMARK
 from tests.e2e.foreign_files import damaged, plant, with_their_directories
 from tests.e2e.journals import failing
 from tests.e2e.leaks import SUPER_USER_FILE, Recording
-from tests.e2e.own_machines import HOSTS, INVENTORY, PAGE, SQL_PORT, researcher
+from tests.e2e.own_machines import HOSTS, INVENTORY, PAGE, SQL_PORT, hdfs, root_entries
 from tests.e2e.planted_secrets import plant_references
 from tests.e2e.result import Task
 from tests.e2e.snapshots import STAYING, differences, snapshot
@@ -49,20 +50,18 @@ OF_THE_OWNER = (
 
 
 @pytest.fixture(scope="module")
-def fresh(tmp_path_factory):
-    with researcher(tmp_path_factory.mktemp("own")) as user:
-        with user.edited_inventory() as inventory:
-            inventory["all"]["hosts"]["unrelated"] = {"ansible_host": "127.0.0.1", "ansible_port": 9}
-            inventory["all"]["vars"] |= {"ndb_sql_data_dir": "/scratch/sql", "ansible_become_user": "root"}
-        (user.checkout / "group_vars/all/settings.yml").write_text(
-            "lambdafs_stop_after: 8h\n", encoding="ascii"
-        )  # AWS's
-        for host in HOSTS:
-            user.on(host, ADD_BOB)
-        user.on("node1", "install -d -m 1777 /scratch")
-        user.on("node3", "mkdir -p /data/ndb")
-        user.logged_in("node1", "echo 'ServerAliveInterval 30' > .ssh/config")
-        yield user
+def fresh(own_machines):
+    user = own_machines
+    with user.edited_inventory() as inventory:
+        inventory["all"]["hosts"]["unrelated"] = {"ansible_host": "127.0.0.1", "ansible_port": 9}
+        inventory["all"]["vars"] |= {"ndb_sql_data_dir": "/scratch/sql", "ansible_become_user": "root"}
+    (user.checkout / "group_vars/all/settings.yml").write_text("lambdafs_stop_after: 8h\n", encoding="ascii")  # AWS's
+    for host in HOSTS:
+        user.on(host, ADD_BOB)
+    user.on("node1", "install -d -m 1777 /scratch")
+    user.on("node3", "mkdir -p /data/ndb")
+    user.logged_in("node1", "echo 'ServerAliveInterval 30' > .ssh/config")
+    return user
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -152,14 +151,6 @@ def first_run(fresh):
 @pytest.fixture(scope="module")
 def user(fresh, first_run):
     return fresh
-
-
-def hdfs(user, host, arguments):
-    return user.logged_in(host, f"hdfs dfs {arguments}")
-
-
-def root_entries(user, host):
-    return set(re.findall(r"/\w+$", hdfs(user, host, "-ls /"), re.MULTILINE))
 
 
 def test_both_file_systems_respond(user, first_run):

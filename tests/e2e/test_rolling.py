@@ -114,6 +114,17 @@ def test_lost_vms_are_replaced_and_get_their_data_back(site: Site) -> None:
     assert {vm for vm, instance in before.items() if after[vm] != instance} == {*members, MANAGER}
 
 
+@pytest.mark.usefixtures("writers")
+def test_a_data_node_gets_another_address_with_a_confirmation(site: Site) -> None:
+    site.client("ec2").terminate_instances(InstanceIds=[site.instance("ndb-datanode-type2-1")[0]])
+    old, new = site.address("4.11"), site.address("4.12")
+    site.settings = tuple(setting.replace(old, new) for setting in site.settings)
+    site.play("site.yml").failed(old, "lambdafs_ndb_datanode_private_ips", "ndb_mgmd_confirm_restart=system")
+    site.play("site.yml", "-e", "ndb_mgmd_confirm_restart=system").succeeded()
+    assert site.instance("ndb-datanode-type2-1")[1] == new
+    assert sql(site, "SELECT node_id FROM ndbinfo.nodes ORDER BY node_id") == [[3], [4]]
+
+
 def homes(site: Site) -> dict[str, str]:
     """The directories below /opt from which each VM's processes run."""
     command = "sudo grep -haoE '/opt/[a-z][^/]+' /proc/[0-9]*/cmdline | sort -u"
