@@ -6,6 +6,7 @@ The tests of this module share one lab and one pair of writers, and run in the o
 from __future__ import annotations
 
 import json
+import os
 import re
 import subprocess
 import tarfile
@@ -18,6 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo i
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import read_role_options
 
 from lab import podman
+from tests.e2e import planted_secrets as planted
 from tests.e2e.addons import addon_states
 from tests.e2e.backups import CONFIRMED, DATA_NODES, rows, stored
 from tests.e2e.database import MANAGER, password_file
@@ -25,7 +27,7 @@ from tests.e2e.deadline import ADMINISTRATOR, Deadline, create_policies
 from tests.e2e.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
 from tests.e2e.experiments import FEW_FILES, ONE_SHORT_RUN, SHORT_BENCHMARK, has_figure, save_experiment, table
 from tests.e2e.faults import container, play_with_fault
-from tests.e2e.journals import journal_text
+from tests.e2e.leaks import SUPER_USER_FILE, Recording
 from tests.e2e.openwhisk import Platform, action_names, command_lines
 from tests.e2e.resource_counts import account_summary
 from tests.e2e.result import Task
@@ -76,7 +78,12 @@ def use_tildes_and_blanks(site):
 @pytest.fixture(scope="module")
 def empty_site(tmp_path_factory):
     root = tmp_path_factory.mktemp("life")
-    with running_site("life", root, "backup_location=~/backups", BASHRC="umask 077") as site:
+    with (
+        running_site("life", root, "backup_location=~/backups", BASHRC="umask 077") as site,
+        planted.served_tools(root / "tools", site.address("0.1"), "helm", "kubectl") as tools,
+    ):
+        site.recording = Recording.start(root / "recording", site.environment)
+        planted.plant(site.checkout, site.environment, tools | planted.openwhisk_keys())
         save_the_quick_starts_settings(site)
         add_settings(site, ["lambdafs_eks_core_count: 1"])
         use_tildes_and_blanks(site)
@@ -87,7 +94,8 @@ def empty_site(tmp_path_factory):
 
 def test_a_dry_run_in_an_empty_account_creates_nothing(empty_site):
     site, before = empty_site
-    result = site.shell("ansible-playbook site.yml --check --diff").succeeded()
+    replacements = planted.save_encrypted(site.state_root / "replacements.yml", planted.replacements())
+    result = site.shell("ansible-playbook site.yml --check --diff", "-e", f"@{replacements}").succeeded()
     assert result.changed["localhost"] > 0
     assert result.warnings_without_setting == []
     assert (account_summary(site), Deadline(site.client("stepfunctions")).machines()) == (before, [])
@@ -98,7 +106,7 @@ def test_a_dry_run_in_an_empty_account_creates_nothing(empty_site):
 def first_run(empty_site):
     """Its result, and the command lines of all processes meanwhile."""
     with command_lines() as seen:
-        return empty_site[0].shell("ansible-playbook site.yml", "-vv").succeeded(), seen
+        return empty_site[0].shell("ansible-playbook site.yml").succeeded(), seen
 
 
 @pytest.fixture(scope="module")
@@ -139,19 +147,17 @@ def is_private(path, root):
     return any(parent.stat().st_mode & 0o077 == 0 for parent in between if parent != root)
 
 
-def test_site_shows_no_secret(site, platform, first_run):
-    result, seen = first_run
-    private_key = (site.state / "openwhisk" / "tls.key").read_text(encoding="utf-8")
-    vm_key = (site.state / "vm_ssh_key").read_text(encoding="utf-8")
-    password = password_file(site).read_text(encoding="ascii").strip()
-    secrets = [*platform.keys.values(), private_key.splitlines()[5], vm_key.splitlines()[2], password]
-    assert len(secrets) == 6
-    assert [text for text in (result.output, *seen) for secret in secrets if secret in text] == []
+def test_site_has_no_secret_on_a_command_line_or_in_a_readable_file(site, first_run):
+    _result, seen = first_run
+    site.recording.add_generated(site.state, site.ssh(site.instance(ENSEMBLE[0]), f"sudo cat {SUPER_USER_FILE}"))
     assert any("helm" in line for line in seen)
+    of_java = "|".join(map(planted.secret, planted.ON_A_COMMAND_LINE))
+    lines, count = re.subn(of_java, "", "\n".join(seen))
+    assert (count > 0, list(site.recording.found_in("command lines", lines))) == (True, [])
     root = site.state.parents[1]
-    assert [line[:200] for line in journal_text(root).splitlines() for secret in secrets if secret in line] == []
     readable = [path for path in root.rglob("*") if path.is_file() and path.stat().st_mode & 0o077]
-    holders = [path for path in readable for secret in secrets if secret.encode() in path.read_bytes()]
+    files = [path for path in readable if "journals" not in path.parts]  # the last test reads those
+    holders = [path for path in files for secret in site.recording.secrets if secret.encode() in path.read_bytes()]
     assert [path for path in holders if not is_private(path, root)] == []
 
 
@@ -162,11 +168,11 @@ def test_the_defaults_use_the_software_of_upstreams_amis(site):
         (MANAGER, "/usr/local/mysql/bin/mysqld"),
     ):
         assert binary in site.ssh(site.instance(vm), f"systemctl show --property ExecStart {UNITS[vm]}")
-    assert on_driver(site, "echo $HADOOP_CONF_DIR; ls /opt").split() == [HADOOP_CONF]
+    assert on_driver(site, "echo $HADOOP_CONF_DIR; ls --ignore='helm-*' /opt").split() == [HADOOP_CONF]
 
 
 def test_the_status_page_shows_the_vms_and_openwhisk(site, platform):
-    result = site.shell("ansible-playbook playbooks/status.yml").unchanged()
+    result = site.shell("ansible-playbook playbooks/status.yml", "-e", "status_html=~/status.html").unchanged()
     page = result.of_task(Task("Print the deployment status"))
     assert [name for name in (*VMS, platform.host(), " of at most ") if name not in page] == [], result.output[-6000:]
 
@@ -192,7 +198,8 @@ def test_a_second_run_changes_nothing(site, platform):
 
 def inventory(ansible_inventory, site):
     """The members of each group, and what the inventory composes for each host."""
-    listed = json.loads(subprocess.check_output([ansible_inventory, "--list"], cwd=site.checkout, env=site.environment))
+    unrecorded = site.environment | {"ANSIBLE_LOG_PATH": os.devnull}  # its job is to print the settings
+    listed = json.loads(subprocess.check_output([ansible_inventory, "--list"], cwd=site.checkout, env=unrecorded))
     hosts = listed.pop("_meta")["hostvars"]
     groups = {name: sorted(group.get("hosts", [])) for name, group in listed.items()}
     return {"groups": groups, "hosts": {host: {key: hosts[host][key] for key in COMPOSED} for host in hosts}}
@@ -228,13 +235,20 @@ def test_the_software_is_exported(site):
 
 
 def test_a_benchmark_stores_a_valid_result(site):
-    site.shell("ansible-playbook playbooks/benchmark.yml -e benchmark_name=write", *SHORT_BENCHMARK).succeeded()
+    charts = ("-e", f"@{planted.save_encrypted(site.state_root / 'charts.yml', planted.charts())}")
+    site.shell(
+        "ansible-playbook playbooks/benchmark.yml -e benchmark_name=write", *SHORT_BENCHMARK, *charts
+    ).succeeded()
     (manifest,) = site.state.glob("benchmarks/2*/manifest.json")
     stored = json.loads(manifest.read_text(encoding="utf-8"))
     assert (stored["outcome"]["problems"], stored["outcome"]["evictions"]) == ([], 0)
     assert stored["cpu_sampled_seconds"].keys() == {"clients", "ndb", "zookeeper"}
     assert len(stored["outcome"]["periods"]) == 1
     assert stored["outcome"]["peak_namenodes"] is not None
+    assert stored["settings"]["ndb_sql_extra_settings"].items() >= {
+        ("report_user", "(hidden)"),
+        ("performance_schema", "OFF"),
+    }
 
 
 def test_an_experiment_with_one_system_ends_with_its_figure(site):
@@ -300,6 +314,7 @@ def test_a_password_rotation(site, writers):
         site.shell("ansible-playbook playbooks/renew.yml", "-e", "renew_password_days=0").succeeded()
     assert password_file(site).read_bytes() != before
     assert "/kept" in root_entries(site)
+    site.recording.add_generated(site.state)
 
 
 def test_an_upgrade_without_a_new_release_takes_no_backup_and_restarts_nothing(site):
@@ -344,3 +359,8 @@ def test_teardown_leaves_only_backups_that_verify_without_a_database(site, empty
     verified = site.shell("ansible-playbook playbooks/backup.yml --tags verify").succeeded()
     assert stored(site)[-1].name in verified.text
     assert (site.state / "backup_passphrase").exists()
+
+
+def test_no_run_has_left_a_secret_in_its_records_or_in_what_users_share(site):
+    shared = (site.state_root / name for name in ("backups", "lambdafs-software", "status.html"))
+    assert site.recording.leaks(site.state, site.key.parent, *shared) == []
