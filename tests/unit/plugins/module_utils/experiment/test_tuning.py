@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import (
     CONCURRENCY,
@@ -10,6 +12,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tunin
     stored_tuning,
     tuning_label,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
 
 
 def label(platform, axis="", concurrency=None, room=40, **variables):
@@ -44,3 +47,12 @@ def test_runs_without_the_queue_are_a_series_of_their_own(axis, labeled):
     assert stored.get(CONCURRENCY) == labeled
     assert label("lambdafs", axis, 4) != stored
     assert stored_tuning({"experiment": {"namenode_concurrency": 90}}, "lambdafs", axis) != stored
+
+
+def test_a_run_that_was_stored_with_a_password_matches_the_redacted_setting(tmp_path):
+    labels = {"system": "lambdafs", "tuning": label("lambdafs", benchmark_java_options=["-Dpassword=a", "-Db"])}
+    (tmp_path / "runs/1").mkdir(parents=True)
+    (tmp_path / "runs/1/manifest.json").write_text(json.dumps({"labels": labels}), encoding="utf-8")
+    (result,) = read_results(tmp_path)
+    redacted = label("lambdafs", benchmark_java_options=["-Dpassword=(hidden)", "-Db"])
+    assert result.manifest["labels"]["tuning"] == redacted

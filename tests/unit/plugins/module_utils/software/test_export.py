@@ -70,6 +70,12 @@ def test_the_archives_have_the_software_and_no_secret_log_or_result(driver, tmp_
         assert archive.getmember("hadoop/bin/hdfs").mode == 0o755
 
 
+def test_a_property_with_a_secret_of_the_settings_is_emptied(driver, tmp_path):
+    (driver.hadoop_home / "etc/hadoop/a.properties").write_text("a=from\\:vault\nb=4\n", encoding="utf-8")
+    packing.write(packing.Content(driver.hadoop_home, "hadoop"), tmp_path / "a.tar.gz", ["from:vault"])
+    assert files(tmp_path / "a.tar.gz")["hadoop/etc/hadoop/a.properties"] == "a=\nb=4\n"
+
+
 def test_the_same_files_give_the_same_archives(driver, tmp_path):
     first = packed(driver, tmp_path)
     os.utime(driver.hadoop_home / "bin/hdfs", (1, 1))
