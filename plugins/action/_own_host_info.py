@@ -32,7 +32,11 @@ class ActionModule(TolerantAction):
             return result | (
                 {"failed": True, "msg": problem} if scope["playbook"] == "site" else {"warnings": [problem]}
             )
-        if not (become and uses_hosts(scope["playbook"], scope["tags"]) and (text := self._become_error(become))):
+        if not (become and uses_hosts(scope["playbook"], scope["tags"])):
+            return result
+        if not (text := self._become_error(become)):
+            if result["occupied"] and not result["owner"]:
+                result["occupied"] = self._occupied_for_root(become, result["occupied"], task_vars)
             return result
         program = self._run_command(f"{become.get_option('become_exe') or become.name} --version")
         core = tuple(map(int, __version__.split(".")[:2]))
@@ -41,6 +45,13 @@ class ActionModule(TolerantAction):
         if failure.ends_run(scope["playbook"], scope["tags"]):
             return {"changed": False, "failed": True, "msg": failure.message}
         return result | {"warnings": [failure.message]}
+
+    def _occupied_for_root(self, become: Any, paths: list[str], task_vars: dict[str, Any] | None) -> list[str]:
+        """Drop the paths that only look occupied, because the login cannot read a directory of a server's user."""
+        self._connection.set_become_plugin(become)
+        found = super().run(None, task_vars)
+        self._connection.set_become_plugin(None)
+        return [path for path in paths if path.startswith("~") or path in found.get("occupied", paths)]
 
     def _become_error(self, become: Any) -> str:
         """Why a command cannot run as root, or an empty string."""

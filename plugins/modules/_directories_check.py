@@ -30,7 +30,7 @@ options:
         required: true
       kind:
         description:
-          - V(owned) is given to O(user), and V(new) must also not exist without a marker.
+          - V(owned) is given to O(user), and V(new) must also have a marker, unless it is that user's and empty.
           - V(parent) keeps its owner and mode. So does V(configuration), which gets a C(my.cnf).
           - V(runtime) is a C(RuntimeDirectory) of O(unit_file).
         type: str

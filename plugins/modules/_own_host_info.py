@@ -11,7 +11,8 @@ version_added: 0.6.0
 description:
   - This module is internal to the collection's roles and may change in any release.
   - Runs as the login user. An unreachable host is a result, not a failure.
-  - The task's C(become) is only tested. If it does not work, or Python is too old, the task fails or warns.
+  - The task's C(become) is tested, and reads the directories that the login cannot. If it does not work, or Python is
+    too old, the task fails or warns.
 options:
   scope:
     description: The result of M(lambdafs.cluster.validate_scope), which decides between a failure and a warning.

@@ -26,6 +26,11 @@ options:
     description: What an earlier call has returned, if the shell profile that names it was deleted since.
     type: str
     default: ""
+  checksums:
+    description: Checksums of the deployment's software, which identify a single file that the host has not recorded.
+    type: list
+    elements: str
+    default: []
   settings:
     description: The host's settings that name directories and archives. The action plugin sets it.
     type: dict
@@ -82,6 +87,7 @@ def main() -> None:
             "mark": {"type": "str", "required": True},
             "state": {"type": "str", "choices": ["stopped", "absent"], "required": True},
             "hadoop_home": {"type": "str", "default": ""},
+            "checksums": {"type": "list", "elements": "str", "default": []},
             "settings": {"type": "dict", "default": {}},
         },
         supports_check_mode=True,

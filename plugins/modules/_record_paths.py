@@ -18,6 +18,10 @@ options:
     type: list
     elements: path
     required: true
+  checksum:
+    description: The content that the files are about to get, as C(sha256:DIGITS). Another content is the user's.
+    type: str
+    default: ""
 author:
   - lambdafs.cluster developers (@lambdafs)
 extends_documentation_fragment:
@@ -34,16 +38,20 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import remember
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import remember, remember_checksum
 
 
 @reports_errors
 def main() -> None:
     """Run the module."""
     paths = {"type": "list", "elements": "path", "required": True}
-    module = AnsibleModule(argument_spec={"paths": paths}, supports_check_mode=True)
+    module = AnsibleModule(
+        argument_spec={"paths": paths, "checksum": {"type": "str", "default": ""}}, supports_check_mode=True
+    )
     if not module.check_mode:
         remember(map(Path, module.params["paths"]))
+        for path in module.params["paths"] if module.params["checksum"] else ():
+            remember_checksum(Path(path), module.params["checksum"])
     module.exit_json(changed=False)
 
 

@@ -63,7 +63,7 @@ def host_plan(host: Host) -> SqlNodePlan:
         settings = {**host.resolved(keys["general"]), **extra, **tls, **fixed}
         wanted = host.rendered(plan=plan, node_id=node_id, settings=settings, read=host.paths(*_READ_FILES))
         files = pending_files(wanted, server)
-    if host.checks:  # whatever the files: a data directory that was emptied would not be initialized
+    if host.checks:  # whatever the files: a data directory with other content would not be initialized
         common.check_directories(
             host,
             plan,

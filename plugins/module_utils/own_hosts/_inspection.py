@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import SIGNATURES, UNIT_DIR
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import holds_no_file, is_directory
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import OWNER_FILE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.processes import _listening_ports
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
@@ -94,8 +95,12 @@ def _routed_address() -> list[str]:
 
 
 def _is_occupied(path: Path) -> bool:
-    """An empty file system that the user has mounted there is not in the way."""
+    """An empty file system that the user has mounted there is not in the way, and neither are empty directories."""
     try:
-        return any(entry.name != "lost+found" for entry in path.iterdir()) if path.is_dir() else path.exists()
+        if not path.is_dir():
+            return path.exists()
+        entries = (entry for entry in path.iterdir() if entry.name != "lost+found")
+        # Any directory in its file system counts as the data of a data node
+        return not all(is_directory(one) and holds_no_file(one) for one in entries) or any(path.glob("ndb_*_fs/*"))
     except PermissionError:
         return True

@@ -10,7 +10,8 @@ from __future__ import annotations
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._leftovers import HADOOP_LOGS
 
 ZOOKEEPER_DATA = r"myid|version-2/((log|snapshot)\.[0-9a-f]+(\.gz|\.snappy)?|(accepted|current)Epoch(\.tmp)?)?"
-ZOOKEEPER_CONFIGURATION = r"zoo\.cfg(\.dynamic(\.[0-9a-f]+|\.next)?|\.bak)?(\.tmp)?"
+ZOOKEEPER_CONFIGURATION = r"zoo\.cfg(\.dynamic(\.[0-9a-f]+|\.next)?)?(\.tmp)?"
+"""ZooKeeper writes zoo.cfg.bak only if zoo.cfg lists the members, which ours never does."""
 NDB_DATA = (
     r"BACKUP/|ndb_\d+(\.pid|_(out|error|signal)\.log|_cluster\.log(\.\d+)?|_trace\.log\.(\d+(_t\d+)?|next)"
     r"|_config\.bin\.\d+(\.tmp)?)"
@@ -21,7 +22,6 @@ NDB_CONFIGURATION = r"config\.ini(\.previous)?"
 SQL_DATA = (
     r"auto\.cnf|mysqld-auto\.cnf|mysql\.ibd|mysql_upgrade_(history|info)|ib_buffer_pool|ibdata1|ibtmp1|ib_logfile\d+"
     r"|undo_\d+|binlog\.(index|\d+)|#ib_\d+_\d+\.dblwr|#innodb_redo/(#ib_redo\d+(_tmp)?)?|#innodb_temp/(temp_\d+\.ibt)?"
-    r"|(ca|ca-key|(client|server)-(cert|key)|(private|public)_key)\.pem"
 )
 SQL_DATABASES = r"(?!ndbinfo/)[^/]+/|(mysql|performance_schema|sys)/[^/]+\.(ibd|sdi|CSM|CSV|MYD|MYI)"
 """The deployment's databases are empty directories, because NDB holds their tables. All belong to the server's user."""

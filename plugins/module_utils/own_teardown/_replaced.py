@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from pathlib import Path
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._leftovers import checksum_of, target_of
@@ -22,8 +22,11 @@ _LINKS = re.compile(
 _CONFIGURED = ("config.yaml", "workload.yaml")
 
 
-def find_replaced(host: Host, paths: Iterable[Path], installed: Installed, kubectl_checksum: str) -> set[Path]:
-    """Those of the paths that no longer hold what the deployment has put there."""
+def find_replaced(host: Host, paths: Iterable[Path], installed: Installed, checksums: Collection[str]) -> set[Path]:
+    """Those of the paths that no longer hold what the deployment has put there.
+
+    `checksums` are those of the deployment's software, for the single files that 0.8.0 or older has installed.
+    """
     links = {real_path(host.path(name)) for name in ("/usr/local/bin/helm", MYSQL_MASK)}
     kubectl = real_path(host.path("/usr/local/bin/kubectl"))
 
@@ -34,6 +37,8 @@ def find_replaced(host: Host, paths: Iterable[Path], installed: Installed, kubec
             return stamp_of(path) == installed.stamps[path]
         if path.is_symlink() or path in links:
             return bool(_LINKS.fullmatch(f"{path.name} {target_of(str(path))}"))
-        return path != kubectl or (path.is_file() and checksum_of(path) == kubectl_checksum)
+        if path in installed.checksums or path == kubectl or path.suffix == ".jar":
+            return path.is_file() and checksum_of(path) in installed.checksums.get(path, checksums)
+        return True
 
     return {path for path in paths if is_there(path) and not is_ours(path)}

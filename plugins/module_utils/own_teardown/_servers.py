@@ -12,6 +12,7 @@ from pathlib import Path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import SIGNATURES, UNIT_DIR
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown import _names
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host, text_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._sql_keys import generated_keys
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import Installed, real_path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import settings as zoo_cfg
 
@@ -89,6 +90,7 @@ def _add_sql_data(found: Servers, directory: Path, installed: Installed) -> None
     """Any MySQL writes these names. Without a record, the database ndbinfo shows that it is ours, and so goes last."""
     if directory.resolve() in installed.paths or (not installed.is_complete and (directory / "ndbinfo").is_dir()):
         databases = Content(directory, _names.SQL_DATABASES, has_one_owner=True)
+        found.data += [Content(directory, re.escape(name)) for name in generated_keys(directory)]
         found.data += [Content(directory, _names.SQL_DATA), databases, Content(directory, "ndbinfo/")]
         found.sql_directories.append(directory.resolve())
     elif directory.exists():

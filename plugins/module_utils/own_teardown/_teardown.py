@@ -32,6 +32,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed im
     RECORD_FILE,
     read_installed,
     real_path,
+    remember_unpacked,
 )
 
 SETTINGS = _unrecorded.SETTINGS | {"driver_vm_kubectl_checksum", "file_system_log_dir"}
@@ -60,10 +61,11 @@ def tear_down(host: Host, options: Mapping[str, Any], check_mode: bool) -> dict[
         earlier = _unrecorded.find_unrecorded(host, servers, settings, hadoop_home)
     archives = [path for path in earlier.archives if path not in installed.paths]
     created = (installed.paths | earlier.paths) - servers.foreign_units
-    replaced = find_replaced(host, created, installed, settings["driver_vm_kubectl_checksum"])
+    replaced = find_replaced(host, created, installed, [settings["driver_vm_kubectl_checksum"], *options["checksums"]])
     software = find_software(host, created - replaced)
     in_use = [Path(hadoop_home).resolve()] if hadoop_home else []
-    homes = _hadoop_homes({*archives, *in_use, *(above for path in installed.paths for above in path.parents)})
+    parents = {above for path in installed.paths for above in path.parents}
+    homes = _hadoop_homes({*archives, *in_use, *parents})
     staying = [*servers.staying, *software.staying, *_other_passwords(homes), *_unreachable(servers.data)]
     staying += [f"{path}, because an earlier release has unpacked it without a record" for path in archives]
     if hadoop_home and not _HADOOP.fullmatch(Path(hadoop_home).resolve().name) and Path(hadoop_home).exists():
@@ -72,6 +74,8 @@ def tear_down(host: Host, options: Mapping[str, Any], check_mode: bool) -> dict[
     remover = Remover(host, check_mode)
     remover.stop([*_BENCHMARK_UNITS, *software.units, *servers.units])
     if options["state"] == "absent":
+        if not check_mode:  # for a site.yml after an interruption. 0.8.0 has not recorded where an archive begins
+            remember_unpacked({*installed.unpacked, *parents}, False, host.root)
         written = [
             *(Content(home, _names.HADOOP_HOME, is_dedicated=False) for home in homes),
             *(

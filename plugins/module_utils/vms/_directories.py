@@ -14,6 +14,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import holds_no_file
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
 
 KINDS = ("owned", "new", "parent", "configuration", "runtime")
@@ -114,7 +115,9 @@ def _why_not_ours(path: Path, wanted: Directory, service: Service) -> str:
     if any(any(path.glob(marker)) for marker in wanted.markers):
         return ""
     if wanted.kind == "new":
-        return "exists without the data of this service"
+        # A teardown leaves it for the user's files. It is replaced by a rename, which a mount point does not allow
+        is_left = path.stat().st_uid == service.uid and not (os.path.ismount(path) or (path / "lost+found").exists())
+        return "" if is_left and holds_no_file(path) else "exists without the data of this service"
     if wanted.kind == "configuration":
         return "has the my.cnf of another server" if "my.cnf" in entries else ""
     found = path.stat()

@@ -31,6 +31,11 @@ def is_directory(path: Path) -> bool:
     return path.is_dir() and not path.is_symlink()
 
 
+def holds_no_file(directory: Path) -> bool:
+    """Whether a directory has nothing but other such directories, as after its files were moved away."""
+    return all(is_directory(entry) and holds_no_file(entry) for entry in directory.iterdir())
+
+
 def content_of(path: Path) -> bytes:
     """The bytes of a file; empty if it does not exist."""
     try:

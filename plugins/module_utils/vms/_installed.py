@@ -6,6 +6,7 @@ A path is recorded before it is created. Each line is a JSON value: a path, or `
 file or link of an archive. The first is `HEADER`, unless release 0.7.0 or older has set the host up.
 
 `{"unpacked": DIRECTORY, "is_complete": BOOLEAN}` precedes and follows the files of an archive. 0.8.0 wrote none.
+Neither did it write `{"copied": PATH, "checksum": CHECKSUM}`, for each version of a single file of software.
 """
 
 from __future__ import annotations
@@ -34,6 +35,7 @@ class Installed:
     paths: set[Path] = field(default_factory=set)
     stamps: dict[Path, str] = field(default_factory=dict)
     unpacked: dict[Path, bool] = field(default_factory=dict)
+    checksums: dict[Path, set[str]] = field(default_factory=dict)
 
 
 def real_path(path: Path) -> Path:
@@ -71,6 +73,11 @@ def remember_unpacked(directories: Iterable[Path], is_complete: bool, root: Path
     _append([{"unpacked": str(real_path(path)), "is_complete": is_complete} for path in directories], root)
 
 
+def remember_checksum(path: Path, checksum: str, root: Path = Path("/")) -> None:
+    """Record the content that a file is about to get."""
+    _append([{"copied": str(real_path(path)), "checksum": checksum}], root)
+
+
 def _append(entries: Sequence[object], root: Path) -> None:
     if entries and is_marked(root):
         with (root / RECORD_FILE[1:]).open("a", encoding="ascii") as stream:
@@ -91,6 +98,8 @@ def read_installed(root: Path = Path("/")) -> Installed:
             entry = {"file": entry} if isinstance(entry, str) else entry
             if "unpacked" in entry:
                 found.unpacked[Path(entry["unpacked"])] = entry["is_complete"]
+            elif "copied" in entry:
+                found.checksums.setdefault(Path(entry["copied"]), set()).add(entry["checksum"])
             elif (path := Path(entry["file"])).is_absolute():
                 found.paths.add(path)
                 found.stamps.pop(path, None)

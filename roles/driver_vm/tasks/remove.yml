@@ -17,7 +17,7 @@
     - name: Delete the deployment's files in the home
       lambdafs.cluster._driver_leftovers:
         home: "~{{ lambdafs_ssh_user }}"
-        checksums: "{{ (__lambdafs_software_tags | default({})).values() | map('split') | map('first') }}"
+        checksums: "{{ __lambdafs_software_checksums }}"
         api_key_id: "{{ (__driver_vm_api_keys.system | default('')).partition(':')[0] }}"
       vars:
         __driver_vm_api_keys_file: "{{ __lambdafs_state_dir }}/openwhisk/keys.json"

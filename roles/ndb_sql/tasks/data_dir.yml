@@ -1,7 +1,7 @@
 ---
-- name: Check whether the MySQL data directory exists
+- name: Check whether the MySQL data directory is initialized
   ansible.builtin.stat:
-    path: "{{ _ndb_sql_plan.server.sql_data_dir }}"
+    path: "{{ _ndb_sql_plan.server.sql_data_dir }}/mysql.ibd"
     get_checksum: false
     get_mime: false
     get_attributes: false
@@ -15,6 +15,13 @@
       ansible.builtin.file:
         path: "{{ _ndb_sql_plan.staging }}"
         state: absent
+
+    # Preflight has checked that it has no file. The record is only for a directory that the deployment creates
+    - name: Remove the empty data directory that a teardown has left
+      ansible.builtin.command:
+        argv: [find, "{{ _ndb_sql_plan.server.sql_data_dir }}", -xdev, -type, d, -user, "{{ ndb_common_user }}", -empty, -delete]
+        chdir: / # find returns to its working directory, and the home may deny root
+        removes: "{{ _ndb_sql_plan.server.sql_data_dir }}"
 
     - name: Record the data directory for the teardown
       lambdafs.cluster._record_paths:

@@ -13,7 +13,7 @@
     scope: "{{ __lambdafs_scope }}"
     paths: "{{ __own_hosts_checked.paths[inventory_hostname] }}"
     storage: "{{ __own_hosts_checked.storage[inventory_hostname] | default('') }}"
-  become: true # only to test it
+  become: true # to test it, and for the directories that the login cannot read
   register: __own_hosts_found
   when: inventory_hostname in __own_hosts_checked.paths
 

@@ -197,3 +197,5 @@ __lambdafs_deployment:
   cluster_name: "{{ lambdafs_cluster_name }}"
   project: "{{ lambdafs_project }}"
   region: "{{ lambdafs_region }}"
+# Of the files that the deployment has recorded as its software
+__lambdafs_software_checksums: "{{ (__lambdafs_software_tags | default({})).values() | map('split') | map('first') }}"

@@ -4,6 +4,7 @@
     paths: >-
       {{ [__software_archive_path, __software_archive_staging] if __software_archive_path is defined
          else [_software_archive_dest] }}
+    checksum: "{{ '' if __software_archive_path is defined else _software_archive_checksum }}"
 
 # Installs a single file as _software_archive_dest, or the archive for unpack.yml
 - name: Copy the software to the host

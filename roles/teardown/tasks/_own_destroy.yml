@@ -43,6 +43,7 @@
   lambdafs.cluster._own_teardown:
     mark: "{{ __teardown_mark }}"
     state: absent
+    checksums: "{{ __lambdafs_software_checksums }}"
     hadoop_home: "{{ __teardown_inspected.hadoop_home }}"
   become: true
   when: inventory_hostname in __teardown_own.hosts

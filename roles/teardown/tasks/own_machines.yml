@@ -4,6 +4,7 @@
   lambdafs.cluster._own_teardown:
     mark: "{{ __teardown_mark }}"
     state: absent
+    checksums: "{{ __lambdafs_software_checksums }}"
   become: true
   check_mode: true
   diff: false

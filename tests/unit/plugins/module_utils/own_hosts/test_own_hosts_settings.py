@@ -125,3 +125,11 @@ def test_a_job_of_awx_needs_its_state_on_a_volume(directory, is_rejected):
     )
     problems = list(job_state_problems(Path(directory), mounts))
     assert ["lambdafs_state_dir" in one for one in problems] == [True] * is_rejected
+
+
+@pytest.mark.parametrize(("left", "is_occupied"), [("version-2", False), ("ndb_3_fs", False), ("ndb_3_fs/D1", True)])
+def test_empty_directories_are_in_the_way_only_if_a_data_node_takes_them_for_data(tmp_path, left, is_occupied):
+    (tmp_path / "data" / left).mkdir(parents=True)
+    assert bool(inspect_host([str(tmp_path / "data")], root=tmp_path)["occupied"]) is is_occupied
+    (tmp_path / "data" / left / "notes.txt").touch()
+    assert inspect_host([str(tmp_path / "data")], root=tmp_path)["occupied"]

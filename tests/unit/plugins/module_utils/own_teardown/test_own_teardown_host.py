@@ -17,16 +17,18 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown impo
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._remover import Remover
-from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import install_tree
+from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import install_tree, is_unpacked
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import (
     HEADER,
     read_installed,
     remember,
+    remember_checksum,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.settings import super_digest
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import setting_defaults
 
 from tests.repository import ROOT
+from tests.unit.plugins.module_utils.own_teardown.sql_keys import generated_by_mysqld, key_pair
 from tests.unit.roles.role_templates import content_of, on_server
 
 MARK = "lambdafs 0123\n"
@@ -43,7 +45,7 @@ OF_A_DATA_NODE = (
     "ndb_1_fs/LG/undo_log_0.log ndb_1_fs/TS/ts_1_data_file_0.dat "
     "ndb_1_fs/D1/DBDICT/T7/S0.TableList ndb_1_fs/D2/DBDIH/P0.sysfile ndb_1_fs/D8/DBLQH/S15.FragLog"
 )
-OF_AN_SQL_NODE = "ibdata1 ca-key.pem #innodb_redo/#ib_redo9_tmp mysql/slow_log.CSV sys/sys_config.ibd hopsfs/ ndbinfo/"
+OF_AN_SQL_NODE = "auto.cnf ibdata1 #innodb_redo/#ib_redo9_tmp mysql/slow_log.CSV sys/sys_config.ibd hopsfs/ ndbinfo/"
 OF_THE_OTHERS = (
     "data/zookeeper/version-2/snapshot.1a disk2/zookeeper/logs/version-2/log.1 "
     "etc/zookeeper/lambdafs/zoo.cfg.dynamic.100 "
@@ -51,7 +53,16 @@ OF_THE_OTHERS = (
     f"var/log/lambdafs/format-20260102T030405Z.log {HADOOP}/etc/hadoop/ndb-config.properties "
     f"{HADOOP}/logs/fairscheduler-statedump.log"
 )
-FOREIGN = ("notes.txt", "ndb_1_out.log.old", "snapshot.mine", "zoo.cfg.orig", "dump.sql", "mine/ibdata1")
+FOREIGN = (
+    "notes.txt",
+    "ndb_1_out.log.old",
+    "snapshot.mine",
+    "zoo.cfg.orig",
+    "zoo.cfg.bak",
+    "dump.sql",
+    "mine/ibdata1",
+    "server-key.pem",
+)
 
 
 @cache
@@ -134,6 +145,8 @@ class Machine:
         # What the programs write
         self.create(*(f"{ndb_data}/{name}" for name in OF_A_DATA_NODE.split()))
         self.create(*(f"{sql_data}/{name}" for name in OF_AN_SQL_NODE.split()), *OF_THE_OTHERS.split())
+        for name, text in generated_by_mysqld().items():
+            self.create(f"{sql_data}/{name}", text=text)
         self.unit("zookeeper", command=zookeeper_command(), zookeeper_conf_dir="@/etc/zookeeper/lambdafs")
         self.unit("ndb-datanode", data_dir=f"@/{ndb_data}", ndbmtd=f"@/opt/{NDB}/bin/ndbmtd")
         self.unit("ndb-mgmd", data_dir="@/var/lib/lambdafs-ndb-mgmd", config="@/etc/lambdafs-ndb/config.ini")
@@ -143,7 +156,7 @@ class Machine:
             self.unit(name)
 
     def tear_down(self, check_mode: bool = False, **options) -> dict:
-        usual = {"mark": MARK, "state": "absent", "hadoop_home": "", "settings": self.settings}
+        usual = {"mark": MARK, "state": "absent", "hadoop_home": "", "checksums": [], "settings": self.settings}
         return _teardown.tear_down(Host(self._run, self.root), usual | options, check_mode)
 
     def paths(self) -> set[str]:
@@ -540,3 +553,41 @@ def test_a_file_beside_those_of_an_interrupted_benchmark_stays(machine):
     machine.create("var/tmp/lambdafs-benchmark/leader.log", "var/tmp/lambdafs-benchmark/leader.log.1")
     assert stays(machine.tear_down(), "leader.log.1")
     assert [path.name for path in machine.root.glob("var/tmp/*/*")] == ["leader.log.1"]
+
+
+@pytest.mark.parametrize("names", [["server-key.pem"], ["server-key.pem", "server-cert.pem"], ["private_key.pem"]])
+def test_the_users_key_in_place_of_a_generated_one_stays(machine, names):
+    machine.deploy()
+    for name, text in zip(names, key_pair("db.example.org"), strict=False):
+        machine.create(f"var/lib/ndb-sql/data/{name}", text=text)
+    assert stays(machine.tear_down(), *names)
+    assert {path.name for path in machine.root.glob("var/lib/ndb-sql/data/*")} == set(names)
+
+
+@pytest.mark.parametrize("proof", ["the host's record", "the deployment's software"])
+@pytest.mark.parametrize("text", ["ours", "my own build"])
+def test_the_basic_test_goes_only_if_it_is_the_installed_one(machine, proof, text):
+    jar, checksum = "usr/local/lib/lambdafs/BasicTest.jar", f"sha256:{hashlib.sha256(b'ours').hexdigest()}"
+    machine.mark()
+    machine.install(jar, text=text)
+    if is_recorded := proof == "the host's record":
+        remember_checksum(machine.root / jar, checksum, machine.root)
+    result = machine.tear_down(checksums=[] if is_recorded else [checksum])
+    assert (jar in machine.paths(), stays(result, jar)) == (text != "ours",) * 2
+
+
+@pytest.mark.parametrize("release", ["0.8.0", "current"])
+def test_an_archive_no_longer_counts_as_installed_once_its_deletion_has_begun(machine, monkeypatch, release):
+    machine.deploy()
+    record, homes = machine.root / "etc/lambdafs/installed", [machine.root / HADOOP, machine.root / "opt" / NDB]
+    if release == "0.8.0":
+        record.write_text(re.sub(r'\n\{"unpacked".*', "", record.read_text(encoding="ascii")), encoding="ascii")
+    assert [is_unpacked(home, machine.root) for home in homes] == [True, True]
+
+    def interrupted(_remover, _path):
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr(Remover, "delete", interrupted)
+    with pytest.raises(KeyboardInterrupt):
+        machine.tear_down()
+    assert [is_unpacked(home, machine.root) for home in homes] == [False, False]

@@ -84,3 +84,11 @@ def test_another_servers_socket_is_not_deleted(scratch):
 @pytest.mark.parametrize(("path", "names"), [("data", ["overlaps"]), ("data/zk/ndb", ["overlaps"]), ("data/ndb", [])])
 def test_no_service_locks_another_out_of_a_future_directory(scratch, path, names):
     assert_names(check(scratch / path, others=[str(scratch / "data/zk")]), *names)
+
+
+def test_the_services_directory_is_new_again_once_the_users_files_are_moved_out(scratch):
+    (scratch / "results").mkdir()
+    assert_names(check(scratch, "new", Service("mysql", os.getuid())))
+    assert_names(check(scratch, "new"), "without the data")
+    (scratch / "lost+found").mkdir()
+    assert_names(check(scratch, "new", Service("mysql", os.getuid())), "without the data")
