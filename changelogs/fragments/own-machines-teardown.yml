@@ -3,3 +3,6 @@ bugfixes:
   - >-
     teardown.yml - on your own machines, your ``zoo.cfg.bak``, your own ``BasicTest.jar``, and your keys in an SQL node's data
     directory stay. Once your files are moved out of the data directories, ``site.yml`` accepts the empty directories.
+  - >-
+    teardown.yml, renew.yml - on your own machines, the deployment's SSH key is revoked for every login that has used the
+    deployment, and not only for the current one.

@@ -22,17 +22,17 @@ def authorization_edits(home: Path, authorize: str, revoke: Sequence[str]) -> It
     path = home / ".ssh/authorized_keys"
     before = content_of(path)
     wanted = f"{authorize}\n".encode() if authorize else b""
-    revoked = {_body(key) for key in revoke}
-    kept = [
-        line
-        for line in before.splitlines(keepends=True)
-        if not ((added := _ADDED.fullmatch(line)) and added[1] in revoked)
-    ]
+    kept = [line for line in before.splitlines(keepends=True) if not was_added_for(line, revoke)]
     after = b"".join(kept)
     if wanted not in kept:
         # An unterminated last line stays the last
         after = after + wanted if after.endswith(b"\n") else wanted + after
     yield from rewritten(path, before, after)
+
+
+def was_added_for(line: bytes, keys: Sequence[str]) -> bool:
+    """Whether a line of authorized_keys is the one that a deployment adds for one of these public keys."""
+    return bool((added := _ADDED.fullmatch(line)) and added[1] in map(_body, keys))
 
 
 def login_edits(home: Path, keys: Sequence[str]) -> Iterator[Edit]:

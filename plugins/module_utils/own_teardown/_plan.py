@@ -61,7 +61,7 @@ def own_teardown_plan(
     if is_current and has_kubeconfig and has_release:
         to_delete.append("Kubernetes: OpenWhisk, and the NameNodes' logs on the nodes")
     if hadoop_hosts:
-        home = ", and the deployment's entries in the home" if is_current else ""
+        home = ", and the deployment's entries in the homes of its logins" if is_current else ""
         to_delete.append(f"{', '.join(hadoop_hosts)}: the shell profile{home}")
     if deletes_state := is_recorded and is_current and not unfinished:
         to_delete.append(f"{directory}: the deployment's records and secrets")

@@ -1,11 +1,15 @@
 ---
+- name: Find the logins that accept the old SSH key
+  ansible.builtin.import_tasks: _find_logins.yml
+
 - name: Revoke the old SSH key
   lambdafs.cluster._home_ssh:
-    home: "~{{ lambdafs_ssh_user }}"
+    home: "~{{ item }}"
     revoke: ["{{ __driver_vm_old_key }}"]
   become: true
   vars:
-    ansible_become_user: "{{ lambdafs_ssh_user }}"
+    ansible_become_user: "{{ item }}"
+  loop: "{{ __driver_vm_logins }}"
   throttle: "{{ 0 if __lambdafs_on_aws else 1 }}" # the hosts may share the home
   when: _driver_vm_key_renewing
 

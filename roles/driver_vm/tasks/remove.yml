@@ -1,28 +1,34 @@
 ---
 # The proof of what is ours is in the state directory, so this runs before that is deleted
-- name: Remove the deployment's entries from the home
+- name: Find the homes that have entries of the deployment
+  ansible.builtin.import_tasks: _find_logins.yml
+
+- name: Remove the deployment's entries from the homes
   become: true
   vars:
-    ansible_become_user: "{{ lambdafs_ssh_user }}"
+    ansible_become_user: "{{ item }}"
   throttle: 1 # the hosts may share the home
   when: not _driver_vm_keeps_home | default(false)
   block:
-    - name: Revoke the deployment's SSH keys, and remove the driver's login
-      lambdafs.cluster._home_ssh:
-        home: "~{{ lambdafs_ssh_user }}"
-        # A key that the user has supplied may be their login, and release 0.7.0 has replaced their own line for it
-        revoke: "{{ __driver_vm_public_keys if __driver_vm_key_is_generated else [] }}"
-        remove_login: "{{ __driver_vm_public_keys }}"
-
     - name: Delete the deployment's files in the home
       lambdafs.cluster._driver_leftovers:
-        home: "~{{ lambdafs_ssh_user }}"
+        home: "~{{ item }}"
         checksums: "{{ __lambdafs_software_checksums }}"
         api_key_id: "{{ (__driver_vm_api_keys.system | default('')).partition(':')[0] }}"
+      loop: "{{ __driver_vm_logins }}"
       vars:
         __driver_vm_api_keys_file: "{{ __lambdafs_state_dir }}/openwhisk/keys.json"
         __driver_vm_api_keys: >-
           {{ lookup('ansible.builtin.file', __driver_vm_api_keys_file) | from_json if __driver_vm_api_keys_file is file else {} }}
+
+    # Last, because the key's line identifies a login that is not recorded
+    - name: Revoke the deployment's SSH keys, and remove the driver's login
+      lambdafs.cluster._home_ssh:
+        home: "~{{ item }}"
+        # A key that the user has supplied may be their login, and release 0.7.0 has replaced their own line for it
+        revoke: "{{ __driver_vm_public_keys if __driver_vm_key_is_generated else [] }}"
+        remove_login: "{{ __driver_vm_public_keys }}"
+      loop: "{{ __driver_vm_logins }}"
 
 - name: Remove what root wrote outside the deployment's directories
   become: true

@@ -23,6 +23,8 @@ __driver_vm_public_keys: >-
 __driver_vm_key_is_generated: >-
   {{ query('ansible.builtin.file', *[__driver_vm_ssh_key ~ '.pub'] | select('file'))
      | select('search', ' lambdafs [^ ]+$') is any }}
+# After _find_logins.yml
+__driver_vm_logins: "{{ __driver_vm_key_logins.logins | default([lambdafs_ssh_user]) }}"
 _driver_vm_key_renewing: >-
   {{ __driver_vm_old_key is match('ssh-') and (__driver_vm_ssh_key ~ '.pub') is file
      and __driver_vm_old_key.split()[1] not in lookup('ansible.builtin.file', __driver_vm_ssh_key ~ '.pub') }}

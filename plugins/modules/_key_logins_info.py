@@ -1,0 +1,60 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _key_logins_info
+short_description: Internal. Find the logins for which the deployment has authorized its SSH key
+version_added: 0.9.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Run it as root. It reads the C(authorized_keys) of each local account as that account.
+options:
+  recorded:
+    description: The logins that the deployment is known to have used.
+    type: list
+    elements: str
+    required: true
+  public_keys:
+    description: The deployment's public keys.
+    type: list
+    elements: str
+    required: true
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes.info
+"""
+
+EXAMPLES = r"""
+- name: Find the logins that accept the key
+  lambdafs.cluster._key_logins_info:
+    recorded: [alice]
+    public_keys: ["{{ lookup('ansible.builtin.file', 'vm_ssh_key.pub') }}"]
+"""
+
+RETURN = r"""
+logins:
+  description: Those of O(recorded) that exist, and the local accounts that have the deployment's line for a key.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._key_logins import key_logins
+
+
+@reports_errors
+def main() -> None:
+    """Run the module."""
+    names = {"type": "list", "elements": "str", "required": True}
+    spec = {"recorded": names, "public_keys": {**names, "no_log": False}}
+    module = AnsibleModule(argument_spec=spec, supports_check_mode=True)
+    module.exit_json(changed=False, logins=key_logins(module.params["recorded"], module.params["public_keys"]))
+
+
+if __name__ == "__main__":
+    main()
