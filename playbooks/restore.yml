@@ -62,15 +62,41 @@
         tasks_from: check.yml
       when: "'namenodes' not in ansible_run_tags"
 
+- name: Recover the state directory from your own machines
+  hosts: localhost:all
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
+  gather_facts: false
+  any_errors_fatal: true
+  tags: [state]
+  roles:
+    - role: lambdafs.cluster.values
+  tasks:
+    - name: End the play if the state comes from a backup
+      ansible.builtin.meta: end_play
+      when: not __lambdafs_recovers_state
+    - name: Recover the state directory from the hosts
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.own_hosts
+        tasks_from: recover.yml
+        apply:
+          tags: [state]
+      when: __lambdafs_recovers_state # a condition on the import of this playbook can skip end_play
+
 - name: Restore secrets and configurations that the control node lacks
   <<: *on_control_node
   tags: [restore, state]
+  roles:
+    - role: lambdafs.cluster.values
   tasks:
     - name: Restore the state directory
       ansible.builtin.include_role:
         name: lambdafs.cluster.backup
         tasks_from: restore_state.yml
-      when: &restores ansible_run_tags | intersect(['drill', 'namenodes']) | length == 0
+      when:
+        - &restores ansible_run_tags | intersect(['drill', 'namenodes']) | length == 0
+        - not __lambdafs_recovers_state
 
 - name: Install ndb_restore
   hosts: ndb_datanode

@@ -6,3 +6,7 @@ bugfixes:
   - >-
     teardown.yml, renew.yml - on your own machines, the deployment's SSH key is revoked for every login that has used the
     deployment, and not only for the current one.
+minor_changes:
+  - >-
+    restore.yml - ``--tags state -e confirm_lost_state=CLUSTER_NAME`` rebuilds a lost state directory from your own machines,
+    so that a deployment without a backup can be backed up and torn down.

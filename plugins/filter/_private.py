@@ -148,6 +148,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_c
     openwhisk_settings_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connections import firewall_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_recovery._plan import own_recovery_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._plan import own_teardown_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import or_empty
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._duration import (
@@ -284,6 +285,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     outdated_pods,
     output_problems,
     own_state_files,
+    own_recovery_plan,
     own_teardown_plan,
     package_plan,
     parse_duration,

@@ -4,15 +4,19 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterable
+from fnmatch import fnmatchcase
 from functools import partial
 from pathlib import PurePosixPath
 
 from lab.own_machines import HOME
-from tests.e2e.own_machines import Researcher
+from tests.e2e.own_machines import HOSTS, Researcher
 from tests.e2e.snapshots import STAYING, Snapshot, differences
 
-NAMES = ("notes.txt", "lambdafs.old", "ndb_1_thesis.log", "snapshot.1.mine", "dump.sql")
+NAMES = ("notes.txt", "lambdafs.old", "ndb_1_thesis.log", "snapshot.1.mine", "dump.sql", "zoo.cfg.bak")
 """An ordinary name, and some that resemble those of the deployment."""
+REPLACED_JAR = "/opt/hadoop-lambdafs-*/share/hadoop/hdfs/hadoop-hdfs-[0-9]*.jar"
+_REPLACED = (REPLACED_JAR, "*/BasicTest.jar", "*/server-key.pem")
+"""The deployment's files that the owner overwrites on the first host."""
 _TEXT = "the owner's"
 
 
@@ -26,6 +30,8 @@ def plant(user: Researcher, host: str, before: Snapshot) -> list[str]:
         if name.startswith("/") and now:
             directories |= {str(PurePosixPath(name).parent), *([name] if now.startswith("d ") else [])}
     paths = [str(PurePosixPath(directory, name)) for directory in sorted(directories) for name in NAMES]
+    if host == HOSTS[0]:
+        paths += [name for name in changed if any(fnmatchcase(name, pattern) for pattern in _REPLACED)]
     _for_each(user, host, paths, f'echo {shlex.quote(_TEXT)} > "$path"')
     return paths
 

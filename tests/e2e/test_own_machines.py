@@ -12,15 +12,17 @@ import re
 import shlex
 import shutil
 import tarfile
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import read_record
 
 from lab import podman
 from lab.own_machines import HOME, JAVA_8, SSH_PORT, USER, control_network
 from tests.e2e.experiments import SHORT_BENCHMARK
-from tests.e2e.foreign_files import damaged, plant, with_their_directories
+from tests.e2e.foreign_files import REPLACED_JAR, damaged, plant, with_their_directories
 from tests.e2e.journals import failing
 from tests.e2e.leaks import SUPER_USER_FILE, Recording
 from tests.e2e.own_machines import HOSTS, INVENTORY, PAGE, SQL_PORT, hdfs, root_entries
@@ -328,6 +330,15 @@ def test_a_playbook_works(user, recording, arguments):
     recording.add_generated(user.state_dir)
 
 
+def test_the_deployment_is_handed_over_to_another_login(user):
+    """The teardowns below run as the former login, and must clean both homes."""
+    user.play("site.yml --tags driver -e ansible_user=bob -e confirm_new_login=bob").succeeded()
+    assert password_readers(user, "node4") == ["bob"]
+    client = f"ssh -F /etc/lambdafs/ssh/config -o BatchMode=yes {user.machines.addresses['node4']} whoami"
+    assert user.on("node1", f"runuser --user bob -- {client}").strip() == "bob"
+    assert user.on("node1", "stat -c %U /opt/lambdafs-benchmark/output/.leader_key").strip() == "bob"
+
+
 def test_a_teardown_without_confirmation_or_in_check_mode_changes_nothing(user):
     deployed = {"node1": snapshot(partial(user.on, "node1"))}
     user.play("playbooks/teardown.yml").rejected("confirm_teardown")
@@ -400,7 +411,11 @@ def test_the_backup_on_a_host_restores_the_file_systems(user):
     # The owner's files are in the way of the servers, and the message says to move them
     occupied = set(re.findall(r"(node\d): (/\S+) has content", user.play("site.yml").failed("/scratch/sql").output))
     for host, path in occupied:
-        user.on(host, f"mv {path} {path}.mine")
+        move_files = f"mkdir {path}.mine && find {path} -type f -exec mv --backup=t -t {path}.mine {{}} +"
+        user.on(host, f"mv {path} {path}.mine" if path == "/data/ndb" else move_files)
+    (jar,) = user.on("node1", f"ls {REPLACED_JAR}").split()
+    user.play("site.yml --tags driver").failed(jar)
+    user.on("node1", f"mv {jar} /root")
     user.shell("ansible-playbook -i inventory/own site.yml").succeeded()
     user.shell("ansible-playbook -i inventory/own playbooks/restore.yml -e confirm_restore=lambdafs").succeeded()
     assert ("/serverless" in root_entries(user, "node1"), "/serverful" in root_entries(user, "node2")) == (True, True)
@@ -409,3 +424,24 @@ def test_the_backup_on_a_host_restores_the_file_systems(user):
 def test_no_run_has_left_a_secret(user, recording):
     recording.add_generated(user.state_dir)
     assert recording.leaks(user.state_dir, user.machines.lab.files.state_dir, user.home / "lambdafs-backups") == []
+
+
+@failing("ndb-datanode")
+def test_a_new_control_node_without_a_backup_takes_one_and_tears_down(user):
+    names = ("ndb_password", "vm_ssh_key")
+    lost, record = [(user.state_dir / name).read_bytes() for name in names], read_record(user.state_dir)
+    for directory in (user.state_dir, user.home / "lambdafs-backups"):
+        shutil.rmtree(directory)
+    user.play("playbooks/backup.yml").failed("confirm_lost_state=lambdafs")
+    result = user.shell(
+        "ansible-playbook -i inventory/own playbooks/restore.yml --tags state -e confirm_lost_state=lambdafs", "-vvv"
+    ).succeeded()
+    assert (result.changed_hosts.keys(), lost[0].decode().strip() in result.output) == ({"localhost"}, False)
+    assert [(user.state_dir / name).read_bytes() for name in names] == lost
+    assert read_record(user.state_dir) == replace(record, datanode_memory_mb=0)
+    user.shell("ansible-playbook -i inventory/own playbooks/backup.yml").succeeded()
+    assert len(list(user.home.glob("lambdafs-backups/*/ndb/*"))) == 2
+    user.shell("ansible-playbook -i inventory/own playbooks/teardown.yml -e confirm_teardown=lambdafs").succeeded()
+    assert [host for host in HOSTS if user.on(host, "find /etc /scratch -name deployment -o -name mysql.ibd")] == []
+    assert "lambdafs lambdafs" not in user.logged_in("node1", "cat .ssh/authorized_keys")
+    assert "openwhisk" not in {one["metadata"]["name"] for one in user.kubectl("get", "namespaces")["items"]}

@@ -41,6 +41,7 @@ def require_secrets(directory: Path, generated: Mapping[str, bool], backups: Seq
         raise BackupError(
             f"{directory} lacks {', '.join(missing)}, expected the secrets of {cluster}: copy that directory from the"
             " control node that created the deployment, set lambdafs_state_store to parameter_store if that node"
-            " does, or set LAMBDAFS_BACKUP_PASSPHRASE and run playbooks/restore.yml --tags state. If the deployment"
+            " does, or set LAMBDAFS_BACKUP_PASSPHRASE and run playbooks/restore.yml --tags state (on your own machines"
+            f" without a backup, with -e confirm_lost_state={cluster}). If the deployment"
             " was never completed, run site.yml. No backup was written or removed."
         )

@@ -21,7 +21,8 @@ def foreign_cluster_problems(found: Mapping[str, Any]) -> Iterator[str]:
         yield (
             f"The namespace {found['namespace']} has an OpenWhisk release {found['release']} whose keys are not in the "
             "state directory, expected none or this deployment's: set another lambdafs_openwhisk_namespace, or if it "
-            "is this deployment's, recover its state with restore.yml --tags state"
+            "is this deployment's, recover its state with restore.yml --tags state, without a backup also with "
+            "-e confirm_lost_state=CLUSTER_NAME"
         )
     persistence, affinity = found["values"]["k8s"]["persistence"], found["values"]["affinity"]
     has_default = any(one["metadata"].get("annotations", {}).get(_DEFAULT_CLASS) == "true" for one in found["classes"])

@@ -103,5 +103,6 @@ def owner_problems(host: str, found: str, own: str) -> Iterator[str]:
         yield (
             f"{host} belongs to the deployment {found.split()[0]} of another state directory, says {OWNER_FILE}; "
             "expected a host that is unused or this deployment's. If that deployment is yours, set its "
-            "lambdafs_cluster_name and lambdafs_state_dir, or recover its state with restore.yml --tags state"
+            "lambdafs_cluster_name and lambdafs_state_dir, or recover its state with restore.yml --tags state. "
+            f"Without a backup, add -e confirm_lost_state={found.split()[0]} to that"
         )

@@ -83,7 +83,11 @@ def read_record(directory: Path) -> Record:
     except FileNotFoundError:
         return Record()
     except (OSError, ValueError, KeyError, TypeError, AttributeError) as error:
-        advice = file_advice(error, "update the collection, or move the file away and run restore.yml --tags state")
+        advice = file_advice(
+            error,
+            "update the collection, or move the file away and run restore.yml --tags state, without a backup also "
+            "with -e confirm_lost_state=CLUSTER_NAME",
+        )
         raise ValueError(f"{file} cannot be read ({error!r}); expected format {_FORMAT} or older: {advice}") from None
 
 

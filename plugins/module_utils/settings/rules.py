@@ -51,6 +51,7 @@ CONFIRM_VARIABLES = frozenset(
         "eks_upgrade",
         "format",
         "lost_hosts",
+        "lost_state",
         "new_hosts",
         "new_login",
         "new_password",

@@ -199,3 +199,6 @@ __lambdafs_deployment:
   region: "{{ lambdafs_region }}"
 # Of the files that the deployment has recorded as its software
 __lambdafs_software_checksums: "{{ (__lambdafs_software_tags | default({})).values() | map('split') | map('first') }}"
+# Whether restore.yml takes the state directory from the user's own machines, and not from a backup
+__lambdafs_recovers_state: >-
+  {{ not __lambdafs_on_aws and ansible_run_tags | list == ['state'] and confirm_lost_state | default('') is truthy }}
