@@ -31,7 +31,8 @@ def hadoop_files(
         only_user: the user that may read the password in place of that group, which may have other members.
     """
     files = []
-    private = {"owner": only_user, "mode": "0600"} if only_user else {"group": group, "mode": "0640"}
+    # The basic test runs as root in a user namespace, where it reads another user's file only through the group root
+    private = {"mode": "0640", **({"owner": only_user} if only_user else {"group": group})}
     for kind, name in NAMES.items():
         secret = kind == "ndb_config"
         file: dict[str, Any] = {

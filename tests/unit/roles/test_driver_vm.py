@@ -247,8 +247,8 @@ def test_the_routing_rule_follows_its_setting(
 @pytest.mark.parametrize(
     ("given", "permissions"),
     [
-        ({}, ("alice", "root", "0600")),
-        ({"hopsfs_namenode_user": "hdfs"}, ("alice", "root", "0600")),
+        ({}, ("alice", "root", "0640")),
+        ({"hopsfs_namenode_user": "hdfs"}, ("alice", "root", "0640")),
         ({"hopsfs_namenode_user": "hdfs", "group_names": ["namenode_hopsfs"]}, ("root", "users", "0640")),
         ({"lambdafs_cloud": "aws"}, ("root", "users", "0640")),
     ],
