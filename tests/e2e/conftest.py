@@ -60,6 +60,14 @@ def own_machines(tmp_path_factory):
 
 
 @pytest.fixture(scope="module")
+def own_deployment(own_machines):
+    """The same after site.yml, which runs only if no earlier module has left a deployment."""
+    if not (own_machines.state_dir / "hosts.json").exists():
+        own_machines.play("site.yml").succeeded()
+    return own_machines
+
+
+@pytest.fixture(scope="module")
 def databases(deployed):
     """ZooKeeper and NDB alone, on stock images."""
     return deployed(*SMALL, "lambdafs_ndb_datanode_private_ips=NET.4.10,NET.4.11", PUBLISHED_AMIS="no")

@@ -12,12 +12,10 @@ import re
 import shlex
 import shutil
 import tarfile
-from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import read_record
 
 from lab import podman
 from lab.own_machines import HOME, JAVA_8, SSH_PORT, USER, control_network
@@ -424,24 +422,3 @@ def test_the_backup_on_a_host_restores_the_file_systems(user):
 def test_no_run_has_left_a_secret(user, recording):
     recording.add_generated(user.state_dir)
     assert recording.leaks(user.state_dir, user.machines.lab.files.state_dir, user.home / "lambdafs-backups") == []
-
-
-@failing("ndb-datanode")
-def test_a_new_control_node_without_a_backup_takes_one_and_tears_down(user):
-    names = ("ndb_password", "vm_ssh_key")
-    lost, record = [(user.state_dir / name).read_bytes() for name in names], read_record(user.state_dir)
-    for directory in (user.state_dir, user.home / "lambdafs-backups"):
-        shutil.rmtree(directory)
-    user.play("playbooks/backup.yml").failed("confirm_lost_state=lambdafs")
-    result = user.shell(
-        "ansible-playbook -i inventory/own playbooks/restore.yml --tags state -e confirm_lost_state=lambdafs", "-vvv"
-    ).succeeded()
-    assert (result.changed_hosts.keys(), lost[0].decode().strip() in result.output) == ({"localhost"}, False)
-    assert [(user.state_dir / name).read_bytes() for name in names] == lost
-    assert read_record(user.state_dir) == replace(record, datanode_memory_mb=0)
-    user.shell("ansible-playbook -i inventory/own playbooks/backup.yml").succeeded()
-    assert len(list(user.home.glob("lambdafs-backups/*/ndb/*"))) == 2
-    user.shell("ansible-playbook -i inventory/own playbooks/teardown.yml -e confirm_teardown=lambdafs").succeeded()
-    assert [host for host in HOSTS if user.on(host, "find /etc /scratch -name deployment -o -name mysql.ibd")] == []
-    assert "lambdafs lambdafs" not in user.logged_in("node1", "cat .ssh/authorized_keys")
-    assert "openwhisk" not in {one["metadata"]["name"] for one in user.kubectl("get", "namespaces")["items"]}

@@ -23,12 +23,10 @@ CONFIGURED_ADDRESSES = (
 
 
 @pytest.fixture(scope="module")
-def user(own_machines: Researcher) -> Researcher:
-    if not (own_machines.state_dir / "hosts.json").exists():
-        own_machines.play("site.yml").succeeded()
+def user(own_deployment: Researcher) -> Researcher:
     for host in ("node1", "node2"):
-        hdfs(own_machines, host, f"-mkdir /before_{host}")
-    return own_machines.with_spares(*SPARES)
+        hdfs(own_deployment, host, f"-mkdir /before_{host}")
+    return own_deployment.with_spares(*SPARES)
 
 
 def replace(user: Researcher, **spares: str) -> None:
