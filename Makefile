@@ -191,7 +191,7 @@ $(VENV): requirements-dev.txt tools/venv.sh tools/sync_packages.sh $(shell tools
 .PHONY: second-venv
 second-venv: venv system $(SECOND)/.synced ## .cache/second-venv: the same lock for another Python, so with other versions of Ansible
 
-$(SECOND)/.synced: $(VENV) lab/second_python.py
+$(SECOND)/.synced: $(VENV) lab/software/second_python.py
 	$(call heading,Python packages of the second Python)
 	@python="$$(python -m lab second-python)" && uv venv --quiet --clear --python "$$python" $(SECOND)
 	@tools/sync_packages.sh requirements-dev.txt $(SECOND)

@@ -18,9 +18,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management im
 from rich.console import Console
 from rich.table import Table
 
-from tests.e2e.backups import BACKUP, CONFIRMED, DATA_NODES, RESTORE, SMALL, TABLE, rows
-from tests.e2e.database import DATABASE, MANAGER, sql
-from tests.e2e.site import Site, running_site
+from tests.e2e.harness.site import Site, running_site
+from tests.e2e.services.backups import BACKUP, CONFIRMED, DATA_NODES, RESTORE, SMALL, TABLE, rows
+from tests.e2e.services.database import DATABASE, MANAGER, sql
 
 SETTINGS = (
     *SMALL,

@@ -12,24 +12,13 @@ from pathlib import Path
 from rich.console import Console
 from rich.table import Table
 
-from lab import (
-    calls,
-    containers_conf,
-    environment,
-    image,
-    lifecycle,
-    mysql_repository,
-    ndb_archive,
-    ndb_packages,
-    own_ndb,
-    preconditions,
-    second_python,
-    settings,
-    status,
-)
+from lab import environment, lifecycle, preconditions, settings, status
+from lab.aws import calls
 from lab.errors import LabError
 from lab.hadoop import archives
+from lab.machines import containers_conf
 from lab.report import reporting
+from lab.software import image, mysql_repository, ndb_archive, ndb_packages, own_ndb, second_python
 
 NON_TERMINAL_WIDTH = 120
 

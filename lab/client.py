@@ -6,7 +6,7 @@ import http.client
 import json
 from typing import Any
 
-from lab.gateway import STATE_PATH
+from lab.aws.gateway import STATE_PATH
 from lab.settings import LabSettings
 
 TIMEOUT_SECONDS = 5.0

@@ -6,9 +6,9 @@ import json
 import os
 import shlex
 
-from lab import ndb_archive
 from lab.kubernetes import packages
 from lab.settings import CHECKOUT, REGION, LabSettings
+from lab.software import ndb_archive
 
 UNSET = ("AWS_PROFILE", "AWS_DEFAULT_PROFILE", "AWS_SESSION_TOKEN", "AWS_SECURITY_TOKEN", "AWS_REGION")
 

@@ -11,31 +11,17 @@ from collections.abc import Callable
 from pathlib import Path
 from time import monotonic
 
-from lab import (
-    chart_repository,
-    containers_conf,
-    image,
-    keys,
-    namenode_jar,
-    names,
-    network,
-    own_ndb,
-    podman,
-    preconditions,
-    process,
-    server,
-    shared_home,
-    upstream_amis,
-    zookeeper_distribution,
-)
+from lab import preconditions, process, server
 from lab.client import server_state
 from lab.errors import LabError
 from lab.files import exclusive, write_atomically
 from lab.hadoop import archives, own_builds
 from lab.kubernetes import addresses, control_plane, packages
+from lab.machines import containers_conf, keys, names, network, podman, shared_home
 from lab.node import containers, software
 from lab.report import Report
 from lab.settings import CHECKOUT, LabFiles, LabSettings, load, save, state_root
+from lab.software import chart_repository, image, namenode_jar, own_ndb, upstream_amis, zookeeper_distribution
 
 READY_SECONDS = 180.0
 _POLL_SECONDS = 0.05

@@ -13,7 +13,7 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from lab import image, lifecycle, network, podman, preconditions, routes, shared_home
+from lab import lifecycle, preconditions
 from lab.errors import LabError
 from lab.hadoop.own_builds import JDK
 from lab.kubernetes import addresses, nodes, packages
@@ -24,11 +24,13 @@ from lab.kubernetes.node_ports import NodePorts
 from lab.kubernetes.pod_addresses import BlockAddresses
 from lab.kubernetes.pods import Pods
 from lab.kubernetes.reconciler import Part, Reconciler
+from lab.machines import network, podman, routes, shared_home
 from lab.node import mirror, software
 from lab.node.containers import Containers
 from lab.node.dns import Dns
 from lab.report import Report
 from lab.settings import LabSettings
+from lab.software import image
 
 USER = "alice"
 """The login on every machine. As on a testbed, its home is not in /home, and its group has another name."""

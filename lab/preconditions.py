@@ -12,8 +12,8 @@ import subprocess
 from collections.abc import Iterable
 from pathlib import Path
 
-from lab import routes
 from lab.errors import LabError
+from lab.machines import routes
 from lab.settings import LabSettings
 
 PROGRAMS = {

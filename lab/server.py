@@ -13,8 +13,9 @@ import threading
 from pathlib import Path
 from typing import Any
 
-from lab import names, process, settings
+from lab import process, settings
 from lab.errors import LabError
+from lab.machines import names
 
 HOST = "127.0.0.1"
 
@@ -65,15 +66,16 @@ def serve(lab: settings.LabSettings, image: str, kubernetes: Path) -> None:
     from werkzeug.middleware.shared_data import SharedDataMiddleware
     from werkzeug.serving import make_server
 
-    from lab import moto_fixes, mysql_repository, policy
-    from lab.gateway import Gateway, only_s3
+    from lab.aws import moto_fixes, policy
+    from lab.aws.gateway import Gateway, only_s3
+    from lab.aws.lagging_api import lagging
+    from lab.aws.permissions import PolicyEnforcer
+    from lab.aws.price_list import PriceList
     from lab.kubernetes import addresses
     from lab.kubernetes.clusters import Clusters
-    from lab.lagging_api import lagging
+    from lab.machines.reconciler import Reconciler
     from lab.node import mirror
-    from lab.permissions import PolicyEnforcer
-    from lab.price_list import PriceList
-    from lab.reconciler import Reconciler
+    from lab.software import mysql_repository
 
     moto_fixes.apply()
     lock = threading.RLock()

@@ -7,10 +7,12 @@ from typing import Any
 from rich.console import Console
 from rich.table import Table
 
-from lab import image, network, podman, process
+from lab import process
 from lab.client import server_state
-from lab.controller import LAB_REASON
+from lab.machines import network, podman
+from lab.machines.controller import LAB_REASON
 from lab.settings import LabSettings
+from lab.software import image
 
 CLUSTER_COLUMNS = ("name", "region", "status", "endpoint", "kubeconfig")
 VM_COLUMNS = ("instance_id", "name", "address", "state", "container", "region")

@@ -12,7 +12,7 @@ from botocore.loaders import JSONFileLoader
 from tests.ansible_runs import starts_ansible
 from tests.repository import ROOT
 
-pytest.register_assert_rewrite("tests.e2e.result")
+pytest.register_assert_rewrite("tests.e2e.harness.result")
 init_plugin_loader([str(ROOT / "collections")])
 # Each test with moto has a new session, which would parse the models of AWS's services again
 JSONFileLoader.load_file = staticmethod(cache(JSONFileLoader().load_file))

@@ -44,7 +44,7 @@ jobs:
         id: ndb
         with:
           path: build/ndb
-          key: ndb-${{ hashFiles('lab/ndb_*.py', 'lab/vm/**') }}
+          key: ndb-${{ hashFiles('lab/software/ndb_*.py', 'lab/vm/**') }}
       - name: Build NDB
         if: steps.ndb.outputs.cache-hit != 'true'
         run: |

@@ -19,11 +19,11 @@ from pathlib import Path
 from time import monotonic, time
 from typing import Any
 
-from lab import podman
 from lab.errors import LabError
 from lab.files import exclusive, write_atomically
 from lab.hadoop.configuration import NDB, SITE, parse_xml
-from lab.network import network_name
+from lab.machines import podman
+from lab.machines.network import network_name
 from lab.openwhisk.handlers import Invocation
 from lab.settings import LabSettings
 

@@ -16,7 +16,6 @@ from pathlib import Path
 from typing import Any
 from zlib import crc32
 
-from lab import image
 from lab.files import exclusive
 from lab.hadoop import behavior, configuration
 from lab.hadoop.action_containers import ActionFailed, Containers
@@ -32,6 +31,7 @@ from lab.openwhisk.pool import Pools
 from lab.openwhisk.queue import count_wait
 from lab.openwhisk.release import Invoker, ReleaseState
 from lab.settings import LabFiles, LabSettings
+from lab.software import image
 
 VARIABLE = "LAMBDAFS_NAMENODE_CONF"
 FAMILY = "generic-namenode"

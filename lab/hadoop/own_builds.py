@@ -13,8 +13,8 @@ from pathlib import Path
 from lab.errors import LabError
 from lab.files import sha256_of, write_atomically
 from lab.hadoop import packing
-from lab.ndb_programs import MOST_GLIBC, needed_glibc
 from lab.settings import cache_root
+from lab.software.ndb_programs import MOST_GLIBC, needed_glibc
 
 HADOOP, HOPSFS, JDK = "hadoop-lambdafs.tar.gz", "hadoop-hopsfs.tar.gz", "jdk.tar.gz"
 VARIABLES = {

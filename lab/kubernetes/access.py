@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from lab.aws.moto_fixes.eks_access import POLICY_PREFIX, POLICY_ROLES
+from lab.aws.moto_fixes.eks_store import Cluster
 from lab.kubernetes.api import Api, path_of
 from lab.kubernetes.defaults import binding
-from lab.moto_fixes.eks_access import POLICY_PREFIX, POLICY_ROLES
-from lab.moto_fixes.eks_store import Cluster
 
 _BINDINGS = "apis/rbac.authorization.k8s.io/v1/rolebindings"
 _NAMESPACES = "api/v1/namespaces"

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import threading
 
+from lab.aws.moto_fixes import eks_store, node_instances
+from lab.aws.moto_fixes.eks_addons import CATALOGUE
+from lab.aws.moto_fixes.eks_store import Addon, Cluster, now
 from lab.kubernetes.api import Api, Object, path_of
 from lab.kubernetes.timing import CHANGE_SECONDS, STALE_SECONDS
 from lab.kubernetes.volumes import ACCOUNT, ROLE_ANNOTATION
-from lab.moto_fixes import eks_store, node_instances
-from lab.moto_fixes.eks_addons import CATALOGUE
-from lab.moto_fixes.eks_store import Addon, Cluster, now
 from lab.node.software import IDLE_IMAGE
 
 NAMESPACE = "kube-system"

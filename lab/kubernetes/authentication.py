@@ -8,12 +8,12 @@ from typing import Any
 
 import yaml
 
+from lab.aws.moto_fixes import eks_access, identities
+from lab.aws.moto_fixes.eks_store import AccessEntry, Cluster, now
 from lab.kubernetes import tokens
 from lab.kubernetes.api import Api, path_of
 from lab.kubernetes.defaults import policy_group
 from lab.kubernetes.pki import ADMIN_GROUP
-from lab.moto_fixes import eks_access, identities
-from lab.moto_fixes.eks_store import AccessEntry, Cluster, now
 
 _log = logging.getLogger(__name__)
 

@@ -14,17 +14,17 @@ from typing import Any
 from moto.ec2.exceptions import EC2ClientError
 from moto.ec2.models import ec2_backends
 
-from lab import names as names_module
+from lab.aws.gateway import WEBHOOK_PATH
+from lab.aws.moto_fixes import eks_store
+from lab.aws.moto_fixes.eks_store import Cluster, now
 from lab.errors import LabError
-from lab.gateway import WEBHOOK_PATH
 from lab.kubernetes import authentication, defaults
 from lab.kubernetes.api import Api
 from lab.kubernetes.control_plane import ControlPlane
 from lab.kubernetes.parts import parts_of
 from lab.kubernetes.reconciler import Reconciler
 from lab.kubernetes.timing import CHANGE_SECONDS, CREATION_SECONDS
-from lab.moto_fixes import eks_store
-from lab.moto_fixes.eks_store import Cluster, now
+from lab.machines import names as names_module
 from lab.node import software
 from lab.settings import LabSettings
 

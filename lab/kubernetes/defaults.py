@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from lab.aws.moto_fixes.eks_access import POLICY_ROLES
 from lab.kubernetes.api import Api, Object, path_of
-from lab.moto_fixes.eks_access import POLICY_ROLES
 
 POLICY_GROUP = "eks-access-policy"
 

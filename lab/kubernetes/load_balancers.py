@@ -11,7 +11,11 @@ from moto.ec2.models import ec2_backends
 from moto.elb.models import elb_backends
 from moto.iam.models import iam_backends
 
-from lab import faults
+from lab.aws import faults
+from lab.aws.moto_fixes import node_instances
+from lab.aws.moto_fixes.eks_clusters import OWNED, cluster_tag
+from lab.aws.moto_fixes.eks_store import Cluster
+from lab.aws.moto_fixes.load_balancers import address_of
 from lab.files import write_atomically
 from lab.kubernetes import addresses, balancer_plan
 from lab.kubernetes.api import Api, Object, path_of
@@ -19,10 +23,6 @@ from lab.kubernetes.balancer_plan import Port
 from lab.kubernetes.control_plane import ControlPlane
 from lab.kubernetes.events import Events
 from lab.kubernetes.forwarder_process import ForwarderProcess
-from lab.moto_fixes import node_instances
-from lab.moto_fixes.eks_clusters import OWNED, cluster_tag
-from lab.moto_fixes.eks_store import Cluster
-from lab.moto_fixes.load_balancers import address_of
 
 FINALIZER = "service.kubernetes.io/load-balancer-cleanup"
 ROLE_TAGS = {True: "kubernetes.io/role/internal-elb", False: "kubernetes.io/role/elb"}

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import threading
 
+from lab.aws.moto_fixes import eks_access, eks_store, node_instances
+from lab.aws.moto_fixes.eks_store import now
 from lab.errors import LabError
 from lab.kubernetes import nodes
 from lab.kubernetes.api import Api, Object, path_of
@@ -11,8 +13,6 @@ from lab.kubernetes.kubelets import Kubelets
 from lab.kubernetes.nodes import Node
 from lab.kubernetes.packages import VERSION
 from lab.kubernetes.timing import CHANGE_SECONDS
-from lab.moto_fixes import eks_access, eks_store, node_instances
-from lab.moto_fixes.eks_store import now
 from lab.node.containers import Containers
 
 _NODES = "api/v1/nodes"

@@ -5,6 +5,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Callable, Mapping
 
+from lab.aws.moto_fixes.eks_store import Cluster
 from lab.kubernetes.access import Access
 from lab.kubernetes.addons import Addons
 from lab.kubernetes.api import Api
@@ -17,7 +18,6 @@ from lab.kubernetes.pod_addresses import VpcAddresses
 from lab.kubernetes.pods import Pods
 from lab.kubernetes.reconciler import Part
 from lab.kubernetes.volumes import Volumes
-from lab.moto_fixes.eks_store import Cluster
 from lab.node.containers import Containers
 from lab.node.dns import Dns
 from lab.settings import LabSettings

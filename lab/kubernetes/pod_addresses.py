@@ -6,10 +6,10 @@ import threading
 from ipaddress import IPv4Network
 from typing import Any
 
+from lab.aws.moto_fixes import instances
 from lab.kubernetes import nodes
 from lab.kubernetes.api import Object
 from lab.kubernetes.pod_files import Missing
-from lab.moto_fixes import instances
 
 
 class VpcAddresses:

@@ -12,12 +12,12 @@ import yaml
 from moto.ec2.models import ec2_backends
 from moto.iam.models import iam_backends
 
+from lab.aws.moto_fixes import eks_roles
+from lab.aws.moto_fixes.eks_clusters import OWNED, cluster_tag
+from lab.aws.moto_fixes.eks_store import Cluster
 from lab.kubernetes.api import Api, Object, path_of
 from lab.kubernetes.events import Events
 from lab.kubernetes.quantities import number
-from lab.moto_fixes import eks_roles
-from lab.moto_fixes.eks_clusters import OWNED, cluster_tag
-from lab.moto_fixes.eks_store import Cluster
 
 DRIVER = "ebs.csi.aws.com"
 PROVISIONERS = (DRIVER, "kubernetes.io/aws-ebs")

@@ -10,11 +10,11 @@ from collections.abc import Mapping
 from pathlib import Path
 from time import monotonic
 
-from lab import network, podman
 from lab.errors import LabError
 from lab.files import exclusive
 from lab.kubernetes.control_plane import POLL_SECONDS, READY_SECONDS, ControlPlane
 from lab.kubernetes.nodes import KUBELET_PORT
+from lab.machines import network, podman
 from lab.node import configuration, dns, mirror, software
 from lab.settings import LabSettings
 

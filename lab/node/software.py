@@ -6,13 +6,13 @@ import hashlib
 from dataclasses import replace
 from pathlib import Path
 
-from lab import mmdebstrap
 from lab.errors import LabError
 from lab.files import exclusive
 from lab.kubernetes import packages
 from lab.node import archives
 from lab.report import Report
 from lab.settings import LabFiles, path_variable
+from lab.software import mmdebstrap
 
 IDLE_IMAGE = "localhost/lambdafs-lab/pause:1"
 """The image of each pod's sandbox, and of the add-ons, whose work the lab does."""

@@ -6,17 +6,17 @@ from contextlib import ExitStack
 
 import pytest
 
-from tests.e2e.api_only import account, endpoint, environment
-from tests.e2e.backups import SMALL
-from tests.e2e.builds import write_bundle
-from tests.e2e.deadline import ADMINISTRATOR, create_policies
-from tests.e2e.eks_versions import PREVIOUS
-from tests.e2e.leaks import SUPER_USER_FILE, VERBOSE, Recording
-from tests.e2e.own_machines import researcher
-from tests.e2e.packaging import checkout, git_url, tarball
-from tests.e2e.planted_secrets import plant, served_tools
-from tests.e2e.site import COMPLETE, QUICK_CHECKPOINTS, SHORT_DRAIN, running_site
-from tests.e2e.writers import ENSEMBLE
+from tests.e2e.aws.api_only import account, endpoint, environment
+from tests.e2e.aws.deadline import ADMINISTRATOR, create_policies
+from tests.e2e.aws.eks_versions import PREVIOUS
+from tests.e2e.harness.leaks import SUPER_USER_FILE, VERBOSE, Recording
+from tests.e2e.harness.packaging import checkout, git_url, tarball
+from tests.e2e.harness.planted_secrets import plant, served_tools
+from tests.e2e.harness.site import COMPLETE, QUICK_CHECKPOINTS, SHORT_DRAIN, running_site
+from tests.e2e.own.own_machines import researcher
+from tests.e2e.services.backups import SMALL
+from tests.e2e.services.builds import write_bundle
+from tests.e2e.services.writers import ENSEMBLE
 
 __all__ = ["account", "checkout", "endpoint", "environment", "git_url", "tarball"]
 

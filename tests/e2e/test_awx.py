@@ -16,15 +16,15 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.api_only import settled_resources
-from tests.e2e.awx_api import PRIVATE_URL, Controller, running_controller
-from tests.e2e.awx_jobs import Awx, login, needs_awx_collection
-from tests.e2e.checkouts import copy_checkout
-from tests.e2e.releases import extract_release
-from tests.e2e.result import Result
-from tests.e2e.shell import TASK_RECORDER, as_typed, extra_vars, run
-from tests.e2e.site import program
-from tests.e2e.teardown_account import Account
+from tests.e2e.aws.api_only import settled_resources
+from tests.e2e.aws.teardown_account import Account
+from tests.e2e.harness.checkouts import copy_checkout
+from tests.e2e.harness.releases import extract_release
+from tests.e2e.harness.result import Result
+from tests.e2e.harness.shell import TASK_RECORDER, as_typed, extra_vars, run
+from tests.e2e.harness.site import program
+from tests.e2e.services.awx_api import PRIVATE_URL, Controller, running_controller
+from tests.e2e.services.awx_jobs import Awx, login, needs_awx_collection
 from tests.repository import commit_all
 
 pytestmark = [pytest.mark.e2e, needs_awx_collection]

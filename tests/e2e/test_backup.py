@@ -15,13 +15,13 @@ from pathlib import Path
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._drill_marks import mark_of
 
-from tests.e2e.backups import BACKUP, CONFIRMED, DATA_NODES, RESTORE, SMALL, TABLE, in_s3, insert, rows, stored
-from tests.e2e.database import DATABASE, password_file, sql
-from tests.e2e.faults import killed, outage, play_with_fault, unreachable
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.result import Task
-from tests.e2e.site import CLUSTER, QUICK_CHECKPOINTS, Site
-from tests.e2e.writers import Writer
+from tests.e2e.harness.faults import killed, outage, play_with_fault, unreachable
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.result import Task
+from tests.e2e.harness.site import CLUSTER, QUICK_CHECKPOINTS, Site
+from tests.e2e.services.backups import BACKUP, CONFIRMED, DATA_NODES, RESTORE, SMALL, TABLE, in_s3, insert, rows, stored
+from tests.e2e.services.database import DATABASE, password_file, sql
+from tests.e2e.services.writers import Writer
 
 pytestmark = pytest.mark.e2e
 

@@ -11,9 +11,9 @@ import json
 import pytest
 
 from lab.hadoop import behavior, namenode_image, packing
-from tests.e2e.builds import deploy, write_bundle
-from tests.e2e.drivers import DRIVER, HADOOP_CONF, on_driver
-from tests.e2e.scaling import CLIENTS, running
+from tests.e2e.aws.scaling import CLIENTS, running
+from tests.e2e.services.builds import deploy, write_bundle
+from tests.e2e.services.drivers import DRIVER, HADOOP_CONF, on_driver
 
 pytestmark = pytest.mark.e2e
 

@@ -10,10 +10,10 @@ import boto3
 import pytest
 from botocore.exceptions import ClientError
 
-from lab.api import LIMITED_KEY
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.policies import attached, generated_policy, released_policy
-from tests.e2e.teardown_account import Account, cluster_tags, spec
+from lab.aws.api import LIMITED_KEY
+from tests.e2e.aws.policies import attached, generated_policy, released_policy
+from tests.e2e.aws.teardown_account import Account, cluster_tags, spec
+from tests.e2e.harness.lab_under_test import wait_for
 
 Clients = Callable[[str], Any]
 Attempt = tuple[str, str, dict[str, Any]]

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.packaging import COLLECTION, run
+from tests.e2e.harness.packaging import COLLECTION, run
 from tests.repository import ROOT
 
 REPOSITORY_ONLY = {"Makefile", "lab", "molecule", "bench", "tools", ".ci", ".venv", ".cache", "build", "collections"}

@@ -9,12 +9,12 @@ import shutil
 import pytest
 import yaml
 
-from tests.e2e.builds import deploy, write_bundle
-from tests.e2e.drivers import on_driver
-from tests.e2e.experiments import EXPERIMENT, FEW_FILES, ONE_SHORT_RUN, results, save_experiment, table
-from tests.e2e.result import Task
-from tests.e2e.scaling import group_sizes
-from tests.e2e.site import CHECKOUT
+from tests.e2e.aws.scaling import group_sizes
+from tests.e2e.harness.result import Task
+from tests.e2e.harness.site import CHECKOUT
+from tests.e2e.services.builds import deploy, write_bundle
+from tests.e2e.services.drivers import on_driver
+from tests.e2e.services.experiments import EXPERIMENT, FEW_FILES, ONE_SHORT_RUN, results, save_experiment, table
 
 pytestmark = pytest.mark.e2e
 

@@ -10,14 +10,14 @@ from datetime import datetime
 import psutil
 import pytest
 
-from lab.faults import SHORTAGES
-from tests.e2e.backups import ZOOKEEPER
-from tests.e2e.deadline import Deadline
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.scaling import group_sizes, running
-from tests.e2e.shell import extra_vars
-from tests.e2e.teardown_account import cluster_tags, spec
-from tests.e2e.writers import Writers
+from lab.aws.faults import SHORTAGES
+from tests.e2e.aws.deadline import Deadline
+from tests.e2e.aws.scaling import group_sizes, running
+from tests.e2e.aws.teardown_account import cluster_tags, spec
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.shell import extra_vars
+from tests.e2e.services.backups import ZOOKEEPER
+from tests.e2e.services.writers import Writers
 
 pytestmark = pytest.mark.e2e
 

@@ -9,12 +9,12 @@ from datetime import timedelta
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
-from tests.e2e.api_only import CLUSTER, EKS_CLUSTER, await_settled
-from tests.e2e.api_operator import SET, client, deadline, policies, run, running
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.policies import attached, released_policy
-from tests.e2e.site import ONLY_ZOOKEEPER
-from tests.e2e.teardown_account import cluster_tags, spec
+from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, await_settled
+from tests.e2e.aws.api_operator import SET, client, deadline, policies, run, running
+from tests.e2e.aws.policies import attached, released_policy
+from tests.e2e.aws.teardown_account import cluster_tags, spec
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.site import ONLY_ZOOKEEPER
 
 __all__ = ["client", "deadline", "policies", "run"]
 
@@ -54,8 +54,8 @@ def test_a_failed_step_keeps_only_its_tier_running(run, policies, deadline, acco
 def test_the_tiers_stop_in_order_and_a_run_does_not_interfere(run, policies, deadline, account, client):
     run(SET).succeeded()
     sizes = ("lambdafs_client_count=2", "lambdafs_ndb_sql_count=1")
-    run(*sizes, playbook="tests/e2e/account_lifecycle.yml", options=("--tags", "provision")).succeeded()
-    run(playbook="tests/e2e/account_eks.yml").succeeded()
+    run(*sizes, playbook="tests/e2e/playbooks/account_lifecycle.yml", options=("--tags", "provision")).succeeded()
+    run(playbook="tests/e2e/playbooks/account_eks.yml").succeeded()
     launch(account, "edited")
     before, others, eks = running(account), running(account, "other"), client("eks")
 

@@ -14,17 +14,17 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 from lab.kubernetes import node_logs
-from tests.e2e.backups import DATA_NODES
-from tests.e2e.database import MANAGER
-from tests.e2e.diagnostics import PASSPHRASE, bundle, output, ssh
-from tests.e2e.drivers import DRIVER, on_driver
-from tests.e2e.experiments import SHORT_BENCHMARK
-from tests.e2e.faults import unreachable
-from tests.e2e.journals import failing
-from tests.e2e.leaks import VERBOSE
-from tests.e2e.openwhisk import Platform
-from tests.e2e.shell import extra_vars
-from tests.e2e.writers import ENSEMBLE
+from tests.e2e.harness.faults import unreachable
+from tests.e2e.harness.journals import failing
+from tests.e2e.harness.leaks import VERBOSE
+from tests.e2e.harness.shell import extra_vars
+from tests.e2e.services.backups import DATA_NODES
+from tests.e2e.services.database import MANAGER
+from tests.e2e.services.diagnostics import PASSPHRASE, bundle, output, ssh
+from tests.e2e.services.drivers import DRIVER, on_driver
+from tests.e2e.services.experiments import SHORT_BENCHMARK
+from tests.e2e.services.openwhisk import Platform
+from tests.e2e.services.writers import ENSEMBLE
 
 pytestmark = pytest.mark.e2e
 

@@ -14,11 +14,11 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.result import Result, Task
-from tests.e2e.scaling import CLIENTS, identities, running
-from tests.e2e.shell import extra_vars
-from tests.e2e.site import CLUSTER, ONLY_ZOOKEEPER, Site, running_site
+from tests.e2e.aws.scaling import CLIENTS, identities, running
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.result import Result, Task
+from tests.e2e.harness.shell import extra_vars
+from tests.e2e.harness.site import CLUSTER, ONLY_ZOOKEEPER, Site, running_site
 
 pytestmark = pytest.mark.e2e
 

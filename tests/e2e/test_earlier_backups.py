@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e import releases
-from tests.e2e.backups import BACKUP, CONFIRMED, RESTORE, SMALLEST, in_s3, insert, rows
-from tests.e2e.site import QUICK_CHECKPOINTS, Site
+from tests.e2e.harness import releases
+from tests.e2e.harness.site import QUICK_CHECKPOINTS, Site
+from tests.e2e.services.backups import BACKUP, CONFIRMED, RESTORE, SMALLEST, in_s3, insert, rows
 
 pytestmark = pytest.mark.e2e
 

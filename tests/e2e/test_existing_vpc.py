@@ -10,12 +10,12 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.checkouts import copy_checkout
-from tests.e2e.policies import generated_policy
-from tests.e2e.resource_counts import resource_counts
-from tests.e2e.result import Result
-from tests.e2e.shell import extra_vars, run
-from tests.e2e.site import CLUSTER, Site, running_site
+from tests.e2e.aws.policies import generated_policy
+from tests.e2e.aws.resource_counts import resource_counts
+from tests.e2e.harness.checkouts import copy_checkout
+from tests.e2e.harness.result import Result
+from tests.e2e.harness.shell import extra_vars, run
+from tests.e2e.harness.site import CLUSTER, Site, running_site
 
 pytestmark = pytest.mark.e2e
 

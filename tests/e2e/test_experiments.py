@@ -11,15 +11,23 @@ from contextlib import nullcontext
 
 import pytest
 
-from tests.e2e.backups import follow_advice
-from tests.e2e.drivers import DRIVER, HOPSFS_DRIVER, driver_properties, on_driver
-from tests.e2e.experiments import EXPERIMENT, FEW_FILES, ONE_SHORT_RUN, has_figure, results, save_experiment, table
-from tests.e2e.faults import outage, play_with_fault, unreachable
-from tests.e2e.journals import failing
-from tests.e2e.openwhisk import Platform, action_names
-from tests.e2e.result import Task
-from tests.e2e.scaling import HOPSFS_CLIENTS, group_sizes, identities, running
-from tests.e2e.site import COMPLETE_DEPLOYMENTS
+from tests.e2e.aws.scaling import HOPSFS_CLIENTS, group_sizes, identities, running
+from tests.e2e.harness.faults import outage, play_with_fault, unreachable
+from tests.e2e.harness.journals import failing
+from tests.e2e.harness.result import Task
+from tests.e2e.harness.site import COMPLETE_DEPLOYMENTS
+from tests.e2e.services.backups import follow_advice
+from tests.e2e.services.drivers import DRIVER, HOPSFS_DRIVER, driver_properties, on_driver
+from tests.e2e.services.experiments import (
+    EXPERIMENT,
+    FEW_FILES,
+    ONE_SHORT_RUN,
+    has_figure,
+    results,
+    save_experiment,
+    table,
+)
+from tests.e2e.services.openwhisk import Platform, action_names
 
 pytestmark = pytest.mark.e2e
 

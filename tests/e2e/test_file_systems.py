@@ -8,10 +8,19 @@ import re
 import pytest
 
 from lab.hadoop.basic_test import DEFAULT_CONFIGURATION
-from tests.e2e.database import DATABASE, MANAGER
-from tests.e2e.drivers import BENCHMARK, DRIVER, HOPSFS_DRIVER, driver_properties, formats, hadoop_properties, on_driver
-from tests.e2e.kubectl_releases import kubectl_releases
-from tests.e2e.links import (
+from tests.e2e.harness.site import CLUSTER, COMPLETE_DEPLOYMENTS
+from tests.e2e.services.database import DATABASE, MANAGER
+from tests.e2e.services.drivers import (
+    BENCHMARK,
+    DRIVER,
+    HOPSFS_DRIVER,
+    driver_properties,
+    formats,
+    hadoop_properties,
+    on_driver,
+)
+from tests.e2e.services.kubectl_releases import kubectl_releases
+from tests.e2e.services.links import (
     PORT,
     ZNODES_EACH,
     ZOOKEEPER,
@@ -20,8 +29,7 @@ from tests.e2e.links import (
     missing_action,
     wrong_password,
 )
-from tests.e2e.openwhisk import Platform, action_names
-from tests.e2e.site import CLUSTER, COMPLETE_DEPLOYMENTS
+from tests.e2e.services.openwhisk import Platform, action_names
 
 pytestmark = pytest.mark.e2e
 

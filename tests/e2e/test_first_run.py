@@ -17,12 +17,12 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.li
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import iam_policies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown import removal as deployment_removal
 
-from lab.api import LIMITED_KEY
-from tests.e2e.api_only import CLUSTER, await_settled, changed, play
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.policies import DEFAULTS, RELEASES, attached, generated_policy, released_policy
-from tests.e2e.teardown_account import Account, cluster_tags, spec
-from tests.e2e.teardown_cloud import BOOT_TAG
+from lab.aws.api import LIMITED_KEY
+from tests.e2e.aws.api_only import CLUSTER, await_settled, changed, play
+from tests.e2e.aws.policies import DEFAULTS, RELEASES, attached, generated_policy, released_policy
+from tests.e2e.aws.teardown_account import Account, cluster_tags, spec
+from tests.e2e.aws.teardown_cloud import BOOT_TAG
+from tests.e2e.harness.lab_under_test import wait_for
 
 ADMINISTRATOR = "testing-key-id"
 IAM = "arn:aws:iam::123456789012"
@@ -193,7 +193,7 @@ def test_an_instance_starts_right_after_a_type_change(
         ec2.modify_instance_attribute(InstanceId=ids[0], InstanceType={"Value": "t3.large"})
 
     given = f"tasks_file={tasks_file} instance_id={ids[0]} new_type=t3.large"
-    result = play(environment, "-e", given, playbook="tests/e2e/type_change.yml")
+    result = play(environment, "-e", given, playbook="tests/e2e/playbooks/type_change.yml")
 
     assert result.returncode == 0, result.stdout + result.stderr
     assert changed(result) == 1
@@ -212,7 +212,7 @@ def test_a_start_is_retried_while_another_instance_is_pending(environment: dict[
     ec2.create_tags(Resources=[other], Tags=[{"Key": BOOT_TAG, "Value": "15"}])
 
     given = f"tasks_file=instances.yml instance_id={resized} other_id={other} new_type=t3.large"
-    result = play(environment, "-e", given, playbook="tests/e2e/type_change.yml")
+    result = play(environment, "-e", given, playbook="tests/e2e/playbooks/type_change.yml")
 
     assert result.returncode == 0, result.stdout + result.stderr
     assert changed(result) == 1

@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.openwhisk import Platform, helm_4
-from tests.e2e.result import Result
-from tests.e2e.shell import extra_vars
-from tests.e2e.site import CHECKOUT, Site
+from tests.e2e.harness.result import Result
+from tests.e2e.harness.shell import extra_vars
+from tests.e2e.harness.site import CHECKOUT, Site
+from tests.e2e.services.openwhisk import Platform, helm_4
 
 pytestmark = pytest.mark.e2e
 

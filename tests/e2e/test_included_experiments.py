@@ -8,7 +8,8 @@ from operator import itemgetter
 import pytest
 import yaml
 
-from tests.e2e.experiments import (
+from tests.e2e.aws.scaling import group_sizes
+from tests.e2e.services.experiments import (
     EXPERIMENT,
     FEW_FILES,
     ONE_SHORT_RUN,
@@ -18,7 +19,6 @@ from tests.e2e.experiments import (
     save_experiment,
     table,
 )
-from tests.e2e.scaling import group_sizes
 
 pytestmark = pytest.mark.e2e
 

@@ -6,9 +6,9 @@ from collections import Counter
 
 import pytest
 
-from tests.e2e.api_only import CLUSTER, served, settled_resources
-from tests.e2e.api_operator import PROVISIONING, SMALL, client, policies, run, running
-from tests.e2e.lab_under_test import SEED
+from tests.e2e.aws.api_only import CLUSTER, served, settled_resources
+from tests.e2e.aws.api_operator import PROVISIONING, SMALL, client, policies, run, running
+from tests.e2e.harness.lab_under_test import SEED
 
 __all__ = ["client", "policies", "run"]
 

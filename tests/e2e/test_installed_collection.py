@@ -12,19 +12,19 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e import releases
-from tests.e2e.backups import BACKUP, insert
-from tests.e2e.database import sql
-from tests.e2e.drivers import DRIVER, on_driver
-from tests.e2e.links import ZOOKEEPER
-from tests.e2e.openwhisk import Platform
-from tests.e2e.packaging import COLLECTION, UNREACHABLE, run
-from tests.e2e.result import Result, Task
-from tests.e2e.shell import as_typed
-from tests.e2e.site import Site, program, running_site
-from tests.e2e.takeover import CREATE_FILES, assert_serves_files, contents, volumes
-from tests.e2e.unprivileged import Operator, unprivileged_operator
-from tests.e2e.writers import Writers
+from tests.e2e.harness import releases
+from tests.e2e.harness.packaging import COLLECTION, UNREACHABLE, run
+from tests.e2e.harness.result import Result, Task
+from tests.e2e.harness.shell import as_typed
+from tests.e2e.harness.site import Site, program, running_site
+from tests.e2e.harness.takeover import CREATE_FILES, assert_serves_files, contents, volumes
+from tests.e2e.harness.unprivileged import Operator, unprivileged_operator
+from tests.e2e.services.backups import BACKUP, insert
+from tests.e2e.services.database import sql
+from tests.e2e.services.drivers import DRIVER, on_driver
+from tests.e2e.services.links import ZOOKEEPER
+from tests.e2e.services.openwhisk import Platform
+from tests.e2e.services.writers import Writers
 from tests.ssh_agent import add_key
 
 SETTINGS = {"lambdafs_size": "trial", "lambdafs_zookeeper_count": 1}

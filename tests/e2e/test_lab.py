@@ -16,9 +16,9 @@ from typing import Any
 import pytest
 from botocore.exceptions import ClientError
 
-from lab import network
-from tests.e2e.journals import check_lab, failing
-from tests.e2e.lab_under_test import REGION, Lab, known_hosts_of, run, started, traces, wait_for
+from lab.machines import network
+from tests.e2e.harness.journals import check_lab, failing
+from tests.e2e.harness.lab_under_test import REGION, Lab, known_hosts_of, run, started, traces, wait_for
 
 SUBNET = ipaddress.IPv4Network("10.1.0.0/16")
 KEY_NAME = "operator"

@@ -23,9 +23,9 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
 
+from lab.aws.moto_fixes.eks_store import now
 from lab.kubernetes import packages
-from lab.moto_fixes.eks_store import now
-from tests.e2e.lab_under_test import REGION, Lab, known_hosts_of, run, started, traces, wait_for
+from tests.e2e.harness.lab_under_test import REGION, Lab, known_hosts_of, run, started, traces, wait_for
 
 SUBNET = "10.7.0.0/16"
 NAME = "one"

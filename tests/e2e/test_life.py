@@ -18,23 +18,23 @@ import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import session
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import read_role_options
 
-from lab import podman
-from tests.e2e import planted_secrets as planted
-from tests.e2e.addons import addon_states
-from tests.e2e.backups import CONFIRMED, DATA_NODES, rows, stored
-from tests.e2e.database import MANAGER, password_file
-from tests.e2e.deadline import ADMINISTRATOR, Deadline, create_policies
-from tests.e2e.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
-from tests.e2e.experiments import FEW_FILES, ONE_SHORT_RUN, SHORT_BENCHMARK, has_figure, save_experiment, table
-from tests.e2e.faults import container, play_with_fault
-from tests.e2e.leaks import SUPER_USER_FILE, Recording
-from tests.e2e.openwhisk import Platform, action_names, command_lines
-from tests.e2e.resource_counts import account_summary
-from tests.e2e.result import Task
-from tests.e2e.scaling import CLIENTS, running
-from tests.e2e.shell import extra_vars
-from tests.e2e.site import COMPLETE_DEPLOYMENTS, SECOND, SHORT_DRAIN, program, running_site
-from tests.e2e.writers import ENSEMBLE, Writers
+from lab.machines import podman
+from tests.e2e.aws.addons import addon_states
+from tests.e2e.aws.deadline import ADMINISTRATOR, Deadline, create_policies
+from tests.e2e.aws.resource_counts import account_summary
+from tests.e2e.aws.scaling import CLIENTS, running
+from tests.e2e.harness import planted_secrets as planted
+from tests.e2e.harness.faults import container, play_with_fault
+from tests.e2e.harness.leaks import SUPER_USER_FILE, Recording
+from tests.e2e.harness.result import Task
+from tests.e2e.harness.shell import extra_vars
+from tests.e2e.harness.site import COMPLETE_DEPLOYMENTS, SECOND, SHORT_DRAIN, program, running_site
+from tests.e2e.services.backups import CONFIRMED, DATA_NODES, rows, stored
+from tests.e2e.services.database import MANAGER, password_file
+from tests.e2e.services.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
+from tests.e2e.services.experiments import FEW_FILES, ONE_SHORT_RUN, SHORT_BENCHMARK, has_figure, save_experiment, table
+from tests.e2e.services.openwhisk import Platform, action_names, command_lines
+from tests.e2e.services.writers import ENSEMBLE, Writers
 
 pytestmark = pytest.mark.e2e
 

@@ -11,7 +11,7 @@ from dataclasses import replace
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import read_record
 
-from tests.e2e.journals import failing
+from tests.e2e.harness.journals import failing
 
 pytestmark = pytest.mark.e2e
 

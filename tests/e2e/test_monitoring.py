@@ -14,10 +14,10 @@ from urllib.request import urlopen
 
 import pytest
 
-from tests.e2e.backups import SMALLEST
-from tests.e2e.database import MANAGER
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.site import QUICK_CHECKPOINTS, Site
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.site import QUICK_CHECKPOINTS, Site
+from tests.e2e.services.backups import SMALLEST
+from tests.e2e.services.database import MANAGER
 
 pytestmark = pytest.mark.e2e
 
@@ -58,7 +58,7 @@ def test_every_target_is_up_and_every_panel_has_data(site: Site) -> None:
     site.play(MONITORING, "--check").succeeded()
     site.shell("ansible-playbook playbooks/monitoring.yml").succeeded()
     site.play(MONITORING).unchanged()
-    site.play("tests/e2e/prometheus.yml").succeeded()
+    site.play("tests/e2e/playbooks/prometheus.yml").succeeded()
     wait_for(
         lambda: [target["health"] for target in query_api(site, "targets")["activeTargets"]] == ["up"] * 6,
         "an answer of four VMs, ZooKeeper and the database",

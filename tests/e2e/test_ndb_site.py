@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.database import DATABASE, MANAGER, password_file, sql
-from tests.e2e.site import Site
+from tests.e2e.harness.site import Site
+from tests.e2e.services.database import DATABASE, MANAGER, password_file, sql
 
 pytestmark = pytest.mark.e2e
 

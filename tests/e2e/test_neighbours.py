@@ -14,11 +14,11 @@ from functools import partial
 
 import pytest
 
-from tests.e2e.backups import BACKUP, CONFIRMED, RESTORE
-from tests.e2e.lab_under_test import SEED
-from tests.e2e.resource_counts import resource_counts
-from tests.e2e.site import CLUSTER, COMPLETE, ONLY_ZOOKEEPER, QUICK_CHECKPOINTS, SHORT_DRAIN, running_site
-from tests.e2e.snapshot import differences, snapshot
+from tests.e2e.aws.resource_counts import resource_counts
+from tests.e2e.aws.snapshot import differences, snapshot
+from tests.e2e.harness.lab_under_test import SEED
+from tests.e2e.harness.site import CLUSTER, COMPLETE, ONLY_ZOOKEEPER, QUICK_CHECKPOINTS, SHORT_DRAIN, running_site
+from tests.e2e.services.backups import BACKUP, CONFIRMED, RESTORE
 
 pytestmark = pytest.mark.e2e
 

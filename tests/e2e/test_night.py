@@ -18,20 +18,20 @@ from pathlib import Path
 import psutil
 import pytest
 
-from lab.api import LIMITED_KEY
-from tests.e2e import packaging
-from tests.e2e.checkouts import copy_checkout
-from tests.e2e.deadline import ADMINISTRATOR, Deadline, create_policies
-from tests.e2e.drivers import DRIVER, HOPSFS_DRIVER
-from tests.e2e.experiments import FEW_FILES, has_figure, results, table
-from tests.e2e.faults import unreachable
-from tests.e2e.journals import failing
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.result import RECAP
-from tests.e2e.scaling import CLIENTS, group_sizes, running
-from tests.e2e.shell import as_typed, extra_vars, terminal
-from tests.e2e.site import program
-from tests.e2e.unprivileged import ACCOUNT, Operator
+from lab.aws.api import LIMITED_KEY
+from tests.e2e.aws.deadline import ADMINISTRATOR, Deadline, create_policies
+from tests.e2e.aws.scaling import CLIENTS, group_sizes, running
+from tests.e2e.harness import packaging
+from tests.e2e.harness.checkouts import copy_checkout
+from tests.e2e.harness.faults import unreachable
+from tests.e2e.harness.journals import failing
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.result import RECAP
+from tests.e2e.harness.shell import as_typed, extra_vars, terminal
+from tests.e2e.harness.site import program
+from tests.e2e.harness.unprivileged import ACCOUNT, Operator
+from tests.e2e.services.drivers import DRIVER, HOPSFS_DRIVER
+from tests.e2e.services.experiments import FEW_FILES, has_figure, results, table
 from tests.repository import ROOT
 from tests.web import serving
 

@@ -13,11 +13,11 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import session
 
 from lab.hadoop.operations import PREWARM
-from tests.e2e.drivers import DRIVER
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.openwhisk import Platform, action_names
-from tests.e2e.result import Task
-from tests.e2e.site import COMPLETE_DEPLOYMENTS
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.result import Task
+from tests.e2e.harness.site import COMPLETE_DEPLOYMENTS
+from tests.e2e.services.drivers import DRIVER
+from tests.e2e.services.openwhisk import Platform, action_names
 
 pytestmark = pytest.mark.e2e
 

@@ -12,12 +12,12 @@ import boto3
 import pytest
 from botocore.exceptions import ClientError
 
-from lab.api import LIMITED_KEY
-from tests.e2e.api_only import CLUSTER, EKS_CLUSTER, changed, play, settled_resources
-from tests.e2e.api_operator import client
-from tests.e2e.policies import attached, generated_policy, released_policy
-from tests.e2e.result import Result
-from tests.e2e.teardown_account import Account, cluster_tags, spec
+from lab.aws.api import LIMITED_KEY
+from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, changed, play, settled_resources
+from tests.e2e.aws.api_operator import client
+from tests.e2e.aws.policies import attached, generated_policy, released_policy
+from tests.e2e.aws.teardown_account import Account, cluster_tags, spec
+from tests.e2e.harness.result import Result
 
 __all__ = ["client"]
 
@@ -85,7 +85,7 @@ def test_the_operator_policy_covers_the_lifecycle_of_a_deployment(
 
     def live(*more: str) -> subprocess.CompletedProcess[str]:
         arguments = ("--tags", "provision", *given, *more)
-        result = play(limited, *arguments, playbook="tests/e2e/account_lifecycle.yml")
+        result = play(limited, *arguments, playbook="tests/e2e/playbooks/account_lifecycle.yml")
         assert result.returncode == 0, result.stdout + result.stderr
         return result
 
@@ -110,7 +110,7 @@ def test_the_operator_policy_covers_the_lifecycle_of_a_deployment(
     def finish_eks(admins: str = colleague) -> int:
         admin = f"lambdafs_eks_admins={admins}"
         arguments = (*given, "-e", '{"lambdafs_size": "trial", "lambdafs_tags": {"Team": "storage"}}', "-e", admin)
-        result = play(limited, *arguments, playbook="tests/e2e/account_eks.yml")
+        result = play(limited, *arguments, playbook="tests/e2e/playbooks/account_eks.yml")
         assert result.returncode == 0, result.stdout + result.stderr
         return changed(result)
 
@@ -144,6 +144,6 @@ def test_preflight_reports_a_missing_boundary_and_the_policy_of_another_cluster(
     assert "arn:aws:s3:::shared/backups/*" in document
     with attached(iam, document):
         arguments = ("--tags", "preflight", "-e", f"lambdafs_ssh_private_key_file={key}")
-        result = play(limited, *arguments, playbook="tests/e2e/account_lifecycle.yml")
+        result = play(limited, *arguments, playbook="tests/e2e/playbooks/account_lifecycle.yml")
     assert result.returncode != 0
     assert re.search(f"{lacking}.*playbooks/iam_policy.yml", " ".join(result.stdout.split()))

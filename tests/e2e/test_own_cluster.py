@@ -16,8 +16,8 @@ from lab.kubernetes.api import path_of
 from lab.openwhisk import couchdb
 from lab.openwhisk.release import ReleaseState
 from lab.own_machines import control_network, report_node_addresses
-from tests.e2e.own_cluster import INSTALL, own_cluster
-from tests.e2e.result import Task
+from tests.e2e.harness.result import Task
+from tests.e2e.own.own_cluster import INSTALL, own_cluster
 
 pytestmark = pytest.mark.e2e
 

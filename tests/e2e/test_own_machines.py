@@ -17,16 +17,16 @@ from pathlib import Path
 
 import pytest
 
-from lab import podman
+from lab.machines import podman
 from lab.own_machines import HOME, JAVA_8, SSH_PORT, USER, control_network
-from tests.e2e.experiments import SHORT_BENCHMARK
-from tests.e2e.foreign_files import REPLACED_JAR, damaged, plant, with_their_directories
-from tests.e2e.journals import failing
-from tests.e2e.leaks import SUPER_USER_FILE, Recording
-from tests.e2e.own_machines import HOSTS, INVENTORY, PAGE, SQL_PORT, hdfs, root_entries
-from tests.e2e.planted_secrets import plant_references
-from tests.e2e.result import Task
-from tests.e2e.snapshots import STAYING, differences, snapshot
+from tests.e2e.harness.journals import failing
+from tests.e2e.harness.leaks import SUPER_USER_FILE, Recording
+from tests.e2e.harness.planted_secrets import plant_references
+from tests.e2e.harness.result import Task
+from tests.e2e.own.foreign_files import REPLACED_JAR, damaged, plant, with_their_directories
+from tests.e2e.own.own_machines import HOSTS, INVENTORY, PAGE, SQL_PORT, hdfs, root_entries
+from tests.e2e.own.snapshots import STAYING, differences, snapshot
+from tests.e2e.services.experiments import SHORT_BENCHMARK
 
 pytestmark = pytest.mark.e2e
 

@@ -12,8 +12,8 @@ from dataclasses import replace
 
 import pytest
 
-from tests.e2e.resource_counts import resource_counts
-from tests.e2e.site import CLUSTER, ONLY_ZOOKEEPER, running_site
+from tests.e2e.aws.resource_counts import resource_counts
+from tests.e2e.harness.site import CLUSTER, ONLY_ZOOKEEPER, running_site
 
 pytestmark = pytest.mark.e2e
 

@@ -12,21 +12,21 @@ from pathlib import Path
 
 import pytest
 
-from lab import podman
-from tests.e2e import faults, releases
-from tests.e2e.addons import addon_states
-from tests.e2e.backups import DATA_NODES
-from tests.e2e.database import MANAGER
-from tests.e2e.diagnostics import bundle, ssh
-from tests.e2e.drivers import DRIVER
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.openwhisk import Platform
-from tests.e2e.polling import polling
-from tests.e2e.result import Task
-from tests.e2e.scaling import CLIENTS, identities, running, vms_in_state
-from tests.e2e.shell import extra_vars
-from tests.e2e.site import CHECKOUT, Site
-from tests.e2e.writers import Writers
+from lab.machines import podman
+from tests.e2e.aws.addons import addon_states
+from tests.e2e.aws.scaling import CLIENTS, identities, running, vms_in_state
+from tests.e2e.harness import faults, releases
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.polling import polling
+from tests.e2e.harness.result import Task
+from tests.e2e.harness.shell import extra_vars
+from tests.e2e.harness.site import CHECKOUT, Site
+from tests.e2e.services.backups import DATA_NODES
+from tests.e2e.services.database import MANAGER
+from tests.e2e.services.diagnostics import bundle, ssh
+from tests.e2e.services.drivers import DRIVER
+from tests.e2e.services.openwhisk import Platform
+from tests.e2e.services.writers import Writers
 
 pytestmark = pytest.mark.e2e
 

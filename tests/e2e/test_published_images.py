@@ -6,8 +6,8 @@ import os
 
 import pytest
 
-from tests.e2e.result import Task
-from tests.e2e.site import running_site
+from tests.e2e.harness.result import Task
+from tests.e2e.harness.site import running_site
 
 pytestmark = pytest.mark.e2e
 

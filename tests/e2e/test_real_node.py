@@ -12,12 +12,12 @@ from pathlib import Path
 
 import pytest
 
-from lab import mmdebstrap
 from lab.node import archives, software
-from tests.e2e.crashing_chart import EXCEPTION, TRIGGER, write_chart
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.openwhisk import Platform
-from tests.e2e.site import CHECKOUT, running_site
+from lab.software import mmdebstrap
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.site import CHECKOUT, running_site
+from tests.e2e.services.crashing_chart import EXCEPTION, TRIGGER, write_chart
+from tests.e2e.services.openwhisk import Platform
 
 pytestmark = pytest.mark.e2e
 

@@ -16,12 +16,12 @@ from threading import Thread
 import pytest
 
 from tests.container_registry import FORM, Registry, serving
-from tests.e2e.backups import follow_advice
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.resource_counts import resource_counts
-from tests.e2e.result import Task
-from tests.e2e.shell import extra_vars, terminal
-from tests.e2e.site import Site, interrupt, program, running_site
+from tests.e2e.aws.resource_counts import resource_counts
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.result import Task
+from tests.e2e.harness.shell import extra_vars, terminal
+from tests.e2e.harness.site import Site, interrupt, program, running_site
+from tests.e2e.services.backups import follow_advice
 
 pytestmark = pytest.mark.e2e
 

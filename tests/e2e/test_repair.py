@@ -7,16 +7,16 @@ from contextlib import ExitStack, nullcontext
 
 import pytest
 
-from tests.e2e.backups import DATA_NODES, SMALL, advised_command
-from tests.e2e.database import MANAGER, password_file, sql
-from tests.e2e.faults import full_root_volume, play_with_fault
-from tests.e2e.journals import failing
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.result import Result, Task
-from tests.e2e.scaling import identities, running
-from tests.e2e.shell import extra_vars
-from tests.e2e.site import CLUSTER
-from tests.e2e.writers import ENSEMBLE, Writers
+from tests.e2e.aws.scaling import identities, running
+from tests.e2e.harness.faults import full_root_volume, play_with_fault
+from tests.e2e.harness.journals import failing
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.result import Result, Task
+from tests.e2e.harness.shell import extra_vars
+from tests.e2e.harness.site import CLUSTER
+from tests.e2e.services.backups import DATA_NODES, SMALL, advised_command
+from tests.e2e.services.database import MANAGER, password_file, sql
+from tests.e2e.services.writers import ENSEMBLE, Writers
 
 pytestmark = pytest.mark.e2e
 

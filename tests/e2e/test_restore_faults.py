@@ -10,7 +10,10 @@ from contextlib import AbstractContextManager
 
 import pytest
 
-from tests.e2e.backups import (
+from tests.e2e.harness.faults import Fault, killed, play_with_fault, small_disk, unreachable
+from tests.e2e.harness.result import Result, Task
+from tests.e2e.harness.site import QUICK_CHECKPOINTS, Site
+from tests.e2e.services.backups import (
     BACKUP,
     CONFIRMED,
     DATA_NODES,
@@ -22,10 +25,7 @@ from tests.e2e.backups import (
     insert,
     rows,
 )
-from tests.e2e.database import MANAGER, sql
-from tests.e2e.faults import Fault, killed, play_with_fault, small_disk, unreachable
-from tests.e2e.result import Result, Task
-from tests.e2e.site import QUICK_CHECKPOINTS, Site
+from tests.e2e.services.database import MANAGER, sql
 
 pytestmark = pytest.mark.e2e
 

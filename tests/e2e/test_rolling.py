@@ -10,14 +10,14 @@ import pymysql
 import pytest
 from pymysql.constants import ER
 
-from tests.e2e import releases
-from tests.e2e.database import MANAGER, password_file, sql
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.resource_counts import resource_counts
-from tests.e2e.result import Task
-from tests.e2e.shell import extra_vars
-from tests.e2e.site import CLUSTER, Site
-from tests.e2e.writers import Writers
+from tests.e2e.aws.resource_counts import resource_counts
+from tests.e2e.harness import releases
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.result import Task
+from tests.e2e.harness.shell import extra_vars
+from tests.e2e.harness.site import CLUSTER, Site
+from tests.e2e.services.database import MANAGER, password_file, sql
+from tests.e2e.services.writers import Writers
 
 pytestmark = pytest.mark.e2e
 

@@ -16,16 +16,16 @@ from unittest.mock import ANY
 
 import pytest
 
-from lab.api import LIMITED_KEY
-from tests.e2e.awx_api import running_controller
-from tests.e2e.awx_jobs import Awx, Job, login, needs_awx_collection
-from tests.e2e.checkouts import copy_checkout
-from tests.e2e.database import MANAGER
-from tests.e2e.journals import failing
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.resource_counts import resource_counts
-from tests.e2e.scaling import running
-from tests.e2e.site import CLUSTER, Site, kill_tree, running_site
+from lab.aws.api import LIMITED_KEY
+from tests.e2e.aws.resource_counts import resource_counts
+from tests.e2e.aws.scaling import running
+from tests.e2e.harness.checkouts import copy_checkout
+from tests.e2e.harness.journals import failing
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.site import CLUSTER, Site, kill_tree, running_site
+from tests.e2e.services.awx_api import running_controller
+from tests.e2e.services.awx_jobs import Awx, Job, login, needs_awx_collection
+from tests.e2e.services.database import MANAGER
 
 pytestmark = [pytest.mark.e2e, needs_awx_collection]
 

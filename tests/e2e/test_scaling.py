@@ -10,13 +10,7 @@ import re
 
 import pytest
 
-from tests.e2e import experiments
-from tests.e2e.advice import advice
-from tests.e2e.database import DATABASE, has_format_default, sql
-from tests.e2e.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
-from tests.e2e.openwhisk import Platform
-from tests.e2e.result import Task
-from tests.e2e.scaling import (
+from tests.e2e.aws.scaling import (
     CLIENTS,
     NAMENODE_PORT,
     NAMENODES,
@@ -27,8 +21,14 @@ from tests.e2e.scaling import (
     running,
     started,
 )
-from tests.e2e.shell import extra_vars
-from tests.e2e.site import CLUSTER, SHORT_DRAIN
+from tests.e2e.harness.advice import advice
+from tests.e2e.harness.result import Task
+from tests.e2e.harness.shell import extra_vars
+from tests.e2e.harness.site import CLUSTER, SHORT_DRAIN
+from tests.e2e.services import experiments
+from tests.e2e.services.database import DATABASE, has_format_default, sql
+from tests.e2e.services.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
+from tests.e2e.services.openwhisk import Platform
 
 pytestmark = pytest.mark.e2e
 

@@ -7,10 +7,10 @@ import random
 
 import pytest
 
-from tests.e2e.backups import SMALL
-from tests.e2e.resource_counts import resource_counts
-from tests.e2e.sequence import SETTINGS, Sequence
-from tests.e2e.site import CLUSTER, running_site
+from tests.e2e.aws.resource_counts import resource_counts
+from tests.e2e.harness.sequence import SETTINGS, Sequence
+from tests.e2e.harness.site import CLUSTER, running_site
+from tests.e2e.services.backups import SMALL
 
 pytestmark = pytest.mark.e2e
 

@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 
-from lab import faults
-from tests.e2e.eks_versions import NEWEST, PREVIOUS
-from tests.e2e.openwhisk import Platform
-from tests.e2e.resource_counts import resource_counts
-from tests.e2e.site import CLUSTER, Site
+from lab.aws import faults
+from tests.e2e.aws.eks_versions import NEWEST, PREVIOUS
+from tests.e2e.aws.resource_counts import resource_counts
+from tests.e2e.harness.site import CLUSTER, Site
+from tests.e2e.services.openwhisk import Platform
 
 pytestmark = pytest.mark.e2e
 

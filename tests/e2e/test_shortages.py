@@ -6,19 +6,19 @@ from contextlib import contextmanager
 
 import pytest
 
-from lab import faults
-from tests.e2e.api_only import CLUSTER, EKS_CLUSTER, await_settled, settled_resources
-from tests.e2e.api_operator import SET, client, deadline, policies, run, running
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.policies import released_policy
-from tests.e2e.polling import polling
+from lab.aws import faults
+from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, await_settled, settled_resources
+from tests.e2e.aws.api_operator import SET, client, deadline, policies, run, running
+from tests.e2e.aws.policies import released_policy
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.polling import polling
 
 __all__ = ["client", "deadline", "policies", "run"]
 
 pytestmark = pytest.mark.e2e
 
 SCARCE, ZONES = "r5.4xlarge", ("us-east-1b", "us-east-1c")
-PROVISION = {"playbook": "tests/e2e/account_lifecycle.yml", "options": ("--tags", "provision")}
+PROVISION = {"playbook": "tests/e2e/playbooks/account_lifecycle.yml", "options": ("--tags", "provision")}
 IN_ZONES = f"lambdafs_availability_zones={','.join(ZONES)}"
 ONE_VM = (
     "lambdafs_eks=false",
@@ -65,7 +65,9 @@ def test_a_vm_that_ec2_lists_late_is_awaited(run, client, account):
 def test_new_resources_that_listings_lack_are_not_taken_for_absent(run, client, account):
     with fault(client, faults.STALE_LISTINGS, "DescribeInstances", "DescribeSecurityGroups", "DescribeSubnets"):
         inventory = ("-i", "inventory/lambdafs.aws_ec2.yml")
-        result = run(*ONE_VM, "lambdafs_client_count=1", playbook="tests/e2e/account_members.yml", options=inventory)
+        result = run(
+            *ONE_VM, "lambdafs_client_count=1", playbook="tests/e2e/playbooks/account_members.yml", options=inventory
+        )
     hosts = result.succeeded().output.partition("hosts: ")[2]
     instances = {component: one for one, component in running(account).items()}
     assert instances.keys() == {"ZooKeeperVM", "LambdaFSClientVM"}
@@ -164,7 +166,7 @@ def test_spot_instances_keep_no_other_vm_running(run, policies, deadline, accoun
 
 def test_a_node_group_whose_instances_ec2_refuses_is_not_awaited(run, policies, client, account):
     settings = (*ONE_VM, "lambdafs_eks=true", "lambdafs_eks_timeout=60", "awaits=true")
-    eks_stage = {"playbook": "tests/e2e/account_eks.yml"}
+    eks_stage = {"playbook": "tests/e2e/playbooks/account_eks.yml"}
     run(*settings, **PROVISION).succeeded()
     with fault(client, faults.NODE_REFUSAL, FLEET_QUOTA):
         run(*settings, **eks_stage).failed("core-nodes", "Fleet Requests", "AWS Support")
@@ -177,7 +179,7 @@ def test_a_failed_node_group_is_replaced_and_its_bill_can_be_stopped(run, polici
     eks, named = client("eks"), {"clusterName": EKS_CLUSTER, "nodegroupName": "invoker-nodes"}
 
     def create_groups():
-        run(*settings, playbook="tests/e2e/account_eks.yml").succeeded()
+        run(*settings, playbook="tests/e2e/playbooks/account_eks.yml").succeeded()
         wait_for(lambda: eks.describe_nodegroup(**named)["nodegroup"]["status"] == "CREATE_FAILED", "the failure")
         return eks.describe_nodegroup(**named)["nodegroup"]["nodegroupArn"]
 

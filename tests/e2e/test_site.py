@@ -17,12 +17,12 @@ from typing import Any
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute.host_keys import TAG
 
-from tests.e2e.backups import SMALL
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.resource_counts import resource_counts
-from tests.e2e.shell import extra_vars
-from tests.e2e.site import CHECKOUT, CLUSTER, Site, program
-from tests.e2e.writers import ENSEMBLE, ZooKeeperWriter
+from tests.e2e.aws.resource_counts import resource_counts
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.shell import extra_vars
+from tests.e2e.harness.site import CHECKOUT, CLUSTER, Site, program
+from tests.e2e.services.backups import SMALL
+from tests.e2e.services.writers import ENSEMBLE, ZooKeeperWriter
 
 pytestmark = pytest.mark.e2e
 

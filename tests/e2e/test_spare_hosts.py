@@ -7,10 +7,10 @@ from __future__ import annotations
 
 import pytest
 
-from lab import podman
-from tests.e2e.journals import failing
-from tests.e2e.own_machines import HOSTS, Researcher, hdfs, root_entries
-from tests.e2e.result import Task
+from lab.machines import podman
+from tests.e2e.harness.journals import failing
+from tests.e2e.harness.result import Task
+from tests.e2e.own.own_machines import HOSTS, Researcher, hdfs, root_entries
 
 pytestmark = pytest.mark.e2e
 

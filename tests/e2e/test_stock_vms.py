@@ -9,13 +9,13 @@ from dataclasses import replace
 
 import pytest
 
-from tests.e2e.backups import BACKUP, DATA_NODES, RESTORE
-from tests.e2e.database import MANAGER
-from tests.e2e.drivers import DRIVER, HOPSFS_DRIVER
-from tests.e2e.lab_under_test import known_hosts_of
-from tests.e2e.resource_counts import resource_counts
-from tests.e2e.result import Task
-from tests.e2e.site import QUICK_CHECKPOINTS, SECOND, TOKEN_HELPER, running_site
+from tests.e2e.aws.resource_counts import resource_counts
+from tests.e2e.harness.lab_under_test import known_hosts_of
+from tests.e2e.harness.result import Task
+from tests.e2e.harness.site import QUICK_CHECKPOINTS, SECOND, TOKEN_HELPER, running_site
+from tests.e2e.services.backups import BACKUP, DATA_NODES, RESTORE
+from tests.e2e.services.database import MANAGER
+from tests.e2e.services.drivers import DRIVER, HOPSFS_DRIVER
 from tests.web import serving
 
 pytestmark = pytest.mark.e2e

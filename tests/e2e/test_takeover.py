@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.schema.format_default import ADD_DEFAULT
 
-from tests.e2e import releases
-from tests.e2e.database import DATABASE, has_format_default, sql
-from tests.e2e.drivers import on_driver
-from tests.e2e.policies import attached, released_policy
-from tests.e2e.site import Site, running_site
-from tests.e2e.takeover import CREATE_FILES, assert_serves_files, contents, volumes
+from tests.e2e.aws.policies import attached, released_policy
+from tests.e2e.harness import releases
+from tests.e2e.harness.site import Site, running_site
+from tests.e2e.harness.takeover import CREATE_FILES, assert_serves_files, contents, volumes
+from tests.e2e.services.database import DATABASE, has_format_default, sql
+from tests.e2e.services.drivers import on_driver
 
 pytestmark = pytest.mark.e2e
 

@@ -11,11 +11,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.api_only import CLUSTER, changed, play, playbook_command, settled_resources
-from tests.e2e.api_operator import SET, client, deadline, policies, run
-from tests.e2e.lab_under_test import wait_for
-from tests.e2e.result import Result
-from tests.e2e.teardown_account import Account, cluster_tags, spec
+from tests.e2e.aws.api_only import CLUSTER, changed, play, playbook_command, settled_resources
+from tests.e2e.aws.api_operator import SET, client, deadline, policies, run
+from tests.e2e.aws.teardown_account import Account, cluster_tags, spec
+from tests.e2e.harness.lab_under_test import wait_for
+from tests.e2e.harness.result import Result
 from tests.repository import ROOT
 
 __all__ = ["client", "deadline", "policies", "run"]

@@ -18,10 +18,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.plan
 from botocore.exceptions import ClientError
 from moto import mock_aws
 
-from lab import moto_fixes
-from lab.moto_fixes import nat_gateways
-from tests.e2e.teardown_account import Account, cluster_tags, spec
-from tests.e2e.teardown_cloud import settle
+from lab.aws import moto_fixes
+from lab.aws.moto_fixes import nat_gateways
+from tests.e2e.aws.teardown_account import Account, cluster_tags, spec
+from tests.e2e.aws.teardown_cloud import settle
 
 pytestmark = pytest.mark.e2e
 

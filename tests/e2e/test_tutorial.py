@@ -11,16 +11,16 @@ import re
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._scaling import live_queue
 
-from tests.e2e.database import MANAGER
-from tests.e2e.drivers import driver_properties
-from tests.e2e.experiments import EXPERIMENT, included, results
-from tests.e2e.links import ZNODES_EACH
-from tests.e2e.openwhisk import Platform, action_names
-from tests.e2e.resource_counts import account_summary
-from tests.e2e.result import Task
-from tests.e2e.scaling import CLIENTS, group_sizes, running
-from tests.e2e.shell import run
-from tests.e2e.site import running_site
+from tests.e2e.aws.resource_counts import account_summary
+from tests.e2e.aws.scaling import CLIENTS, group_sizes, running
+from tests.e2e.harness.result import Task
+from tests.e2e.harness.shell import run
+from tests.e2e.harness.site import running_site
+from tests.e2e.services.database import MANAGER
+from tests.e2e.services.drivers import driver_properties
+from tests.e2e.services.experiments import EXPERIMENT, included, results
+from tests.e2e.services.links import ZNODES_EACH
+from tests.e2e.services.openwhisk import Platform, action_names
 
 pytestmark = pytest.mark.e2e
 

@@ -10,11 +10,11 @@ import pytest
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import boto3_tag_list_to_ansible_dict as as_dict
 from ansible_collections.lambdafs.cluster.plugins.module_utils.retagging._sync import sync_tags
 
-from lab.api import LIMITED_KEY
-from tests.e2e.api_only import CLUSTER, EKS_CLUSTER, await_settled
-from tests.e2e.api_operator import PROVISIONING, SMALL, client, policies, run, running
-from tests.e2e.policies import attached, released_policy
-from tests.e2e.teardown_account import cluster_tags, spec
+from lab.aws.api import LIMITED_KEY
+from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, await_settled
+from tests.e2e.aws.api_operator import PROVISIONING, SMALL, client, policies, run, running
+from tests.e2e.aws.policies import attached, released_policy
+from tests.e2e.aws.teardown_account import cluster_tags, spec
 
 __all__ = ["client", "policies", "run"]
 

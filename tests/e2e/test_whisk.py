@@ -24,7 +24,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.module 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 from lab.process import identify
-from tests.e2e.site import program
+from tests.e2e.harness.site import program
 from tests.openwhisk import module
 from tests.openwhisk.certificate import self_signed
 from tests.openwhisk.javascript import ClientError, JavaScriptClient, javascript_client

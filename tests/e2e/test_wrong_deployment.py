@@ -7,10 +7,10 @@ import re
 import pytest
 import yaml
 
-from tests.e2e.api_only import CLUSTER, settled_resources
-from tests.e2e.api_operator import client, policies, run, running
-from tests.e2e.site import ONLY_ZOOKEEPER
-from tests.e2e.teardown_account import cluster_tags, spec
+from tests.e2e.aws.api_only import CLUSTER, settled_resources
+from tests.e2e.aws.api_operator import client, policies, run, running
+from tests.e2e.aws.teardown_account import cluster_tags, spec
+from tests.e2e.harness.site import ONLY_ZOOKEEPER
 from tests.repository import ROOT
 
 __all__ = ["client", "policies", "run"]

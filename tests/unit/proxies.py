@@ -14,13 +14,13 @@ from pathlib import Path
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haproxy import PORT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
-from lab import mmdebstrap
 from lab.files import exclusive
 from lab.openwhisk.handlers import Invocation
 from lab.openwhisk.pool import Pools
 from lab.openwhisk.release import Invoker
-from lab.second_python import loader_command
 from lab.settings import cache_root
+from lab.software import mmdebstrap
+from lab.software.second_python import loader_command
 
 CONCURRENCY = 4
 WEB = "/api/v1/web/whisk.system/default/"

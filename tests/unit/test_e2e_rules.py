@@ -11,11 +11,11 @@ from functools import cache
 
 import pytest
 
-from tests.e2e.result import Task
+from tests.e2e.harness.result import Task
 from tests.repository import PLAYBOOK_FILES, ROOT, project_files
 from tools.shard_table import read_shards
 
-FILES = sorted((ROOT / "tests" / "e2e").glob("*.py"))
+FILES = sorted((ROOT / "tests" / "e2e").rglob("*.py"))
 SHARDS = read_shards(ROOT)
 NOT_RUN: dict[str, str] = {}
 """Documented commands that no test can run, each with the reason."""

@@ -14,8 +14,8 @@ import yaml
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._job_action import JobAction
 from moto.server import ThreadedMotoServer
 
-from lab import moto_fixes
-from lab.moto_fixes.instances import all_instances, finish_start
+from lab.aws import moto_fixes
+from lab.aws.moto_fixes.instances import all_instances, finish_start
 from tests.repository import ROOT
 from tests.unit.static_hosts import play, write_inventory
 from tests.unit.test_guards import no_units, plays_of

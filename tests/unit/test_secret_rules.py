@@ -13,7 +13,7 @@ import yaml
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import MIXED
 
-from tests.e2e import planted_secrets
+from tests.e2e.harness import planted_secrets
 from tests.repository import ROOT
 from tests.unit.playbook_tasks import short_name
 

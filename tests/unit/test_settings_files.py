@@ -10,7 +10,7 @@ import tarfile
 
 import pytest
 
-from tests.e2e.checkouts import copy_checkout
+from tests.e2e.harness.checkouts import copy_checkout
 from tests.repository import commit_all
 
 

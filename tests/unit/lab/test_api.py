@@ -7,14 +7,14 @@ from ipaddress import IPv4Address, IPv4Network
 
 import pytest
 
-from lab.api import read_request, unsigned_answer
-from lab.moto_fixes.addresses import is_reserved, next_free
-from lab.moto_fixes.auto_scaling import least_used, shown_lifecycle
-from lab.moto_fixes.images import CANONICAL, images_of
-from lab.moto_fixes.launches import delete_with_instance, from_template
-from lab.moto_fixes.nat_gateways import next_state
-from lab.moto_fixes.volumes import refusal
-from lab.upstream_amis import NAMES as UPSTREAM
+from lab.aws.api import read_request, unsigned_answer
+from lab.aws.moto_fixes.addresses import is_reserved, next_free
+from lab.aws.moto_fixes.auto_scaling import least_used, shown_lifecycle
+from lab.aws.moto_fixes.images import CANONICAL, images_of
+from lab.aws.moto_fixes.launches import delete_with_instance, from_template
+from lab.aws.moto_fixes.nat_gateways import next_state
+from lab.aws.moto_fixes.volumes import refusal
+from lab.software.upstream_amis import NAMES as UPSTREAM
 
 AUTHORIZATION = "AWS4-HMAC-SHA256 Credential=AKID/20260101/eu-west-1/ec2/aws4_request, SignedHeaders=host, Signature=0"
 FORM = {"content-type": "application/x-www-form-urlencoded; charset=utf-8"}

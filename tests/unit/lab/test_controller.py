@@ -6,8 +6,8 @@ from ipaddress import IPv4Network
 
 import pytest
 
-from lab.controller import Action, Kind, Vm, plan
-from lab.podman import Container
+from lab.machines.controller import Action, Kind, Vm, plan
+from lab.machines.podman import Container
 
 NETWORK = IPv4Network("10.0.0.0/16")
 

@@ -12,8 +12,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_modules impo
 from botocore.exceptions import ClientError
 from moto import mock_aws
 
-from lab import moto_fixes
-from lab.moto_fixes import eks_access, eks_roles, eks_store, eks_versions, identities
+from lab.aws import moto_fixes
+from lab.aws.moto_fixes import eks_access, eks_roles, eks_store, eks_versions, identities
 
 ADMIN = "arn:aws:eks::aws:cluster-access-policy/AmazonEKSClusterAdminPolicy"
 VIEW = "arn:aws:eks::aws:cluster-access-policy/AmazonEKSViewPolicy"

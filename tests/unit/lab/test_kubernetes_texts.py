@@ -12,7 +12,7 @@ import boto3
 import pytest
 from botocore.signers import RequestSigner
 
-from lab import names
+from lab.aws.moto_fixes import eks_roles, eks_versions
 from lab.kubernetes import (
     addresses,
     authentication,
@@ -24,7 +24,7 @@ from lab.kubernetes import (
     tokens,
     volumes,
 )
-from lab.moto_fixes import eks_roles, eks_versions
+from lab.machines import names
 
 NOW = datetime.now(UTC)
 

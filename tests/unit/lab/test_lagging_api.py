@@ -13,8 +13,8 @@ from moto.moto_server.werkzeug_app import DomainDispatcherApplication, create_ba
 from werkzeug.serving import make_server
 from werkzeug.test import Client
 
-from lab import moto_fixes
-from lab.lagging_api import LAG_SECONDS, OBSERVER, LaggingApi, lagging
+from lab.aws import moto_fixes
+from lab.aws.lagging_api import LAG_SECONDS, OBSERVER, LaggingApi, lagging
 
 
 @pytest.fixture

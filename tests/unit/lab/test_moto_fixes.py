@@ -11,10 +11,10 @@ import pytest
 from botocore.exceptions import ClientError
 from moto import mock_aws
 
-from lab import moto_fixes
-from lab.api import ApiRequest
-from lab.moto_fixes import addresses, auto_scaling, instances
-from lab.required_permissions import required_permissions
+from lab.aws import moto_fixes
+from lab.aws.api import ApiRequest
+from lab.aws.moto_fixes import addresses, auto_scaling, instances
+from lab.aws.required_permissions import required_permissions
 
 
 @pytest.fixture(scope="module", autouse=True)

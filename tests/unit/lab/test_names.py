@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from lab import names, podman
 from lab.errors import LabError
-from lab.podman import Container
+from lab.machines import names, podman
+from lab.machines.podman import Container
 
 
 @pytest.fixture

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from lab import ndb_archive, ndb_bundle, ndb_debian, ndb_programs
 from lab.errors import LabError
+from lab.software import ndb_archive, ndb_bundle, ndb_debian, ndb_programs
 
 LISTING = """\tlinux-vdso.so.1 (0x00007ffd0d1f2000)
 \tlibicuuc.so.78 => /lib/private/libicuuc.so.78 (0x00007fb779c43000)

@@ -6,8 +6,8 @@ import shutil
 
 import pytest
 
-from lab import own_ndb
 from lab.errors import LabError
+from lab.software import own_ndb
 
 
 @pytest.mark.parametrize(

@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from lab.api import read_request
-from lab.policy import Permission, allows, shipped
-from lab.required_permissions import parameters_of, required_permissions
-from lab.simulator import fits
+from lab.aws.api import read_request
+from lab.aws.policy import Permission, allows, shipped
+from lab.aws.required_permissions import parameters_of, required_permissions
+from lab.aws.simulator import fits
 
 ROLE = "arn:aws:iam::123456789012:role/LambdaFS/lambdafs/us-east-1/lambdafs-us-east-1-eks"
 SIGNED = {"authorization": "AWS4-HMAC-SHA256 Credential=any/20260101/us-east-1/eks/aws4_request, SignedHeaders=x"}

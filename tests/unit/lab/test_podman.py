@@ -2,8 +2,8 @@
 
 import pytest
 
-from lab import podman
 from lab.errors import LabError
+from lab.machines import podman
 
 
 def refusing(monkeypatch, *refused):

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from lab.errors import LabError
+from lab.machines.routes import Route
 from lab.preconditions import PROGRAMS, overlaps, resolver_addresses, route_networks, uses_nftables
-from lab.routes import Route
 from lab.settings import CHECKOUT, LabSettings, load, validated
 
 ROUTES: list[Route] = [

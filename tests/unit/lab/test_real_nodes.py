@@ -6,10 +6,11 @@ import threading
 import pytest
 import requests
 
-from lab import chart_repository, settings
+from lab import settings
 from lab.errors import LabError
 from lab.node import archives, containers, dns, software
 from lab.node.mirror import Mirror
+from lab.software import chart_repository
 
 LAYER = archives.tar_of({"program": b"content"})
 

@@ -8,10 +8,13 @@ from pathlib import Path
 
 import pytest
 
-from lab import calls, containers_conf, environment, image, mmdebstrap, ndb_archive
-from lab.console import console_text
-from lab.podman import Container, NewContainer, create_command, device_of, parse_containers, subnets_of
+from lab import environment
+from lab.aws import calls
+from lab.aws.console import console_text
+from lab.machines import containers_conf
+from lab.machines.podman import Container, NewContainer, create_command, device_of, parse_containers, subnets_of
 from lab.settings import LabSettings
+from lab.software import image, mmdebstrap, ndb_archive
 
 
 def test_console_shows_host_keys_as_cloud_init_does() -> None:

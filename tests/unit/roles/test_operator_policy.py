@@ -22,9 +22,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam.permissio
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import deadline_policies
 from botocore import xform_name
 
-from lab.policy import Permission, allows, matches_resource, resource_tags
-from lab.simulator import fits
-from tests.e2e.policies import released_policy
+from lab.aws.policy import Permission, allows, matches_resource, resource_tags
+from lab.aws.simulator import fits
+from tests.e2e.aws.policies import released_policy
 
 ROOT = Path(__file__).parents[3]
 SETTINGS = {"project": "LambdaFS", "region": "us-east-1", "eks_cluster": "lambda-fs-eks-cluster"}

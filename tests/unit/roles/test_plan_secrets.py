@@ -16,7 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.action._host_plan import PLANS
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, options_of
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import MIXED, URLS
 
-from tests.e2e.leaks import Recording
+from tests.e2e.harness.leaks import Recording
 from tests.unit.roles.role_templates import PLAN_ACTION, task_of_plan
 from tests.unit.static_hosts import play
 from tests.unit.test_guards import no_units

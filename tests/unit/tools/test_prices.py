@@ -10,7 +10,7 @@ from typing import Any
 import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import PRICE_FILE, shipped_prices
 
-from lab.price_list import matching_products
+from lab.aws.price_list import matching_products
 from tools.prices import read, render
 
 

@@ -16,9 +16,9 @@ from typing import Any
 
 import pytest
 
-from lab import podman
 from lab.hadoop import action_containers
 from lab.hadoop.action_containers import ActionFailed, Containers
+from lab.machines import podman
 from lab.openwhisk.handlers import Invocation
 from lab.settings import LabSettings
 from tests.unit.lab.hadoop.configured import write_configuration

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from lab import namenode_jar
 from lab.errors import LabError
 from lab.hadoop import archives, own_builds
 from lab.hadoop.namenode_image import MAIN_CLASS
+from lab.software import namenode_jar
 from tests.unit.roles.role_templates import on_server
 
 

@@ -20,7 +20,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import
 from ansible_collections.lambdafs.cluster.plugins.modules.aws_prices_info import prices_of
 from werkzeug.serving import make_server
 
-from lab.price_list import PriceList
+from lab.aws.price_list import PriceList
 
 QUERIES = [instance_query("r5.4xlarge"), volume_query("gp3"), *OTHER_QUERIES]
 

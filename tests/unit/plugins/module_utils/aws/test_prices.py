@@ -25,7 +25,7 @@ from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 from werkzeug.serving import make_server
 
-from lab.price_list import PriceList
+from lab.aws.price_list import PriceList
 
 REGIONS = shipped_prices()["regions"]
 

@@ -6,7 +6,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._definit
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import role_policy
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._target import Target
 
-from lab.moto_fixes.eks_roles import listed
+from lab.aws.moto_fixes.eks_roles import listed
 
 TARGET = Target("LambdaFS", "mine", "my-eks", "aws-cn", "cn-north-1", "123456789012")
 

@@ -6,7 +6,7 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._policies import deadline_policies, role_policy
 from ansible_collections.lambdafs.cluster.plugins.module_utils.deadline._target import Target
 
-from lab.policy import Permission, allows, request_tags, resource_tags
+from lab.aws.policy import Permission, allows, request_tags, resource_tags
 
 TARGET = Target("LambdaFS", "mine", "my-eks", "aws", "us-east-1", "123456789012")
 GROUP = "autoScalingGroup:1:autoScalingGroupName/clients"

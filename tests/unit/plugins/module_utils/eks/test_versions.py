@@ -12,8 +12,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._cluster_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status.page import cost_lines
 from moto import mock_aws
 
-from lab import moto_fixes
-from lab.moto_fixes import eks_clusters, eks_versions
+from lab.aws import moto_fixes
+from lab.aws.moto_fixes import eks_clusters, eks_versions
 from tests.unit.lab.test_eks_api import Account
 from tests.unit.problems import assert_names
 from tests.unit.roles.role_templates import Roles

@@ -1,4 +1,4 @@
-"""A lost state directory is rebuilt from the hosts. tests/e2e/test_own_machines.py reads real ones."""
+"""A lost state directory is rebuilt from the hosts. tests/e2e/test_lost_control_node.py reads real ones."""
 
 from __future__ import annotations
 

@@ -20,7 +20,7 @@ from botocore.exceptions import EndpointConnectionError
 from moto import mock_aws
 from moto.server import ThreadedMotoServer
 
-from tests.e2e.polling import polling
+from tests.e2e.harness.polling import polling
 from tests.unit.static_hosts import play, write_inventory
 
 PATH = "/LambdaFS/lambdafs"

@@ -11,8 +11,8 @@ from moto import mock_aws
 from moto.core import DEFAULT_ACCOUNT_ID
 from moto.ec2.models import ec2_backends
 
-from lab import moto_fixes
-from lab.moto_fixes.instances import finish_termination
+from lab.aws import moto_fixes
+from lab.aws.moto_fixes.instances import finish_termination
 
 
 @pytest.fixture

@@ -13,7 +13,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.li
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network.address_reservations import is_reserved, run
 from moto import mock_aws
 
-from lab import moto_fixes
+from lab.aws import moto_fixes
 
 OWNER = Owner("one", "LambdaFS")
 

@@ -13,9 +13,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown impo
 from moto import mock_aws
 from moto.core.utils import utcnow
 
-from lab import moto_fixes
-from lab.moto_fixes import vpc_endpoints
-from tests.e2e.teardown_account import Account, cluster_tags, spec
+from lab.aws import moto_fixes
+from lab.aws.moto_fixes import vpc_endpoints
+from tests.e2e.aws.teardown_account import Account, cluster_tags, spec
 
 
 @pytest.fixture

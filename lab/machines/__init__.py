@@ -1,0 +1,1 @@
+"""The containers that serve as the lab's VMs, and their network."""

@@ -1,0 +1,1 @@
+"""The images, archives and repositories that the lab builds once and caches."""

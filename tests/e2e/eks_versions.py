@@ -1,7 +1,0 @@
-"""The two latest versions of Kubernetes that the lab's EKS offers today."""
-
-from datetime import UTC, datetime
-
-from lab.moto_fixes.eks_versions import offered
-
-NEWEST, PREVIOUS = offered(datetime.now(UTC))[:2]

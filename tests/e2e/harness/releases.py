@@ -1,0 +1,58 @@
+"""Releases to upgrade to or from: ZooKeeper and NDB as settings, and the collection as a checkout."""
+
+from __future__ import annotations
+
+import hashlib
+import subprocess
+from dataclasses import dataclass
+from pathlib import Path
+
+from lab.software import zookeeper_distribution
+from tests.e2e.harness.site import CHECKOUT, Site
+
+
+@dataclass(frozen=True)
+class Archive:
+    """The top directory of an archive, and the role's settings that select the archive."""
+
+    home: str
+    settings: list[str]
+
+
+def zookeeper(directory: Path) -> Archive:
+    """Debian 13's ZooKeeper in the layout of Apache's archive; VMs of Debian 12 have an older one."""
+    home = zookeeper_distribution.assemble("trixie", directory, lambda *_, **__: None)
+    return _packed(home, "zookeeper", "sha512")
+
+
+def ndb(directory: Path, present: Path) -> Archive:
+    """The lab's NDB under another name, which makes it another build for the roles."""
+    subprocess.run(["tar", f"--directory={directory}", "-xzf", str(present)], check=True)
+    home = directory / present.name.removesuffix(".tar.gz")
+    return _packed(home.rename(f"{home}-rebuilt"), "ndb_common", "sha256")
+
+
+def _packed(home: Path, role: str, digest: str) -> Archive:
+    archive = home.with_name(f"{home.name}.tar.gz")
+    command = ["tar", f"--directory={home.parent}", "--use-compress-program=gzip -1", "-cf", str(archive), home.name]
+    subprocess.run(command, check=True)
+    with archive.open("rb") as stream:
+        checksum = hashlib.file_digest(stream, digest).hexdigest()
+    return Archive(home.name, [f"{role}_archive={archive}", f"{role}_archive_checksum={checksum}"])
+
+
+def extract_release(commit: str, directory: Path) -> Path:
+    """Write the files of a release to a directory, and return it."""
+    directory.mkdir(exist_ok=True)
+    archive = subprocess.run(["git", "archive", commit], cwd=CHECKOUT, capture_output=True, check=False)
+    assert archive.returncode == 0, f"expected a clone with the full history: {archive.stderr.decode()}"
+    subprocess.run(["tar", "-x", "-C", str(directory)], input=archive.stdout, check=True)
+    return directory
+
+
+def checked_out(site: Site, commit: str, directory: Path) -> Site:
+    """The same lab, used from a checkout of the release with its own inventory and chart."""
+    released = site.of_checkout(extract_release(commit, directory))
+    released.environment["LAMBDAFS_LAB_CHARTS"] = str(directory / "lab" / "charts")
+    released.environment.pop("ANSIBLE_CALLBACK_PLUGINS", None)  # its tasks have the names of today's
+    return released
