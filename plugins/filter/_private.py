@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Registers the private filters, which share one DOCUMENTATION. In public.py, it would hide the YAML files."""
+"""Registers the private filters. In public.py, their shared DOCUMENTATION would hide the public filters' YAML files."""
 
 from __future__ import annotations
 

@@ -25,7 +25,8 @@ _EVENT = re.compile(
     r"|There are no distributed results in the queue(?P<no_results>)"
     r"|(?P<failure>Timed-out waiting for workload after \d+ milliseconds|Failed to execute random workload)"
 )
-# The rate limiter starts, and so ends, a little before the workers' clock; the last operations finish after it
+# How far a workload's duration may differ from its setting. The rate limiter starts, and so ends, a little before the
+# workers' clock, and the last operations finish after it
 _TOLERANCE, _MIN_TOLERANCE_SECONDS = 0.1, 3
 
 
@@ -36,7 +37,7 @@ def workload_seconds(manifest: Mapping[str, Any]) -> float | None:
 
 
 def completeness_problems(directory: Path, manifest: Mapping[str, Any]) -> list[str]:
-    """The evidence that a measurement lacks. Preparations, and runs that are known to have failed, are not checked."""
+    """Report the evidence that a measurement lacks. Preparations and runs known to have failed are not checked."""
     plan, outcome = manifest.get("plan") or {}, manifest.get("outcome") or {}
     if not plan.get("done") or outcome.get("problems") or outcome.get("phase") != "ended":
         return []
@@ -97,6 +98,6 @@ def _vm_problems(file: Path, manifest: Mapping[str, Any], trials: int) -> Iterat
                 f"the workload in {file.name} took {ends[-1]:g} s, expected {wanted:g} s ± {tolerance:g} s:"
                 " lower the load, or raise workload_duration_ms"
             )
-    # Runs that are older than warm-up trials were stored without regard to the counts
+    # Runs without `warmup_trials` in their plan are exempt, because their release stored them without this check
     elif len(events["trial"]) < trials and not is_idle and "warmup_trials" in manifest["plan"]:
         yield f"{file.name} shows {len(events['trial'])} of {trials} trials, expected every VM to finish each"

@@ -18,8 +18,8 @@ def queue_outcome(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[s
     """Entries of a run's outcome, given two results of the module `_openwhisk_queue_info`.
 
     Returns:
-        `problems`, which make the run invalid, and `queue` if it is known. Without counters, the queue passes error
-        statuses on, and the clients' logs show an outage.
+        `problems`, which make the run invalid, and `queue` if it is known. A queue without counters is no problem: it
+        passes error statuses on, so the clients' logs show an outage.
     """
     if after.get("skipped"):
         return {"problems": []}
@@ -44,12 +44,12 @@ def _starts(queues: Mapping[str, Mapping[str, int]]) -> dict[str, int | None]:
 
 
 def _lost(counters: Mapping[str, int]) -> int:
-    """The requests whose connection the controller has closed. HAProxy runs no rule that could count them."""
+    """Compute how many requests had their connection closed by the controller. No HAProxy rule can count them."""
     return max(counters["entered"] - counters["returned"] - counters["answered"] - counters["open"], 0)
 
 
 def _use(counts: Mapping[str, int]) -> dict[str, float | None]:
-    """The waits are those of the requests that ran. They are differences of whole milliseconds."""
+    """Return the queue's statistics. The waits cover only requests that ran, measured in whole milliseconds."""
     answered = counts["answered"]
     return {
         "requests": counts["arrived"],

@@ -146,7 +146,7 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
 
 
 def throughput_notes(rows: Sequence[Row]) -> Iterator[str]:
-    """What the throughputs are."""
+    """Yield the notes that explain the throughputs."""
     if any(row.offered_ops_per_s is not None for row in rows):
         yield "The mixed workload is rate-limited: systems that keep up tie at the offered load."
 
@@ -172,7 +172,7 @@ def _saturated(runs: Sequence[Row]) -> str:
 
 
 def _limited(runs: Sequence[Row]) -> str:
-    """Nothing for a limit of 1, which every deployment reaches."""
+    """Return "deployments" if any reached their limit. A limit of 1 is ignored, because every deployment reaches it."""
     return "deployments" if at_limit(runs)[0] and may_scale_out(runs[0]) else ""
 
 
@@ -232,7 +232,7 @@ def _span(values: Iterable[float | None]) -> str:
 
 
 def _scaling_notes(rows: Sequence[Row]) -> Iterator[str]:
-    """Whether λFS's runs show its elasticity, or its limit."""
+    """Yield the notes on whether λFS scaled out, was limited, or lost NameNodes."""
     elastic = [row for row in rows if may_scale_out(row)]
     fixed = [row for row in rows if not may_scale_out(row) and row.axis not in (LIMIT, TOTAL_LIMIT)]
     if fixed:
@@ -248,7 +248,7 @@ def _scaling_notes(rows: Sequence[Row]) -> Iterator[str]:
 
 
 def _limit_notes(rows: Sequence[Row]) -> Iterator[str]:
-    """Whether the auto-scaling limit had an effect shows only in the number of NameNodes."""
+    """Yield a note with the mean number of live NameNodes at each limit, which shows whether the limit mattered."""
     live: dict[float, list[float]] = {}
     for row in rows:
         if row.axis_value and row.live_namenodes is not None:
@@ -259,7 +259,7 @@ def _limit_notes(rows: Sequence[Row]) -> Iterator[str]:
 
 
 def latency_notes(rows: Sequence[Row]) -> Iterator[str]:
-    """What the latencies are."""
+    """Yield the notes that explain how the latencies were measured."""
     operations = {row.operation for row in rows if row.latency_mean_ms is not None}
     if operations - {"random_workload"}:
         yield "The mean latency of a single operation is client threads divided by throughput."

@@ -20,7 +20,7 @@ QUEUE_LIMIT = f"limited by the queue or OpenWhisk, where most HTTP requests wait
 
 
 def saturated_tiers(runs: Sequence[Row]) -> str:
-    """The tiers that were saturated in the mean of these runs. `none` needs all values; empty is no verdict."""
+    """Name the tiers that were saturated in the mean of these runs; else `none`, or "" if a tier has no value."""
     names = (
         name for tier, name in TIERS.items() if (known := _percents(runs, tier)) and fmean(known) >= SATURATED_PERCENT
     )

@@ -66,9 +66,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.result
     read_results,
 )
 
-# What serves a file system; drivers and clients are its load
+# The inventory groups that serve each file system. Drivers and clients only generate load
 SERVERS: Mapping[str, Sequence[str]] = {LAMBDAFS: ("zookeeper", *NDB_GROUPS), HOPSFS: (*NDB_GROUPS, "namenode_hopsfs")}
-# Every release has stored these
+# The keys that every release has stored in a definition
 _DEFINITION_KEYS = ("name", "systems", "clients", "repetitions", "operations", "deployment")
 
 
@@ -209,7 +209,7 @@ def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Pr
 
 
 def _key_of_point(labels: Mapping[str, Any]) -> str:
-    """The same for the repetitions of a series at one point."""
+    """Return a key that all repetitions of a series at one point share."""
     return key_of({**labels, "repetition": None})
 
 
@@ -453,7 +453,7 @@ def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[li
         definition, results = read_definition(directory), read_results(directory)
         if has_earlier_format(directory) and HOPSFS in definition["systems"]:
             definition["systems"] = _earlier_systems(definition["systems"], results)
-        # The first directory's report may have drawn the others too, but not a copy of itself
+        # The prices may be in the first directory's report, which can cover the others. A copy uses only its own
         reports = [directory] if definition["name"] in drawn else [folders[0], directory]
         own_prices = prices or stored_prices(definition["name"], *reports)
         own = rows_of(definition, results, own_prices)

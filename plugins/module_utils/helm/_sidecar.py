@@ -22,7 +22,7 @@ _NGINX_CONTAINER = re.compile(r"^ *containers:\n(?=( *)- name: nginx$)", re.MULT
 _VOLUME = re.compile(r"^(?=( *)- name: nginx-conf\n *configMap:)", re.MULTILINE)
 _REPLICAS = re.compile(r"^(?=( *)replicas: \{\{ *\.Values\.nginx\.replicaCount)", re.MULTILINE)
 
-# nginx never sees a change of its configuration, so the checksum replaces the pod
+# The queue's container. QUEUE_SHA256 replaces the pod when the queue's values change, because nginx never reloads them
 _CONTAINER = """\
 - name: queue
   image: "{{- .Values.docker.registry.name -}}{{ with .Values.lambdafsQueue }}{{ .imageName }}:{{ .imageTag }}{{ end }}"
@@ -57,8 +57,8 @@ _CONFIG_VOLUME = """\
   configMap:
     name: {{ .Release.Name }}-queue
 """
-# With affinity, two pods of nginx may not share a node, so a new one can wait for ever for the old one's.
-# Helm waits for all pods of a Deployment but maxUnavailable, and so not for a single one
+# The update strategy of nginx. With affinity, its pods may not share a node, so a new pod can wait forever for the old
+# pod's node. A single replica uses Recreate, because Helm would not wait for it with a maxUnavailable of 1
 _STRATEGY = """\
 {{- if and .Values.affinity.enabled (eq (int .Values.nginx.replicaCount) 1) }}
 strategy:
@@ -83,7 +83,7 @@ data:
 
 
 def add_queue(chart: Path, values: Mapping[str, Any]) -> bool:
-    """Edit a staged chart. Return False, and change nothing, if the values have no queue or the chart has no nginx."""
+    """Add the queue to a staged chart. Return False, changing nothing, without queue values or without nginx."""
     templates = {
         path: path.read_text(encoding="utf-8", errors="surrogateescape")
         for path in (chart / "templates").rglob("*")
@@ -95,7 +95,7 @@ def add_queue(chart: Path, values: Mapping[str, Any]) -> bool:
         return False
     config = templates[configs[0]]
     container = _CONTAINER % {"admits": ADMITS, "controller": _UPSTREAM.findall(config)[0]}
-    # Other invocations must outlast the controller's longer wait too
+    # nginx's read timeout is raised, because invocations that bypass the queue also get the controller's longer wait
     config = _READ_TIMEOUT.sub("proxy_read_timeout {{ .Values.lambdafsQueue.readTimeout }};", config)
     templates[configs[0]] = _ROOT_LOCATION.sub(
         lambda found: f"{{{{ .Values.lambdafsQueue.nginx | indent {len(found[1])} }}}}\n{found[0]}", config

@@ -29,12 +29,12 @@ total, and `waited` is the number that did so for WAIT_MS or more. The response 
 `started`, and the requests that are `open` in the second pass.
 """
 WAIT_MS = 10
-# Over TCP, the first pass would reset the connection, and that ends the second
+# The second pass listens on an abstract socket. Over TCP, the first pass would reset the connection and end the second
 _SECOND_PASS = f"abns@queue:{PORT}"
 # The second pass does not notice that a client has left, so a request waits there only this long at a time
 _ATTEMPT_MS = 100
 _ARRIVAL = "X-Queue-Arrival"
-# Conditions. With 202, the controller has stopped waiting for the result
+# HAProxy conditions. 202 is a failure, because the controller has stopped waiting for the result
 _FAILED = "{ status 202 400:599 }"
 _REFUSED = "{ var(txn.outcome) -m str refused }"
 _WANTED = "{ var(txn.wants_status) -m found }"
@@ -69,7 +69,7 @@ defaults common
     timeout queue {PATIENCE_SECONDS}s
     timeout server {PATIENCE_SECONDS}s
 """
-# A refusal and the pause after it are two attempts
+# `retries` is doubled, because a refusal and the pause after it take two attempts
 _FIRST_PASS_DEFAULTS = f"""
 defaults first_pass from common
     option abortonclose
@@ -163,7 +163,7 @@ def haproxy_config(slots: Mapping[str, int]) -> str:
 
 
 def _backends(number: int, slots: int) -> str:
-    """HAProxy repeats a request at once, so the second pass pauses after a refusal."""
+    """Return a deployment's backends. The second pass pauses after a refusal, because HAProxy retries at once."""
     return f"""
 backend deployment{number} from first_pass
     server queue {_SECOND_PASS} maxconn {slots}

@@ -23,7 +23,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haprox
 _IMAGE = {"imageName": "haproxy", "imageTag": "3.2.22"}
 # After twice the action's timeout and a minute, the controller itself considers an invocation lost
 _LOST_AFTER_SECONDS = 70
-# Three consumers each block one. A JVM that sees one CPU starts two, and a result then holds its slot a second longer
+# The controller's minimum of Kafka threads. Its three consumers each block one. A JVM that sees one CPU starts only
+# two, and each result then holds its slot a second longer
 _KAFKA_THREADS = 4
 
 _LOCATION = f"""\
@@ -65,7 +66,10 @@ def queue_values(limits: Mapping[str, int], concurrency: int, replicas: int, tim
 
 
 def controller_options(timeout_ms: int) -> str:
-    """Make the controller hold a slot for as long as its invocation runs. By default, it gives up after a minute."""
+    """Return the JVM options that make the controller wait for an invocation to end, and so hold its slot.
+
+    By default, the controller gives up after a minute.
+    """
     wait = _wait_seconds(timeout_ms)
     return (
         f"-Dwhisk.controller.activation.max-wait-for-blocking-activation={wait}s "

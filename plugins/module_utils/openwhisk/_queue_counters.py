@@ -15,7 +15,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haprox
 
 
 def queue_counters(release: Release) -> dict[str, Object]:
-    """By the name of each pod whose queue has counters, those and when it `started`; none if the pod is not ready.
+    """Return each queue's counters and the time it `started`, by pod name. A pod that is not ready has an empty entry.
 
     Raises:
         KubernetesError: a request failed.
@@ -25,7 +25,10 @@ def queue_counters(release: Release) -> dict[str, Object]:
 
 
 def _has_counters(pod: Object) -> bool:
-    """The queue of release 0.8.0 has neither counters nor a named port. An evicted pod stays listed."""
+    """Whether a pod is live and its queue has counters.
+
+    The queue of release 0.8.0 has neither counters nor a named port. An evicted pod stays listed.
+    """
     ports = pod["spec"]["containers"][0].get("ports", [])
     is_gone = pod["metadata"].get("deletionTimestamp") or pod.get("status", {}).get("phase") in ("Failed", "Succeeded")
     return not is_gone and any(port.get("name") == "queue" for port in ports)

@@ -11,8 +11,8 @@
   ansible.builtin.slurp:
     src: "{{ __benchmark_run_dir }}/outcome.json"
   register: __benchmark_outcome_file
-  no_log: true # its problems quote the leader's output
-  failed_when: false # without one, the leader was not started, which the manifest says
+  no_log: true # the outcome's problems quote the leader's output
+  failed_when: false # the file is missing if the leader was not started, which the manifest reports
 
 - name: List the results
   ansible.builtin.find:

@@ -6,7 +6,7 @@ __benchmark_address: "{{ private_ip_address | default(ansible_host) }}"
 __benchmark_jar: "{{ benchmark_dir }}/{{ benchmark_jar }}"
 __benchmark_installed: "{{ benchmark_jar | basename not in __benchmark_compared.differing | map('basename') }}"
 __benchmark_paths_file: "{{ benchmark_paths_file | lambdafs.cluster._local_path }}"
-# A leader with followers loads this file, and exits without it. On the user's own machines, it gets a /home of its own
+# A leader with followers loads this key, and exits without it. On the user's own machines, the leader gets a private /home
 __benchmark_loaded_key: /home/ubuntu/.ssh/id_rsa
 __benchmark_has_private_home: >-
   {{ not __lambdafs_on_aws
@@ -15,12 +15,12 @@ __benchmark_has_private_home: >-
        + (benchmark_environment.values() | map('string') | join(':')).split(':')) }}
 __benchmark_key: >-
   {{ benchmark_dir ~ '/output/.leader_key' if __benchmark_has_private_home else __lambdafs_ssh_home ~ '/.ssh/id_rsa' }}
-# The user namespace lets a container mount it
+# The unit properties for that private /home. PrivateUsers creates a user namespace, so that the mount works in a container
 __benchmark_private_home:
   PrivateUsers: "yes"
   TemporaryFileSystem: /home
   BindReadOnlyPaths: "{{ __benchmark_key }}:{{ __benchmark_loaded_key }}"
-# λFS's clients ignore the address; HopsFS's have that of a NameNode
+# The NameNode in the endpoint of HopsFS's clients. λFS's clients ignore their endpoint's address
 __benchmark_namenode: >-
   {{ __lambdafs_scaled.namenode_hopsfs | sort | map('extract', hostvars, 'private_ip_address')
      | first | default(__benchmark_address) }}
@@ -100,7 +100,7 @@ __benchmark_run_dir: /var/tmp/lambdafs-benchmark
 __benchmark_hosts: "{{ [inventory_hostname] + benchmark_followers }}"
 __benchmark_units: [lambdafs-benchmark-leader, lambdafs-benchmark-follower]
 __benchmark_results: "{{ benchmark_results_dir | lambdafs.cluster._local_path }}/{{ __benchmark_begin }}-{{ benchmark_name }}"
-# Where a job of AWX keeps them, in the layout of the state directory
+# The results that an AWX job keeps on the driver, and their path there, which mirrors the state directory
 __benchmark_to_keep: "{{ _benchmark_to_keep | default(__benchmark_results) }}"
 __benchmark_kept_dir: "{{ __lambdafs_ssh_home }}/lambdafs-results"
 __benchmark_kept: "{{ __benchmark_kept_dir }}/{{ __benchmark_to_keep | relpath(__lambdafs_state_dir) | replace('../', '') }}"
@@ -162,14 +162,14 @@ __benchmark_leader_outcome: >-
 __benchmark_written_outcome: >-
   {{ (__benchmark_outcome_file.content | b64decode | from_json) if __benchmark_outcome_file.content is defined
      else {'phase': 'not started', 'problems': ['the leader was not started']} }}
-# None before the earlier ones were listed
+# The result files that this run created; empty until the files of earlier runs were listed
 __benchmark_files: >-
   {{ __benchmark_after.files | map(attribute='path')
      | difference((__benchmark_before | default(__benchmark_after)).files | map(attribute='path')) }}
 __benchmark_setting_names: >-
   {{ query('ansible.builtin.varnames', __benchmark_setting_pattern)
      | reject('search', 'password|secret|auth_|private_key|public_key') | sort }}
-# For roles that this playbook does not run, only the variables that the user has set
+# The prefixes of the settings to record. Of a role that this playbook does not run, only the user's variables are defined
 __benchmark_setting_pattern: >-
   ^(lambdafs|benchmark|driver_vm|zookeeper|ndb_common|ndb_mgmd|ndb_datanode|ndb_sql|aws_eks|eks_openwhisk|file_system|hopsfs_namenode)_
 __benchmark_node_groups:

@@ -8,7 +8,7 @@
   ansible.builtin.include_tasks: restart_{{ __experiment_platform }}.yml
   when: __experiment_run.starts_cold | default(false) and not __experiment_has_restarted
 
-# Under load, the first deployments would use up a limit on the total, and the others would get no NameNode
+# The NameNodes start before the load. Under load, the first deployments would use up a limit on the total, leaving others none
 - name: Start one NameNode of each deployment
   ansible.builtin.include_role:
     name: lambdafs.cluster.file_system
@@ -20,7 +20,7 @@
     _file_system_deployments: "{{ __experiment_size.properties['serverless.deployments.max'] | default(0) }}"
   when: __experiment_run.starts_namenodes | default(false)
 
-# Most tasks of a benchmark read them, and each read of hostvars is slow
+# The settings are stored as facts, because most tasks of a benchmark read them, and each read of hostvars is slow
 - name: Determine the settings of the run
   ansible.builtin.set_fact:
     __experiment_settings: "{{ hostvars['localhost'].__experiment.defaults | combine(__experiment_run.settings) }}"
