@@ -13,7 +13,7 @@ from ansible_collections.lambdafs.cluster.plugins.plugin_utils._job_action impor
 class WaitAction(JobAction):
     """Runs the module again after a lost connection. The first run may still be going on the VM.
 
-    A host that does not answer at the start, or stays away, is unreachable as in any other task.
+    A host that does not answer at the start, or cannot be reconnected to, is unreachable as in any other task.
     """
 
     def perform(self) -> dict[str, Any]:

@@ -10,7 +10,8 @@ from pathlib import Path
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
 
-# The client has no setting for it. Connecting a UDP socket only looks its route up, and sends nothing
+# λFS's client announces the source address of its route to this hard-coded destination.
+# Connecting a UDP socket only looks the route up, and sends nothing
 _DESTINATION = ("8.8.8.8", 10002)
 _ROUTE_UNIT = Path("/etc/systemd/system/lambdafs-client-route.service")
 

@@ -24,12 +24,13 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._role
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._archive_names import decompressors
 
-# They may use driver_vm_hadoop_home and the role's other paths, so they are read and checked after the inspection
+# These settings are read and checked after the inspection, because they may use paths such as driver_vm_hadoop_home
 _LATE_SETTINGS = ("driver_vm_class_path", "driver_vm_library_path", "driver_vm_environment", "driver_vm_properties")
 _CHRONY = "chrony.service"
 _TIME_FILE = "/etc/chrony/sources.d/lambdafs.sources"
 _JARS = ("common/lib/*", "common/*", "hdfs", "hdfs/lib/*", "hdfs/*")
-# Even `hdfs dfs` opens a log file, and the distribution's own directory `logs` belongs to root
+# Sends the logs of users other than root to their home directory. Even `hdfs dfs` opens a log file, and the
+# distribution's own directory `logs` belongs to root
 _LOG_LINE = (
     'if [ -z "${HADOOP_LOG_DIR:-}" ] && [ "$(id -u)" != 0 ] && [ -w "${HOME:-/}" ]; '
     'then export HADOOP_LOG_DIR="$HOME/.hadoop/logs"; mkdir -p "$HADOOP_LOG_DIR"; fi'
@@ -38,13 +39,13 @@ _LOG_LINE = (
 
 class _Installation(TypedDict):
     found: dict[str, Any]  # the result of hadoop_vm_info
-    query: dict[str, Any]  # its options
+    query: dict[str, Any]  # the options of hadoop_vm_info
     missing_archives: list[dict[str, Any]]
     missing_files: list[dict[str, Any]]
     missing_links: dict[str, str]  # the target by symlink
     missing_packages: list[str]
-    java_packages: list[str]  # empty unless Java is to be installed from one
-    needs_package_lists: bool  # to tell whether APT offers Java; those of a new host may be empty
+    java_packages: list[str]  # empty unless Java is to be installed from a package
+    needs_package_lists: bool  # whether to update APT's lists, which may be empty on a new host, to look for Java
     complete: bool  # nothing is to be installed
 
 
@@ -98,7 +99,7 @@ def host_plan(host: Host) -> DriverPlan:
     sources = "".join(f"server {server} iburst\n" for server in host["driver_vm_time_servers"])
     time_files = [public_file(_TIME_FILE, sources)] if runs_chrony else []
     needs_kubeconfig = host["driver_vm_kubeconfig"] and has_tools(host)
-    # These are not compared, so a driver that gets them runs every task
+    # The kubeconfig and the operator's key are not compared, so a driver that gets either runs every task
     has_operator_files = needs_kubeconfig or (host["driver_vm_copy_operator_key"] and ssh["is_driver"])
     is_settled = installation["complete"] and not problems and (not runs_chrony or found["units"][_CHRONY]["settled"])
     of_root = configuration["java_line"], configuration["profile"], *time_files
@@ -120,7 +121,7 @@ def host_plan(host: Host) -> DriverPlan:
 
 def driver_steps(plan: DriverPlan, differing: Sequence[str] | None) -> dict[str, bool]:
     """Return whether each step is pending, given the paths that differ. With None, all files are written."""
-    # By their names, since the module has expanded ~ in the path of authorized_keys
+    # The SSH files are matched by name, because the module has expanded ~ in the path of authorized_keys
     ssh = [path for path in differing or () if re.search("/[.]?ssh/(authorized_keys|config)$", path)]
     routed, found = plan["routed"], plan["found"]
     return {

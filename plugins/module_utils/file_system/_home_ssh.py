@@ -36,13 +36,14 @@ def was_added_for(line: bytes, keys: Sequence[str]) -> bool:
 
 
 def login_edits(home: Path, keys: Sequence[str]) -> Iterator[Edit]:
-    """Remove the block in `config` and the files that it names, unless their key is none of these public keys."""
+    """Remove the block in `config` and the files that it names, unless the private key matches none of `keys`."""
     directory = home / ".ssh"
     private = content_of(directory / _KEY)
     if not keys or (private and not any(is_pair(private, key) for key in keys)):
         return
     config = content_of(directory / "config")
-    # The user's original may have the same name. A copy came with the other files, which go last, and without a .pub
+    # The private key may be the user's original, so it is deleted only if it has no .pub and came with the block or
+    # the known_hosts file. Those two are removed last, so that a rerun still recognizes the copy
     has_login = _BLOCK.search(config) or (directory / _KNOWN_HOSTS).exists()
     copies = (f"{_KEY}.earlier", _KEY) if has_login and not (directory / f"{_KEY}.pub").exists() else ()
     yield from (Edit(directory / name) for name in (*copies, _KNOWN_HOSTS) if (directory / name).exists())

@@ -29,12 +29,12 @@ _RETRY_SECONDS = 120
 # Below the first level, a directory's entries are in the partition of its ID
 _ENTRIES = "partition_id = %s AND parent_id = %s"
 _KEY = "partition_id = %s AND parent_id = %s AND name = %s"
-# Such an inode has rows in other tables
+# The condition for an inode that has rows in other tables
 _HAS_DATA = "(size > 0 OR quota_enabled > 0 OR num_aces > 0 OR num_user_xattrs <> 0 OR num_sys_xattrs <> 0)"
 
 
 class Inode(NamedTuple):
-    """A file or directory. `has_data` means content, a quota, an ACL or extended attributes. `key` is its row's."""
+    """A file or directory. `has_data` means content, a quota, an ACL or extended attributes. `key` is the row key."""
 
     id: int
     path: str
@@ -98,10 +98,11 @@ class Inodes:
         return self._select(self.server, parent, "parent_id = %s LIMIT %s", parent.id, limit) if parent else []
 
     def scan(self, path: str, kept: Mapping[str, Collection[str]], counted: tuple[str, ...]) -> list[list[Inode]]:
-        """Level by level: a directory, and what below it may have entries, has data, or is `kept` (names by parent).
+        """Return, by level, a directory and the inodes below it that may have entries, have data, or are `kept`.
 
-        Plain files, of which there can be millions, stay in NDB. So do empty directories under the `counted` path
-        prefixes, where nothing is renamed or deleted. Elsewhere, the NameNodes can miscount a directory's entries.
+        `kept` has names by parent. Plain files, of which there can be millions, are not read. Nor are empty directories
+        under the `counted` path prefixes, where nothing is renamed or deleted. Elsewhere, the NameNodes can miscount a
+        directory's entries.
         """
 
         def below(server: SqlServer, parent: Inode) -> list[Inode]:

@@ -71,7 +71,7 @@ def _local_file(source: str) -> Path | None:
     try:
         path = Path(local_path(source.removeprefix(_LOCAL)))
         return path if path.is_file() else None
-    except OSError:  # a path on the other host may name a home that is private here
+    except OSError:  # the path may be meant for the other host, and name a directory that is unreadable here
         return None
 
 

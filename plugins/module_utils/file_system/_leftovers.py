@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What drivers, clients and HopsFS NameNodes have outside the deployment's directories, and the proof of each."""
+"""Finds the deployment's files outside its own directories on drivers, clients and HopsFS NameNodes."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def host_leftovers(root: Path, links: Mapping[str, str]) -> Iterator[Edit]:
 
 
 def _benchmark_key(directory: Path) -> Iterator[Edit]:
-    """The generated key stays if the user has since replaced it, or has authorized it."""
+    """Yield the deletion of the key pair generated for benchmarks, unless the user has replaced or authorized it."""
     private, public = directory / "id_rsa", directory / "id_rsa.pub"
     text = content_of(public).decode(errors="replace").strip()
     if text.split(None, 2)[2:] != [_BENCHMARK_KEY_COMMENT]:
@@ -64,7 +64,10 @@ def _benchmark_key(directory: Path) -> Iterator[Edit]:
 
 
 def _logs(directory: Path) -> Iterator[Edit]:
-    """Hadoop's empty logs, and their directory if it holds nothing else. A link may lead to other people's logs."""
+    """Yield the deletion of Hadoop's empty logs, and of their directory if it holds nothing else.
+
+    A directory that is a link is skipped, because it may lead to other people's logs.
+    """
     if is_directory(directory.parent) and is_directory(directory):
         files = sorted(directory.iterdir())
         logs = [file for file in files if re.fullmatch(HADOOP_LOGS, file.name) and file.is_file()]
@@ -76,12 +79,12 @@ def _logs(directory: Path) -> Iterator[Edit]:
 
 
 def checksum_of(path: Path) -> str:
-    """As the settings have it: `sha256:` and the hex digest."""
+    """Return a file's checksum as the settings write it: `sha256:` and the hex digest."""
     return f"sha256:{hashlib.sha256(content_of(path)).hexdigest()}"
 
 
 def target_of(link: str) -> str:
-    """Empty for anything but a link that root can read."""
+    """Return the target of a symbolic link; empty if the path is not a readable link."""
     try:
         return os.readlink(link)  # noqa: PTH115 # Path.readlink came with Python 3.9
     except OSError:

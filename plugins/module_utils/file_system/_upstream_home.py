@@ -15,12 +15,12 @@ _SCRIPT = 'mount -n -t tmpfs tmpfs /home && mkdir -p "${1%/*}" && ln -s "$2" "$1
 
 
 def can_replace_home(expected: str, used: Sequence[str]) -> bool:
-    """Whether the path that a program expects is in /home, and none of the paths that it otherwise uses."""
+    """Whether a private /home is possible: the `expected` path is in /home, and none of the `used` paths is."""
     return _is_in_home(expected) and not any(map(_is_in_home, used))
 
 
 def with_link(link: str, target: str, command: Sequence[str]) -> list[str]:
-    """The command for root, with a /home that has only this link. The user namespace lets a container mount it."""
+    """Wrap a command of root so that its /home has only this link. A user namespace allows that in a container."""
     return ["unshare", "--map-root-user", "--mount", "sh", "-c", _SCRIPT, "sh", link, target, *command]
 
 

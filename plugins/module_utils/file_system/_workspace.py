@@ -80,7 +80,8 @@ class Workspace:
         self.remove()
         parents = max(self._path.count("/") - len(self._inodes.resolve(self._path)), 0)
         marker = f"{self._marker}/{_PARENTS}{parents}"
-        # Alone, because -mkdir continues after an error, and a directory without the marker is never deleted
+        # The marker is created by a command of its own, because -mkdir continues after an error, and a directory
+        # without the marker is never deleted
         errors = [poll(lambda: shell(["-mkdir", "-p", marker]), lambda error: _STARTING not in error, _START_SECONDS)]
         missing = marker
         if self._inodes.find(marker):

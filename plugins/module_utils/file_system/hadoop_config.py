@@ -105,5 +105,5 @@ def write_config(module: AnsibleModule, path: Path, file_format: str) -> dict[st
 
 
 def hide_only_secrets(module: AnsibleModule, properties: Mapping[str, str]) -> None:
-    """`hide_secrets_of` one file."""
+    """Call `hide_secrets_of` for the properties of one file."""
     hide_secrets_of(module, [{"properties": properties}])

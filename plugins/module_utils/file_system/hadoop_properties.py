@@ -19,10 +19,10 @@ ROLES = ("client", "namenode", "hopsfs")
 LAMBDAFS_PORT = 9000
 HOPSFS_PORT = 8020
 NDB_CONFIG = "ndb-config.properties"
-# The image of the serverless NameNodes
+# Paths in the image of the serverless NameNodes
 IMAGE_NDB_CONFIG = f"/metadata-dal/{NDB_CONFIG}"
 IMAGE_DAL_JAR = "/metadata-dal/hops-metadata-dal-impl-ndb-3.2.0.3-SNAPSHOT.jar"
-# Writes go to these deployments, which are the last ones; clients and NameNodes have to agree
+# The number of deployments, counted from the last, that take the writes. Clients and NameNodes must agree on it
 WRITE_ONLY_DEPLOYMENTS = 2
 
 _STORAGE: dict[str, Any] = {
@@ -158,7 +158,7 @@ def _hdfs_site(facts: Mapping[str, Any], role: str) -> dict[str, Any]:
             **driver,
             "dfs.namenodes.rpc.addresses": _namenodes(facts),
             "dfs.namenode.handler.count": facts.get("hopsfs_handlers"),
-            # Clients read it too: with it, they select the NameNode by the hash of the parent directory
+            # Clients read this property too. If it is true, they select the NameNode by a hash of the parent directory
             "metadatacache.enabled": facts.get("hopsfs_cache", True),
         }
     deployments = int(facts["deployments"])
@@ -206,7 +206,8 @@ def _ndb_config(facts: Mapping[str, Any], role: str) -> dict[str, Any]:
         **_NDB,
         **(_NDB_NAMENODE if role == "namenode" else {}),
         "com.mysql.clusterj.connectstring": facts["ndb_connectstring"],
-        # Nothing reads it. A NameNode learns the data nodes' addresses only when it starts, so a change restarts it
+        # Nothing reads this property. It restarts a NameNode when the data nodes' addresses change, because a NameNode
+        # learns them only at startup
         "lambdafs.ndb.datanodes": None if role == "client" else ",".join(facts.get("ndb_datanodes", ())) or None,
         "com.mysql.clusterj.database": facts["ndb_database"],
         "io.hops.metadata.ndb.mysqlserver.host": facts["ndb_sql_host"],

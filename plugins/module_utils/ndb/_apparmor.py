@@ -38,6 +38,6 @@ def apparmor_rules(paths: Sequence[Mapping[str, str]], resolved: Sequence[str]) 
     for wanted, real in zip(paths, resolved, strict=True):
         path, pattern = real, {"directory": "/{,**}", "file": "", "any": "{,/**}"}[wanted["kind"]]
         if wanted["kind"] == "file" and real != wanted["path"]:
-            # A renewal points the link to another file in that directory
+            # Allow the target's whole directory, because a certificate renewal points the link to another file there
             path, pattern = str(PurePosixPath(real).parent), "/*"
         yield f"{_quoted(path, pattern)} {wanted['access']},"

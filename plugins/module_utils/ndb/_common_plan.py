@@ -34,14 +34,14 @@ class CommonPlan(TypedDict):
     tools: list[str]  # the distribution's packages that the installation needs
     keyring: str
     has_valid_key: bool
-    has_expired_key: bool  # which prevents APT from updating its cache
+    has_expired_key: bool  # an expired key prevents APT from updating its cache
     is_pinned: bool
     needs_repository: bool
     needs_apt: bool
     method_problems: list[str]
     binary_problems: list[str]
     complete: bool  # nothing is to be installed
-    is_current: bool  # complete in the phase preflight, so the installation does not outdate this plan
+    is_current: bool  # preflight found nothing to install, so this plan stays valid for the later phases
 
 
 def cluster_nodes(host: Host) -> list[dict[str, Any]]:

@@ -141,7 +141,7 @@ def datanode_tier_plan(
     new = [node_id for node_id in names if known and node_id not in known]
 
     stop = _hosts_to_stop(hosts, started, cluster["stranded_ids"])
-    # After a system restart, only the disks have the data
+    # Nodes that stop for a system restart do not count as running, because only their disks will have the data
     running = set() if stop else started
     has_data = {node_id: bool(disks[name]["has_data"]) for node_id, name in in_play.items()}
     lost = lost_groups(known, int(replicas), has_data, running)

@@ -84,7 +84,7 @@ def disk_problems(
 
 def _advice(values: Mapping[str, Any], room_mb: int, exists: bool) -> str:
     given = values["parameters"]
-    if exists:  # it keeps its redo log and its directory
+    if exists:  # an existing node cannot change its redo log or its directory
         return "free or add disk space, or lower ndb_mgmd_data_memory"
     larger = "set ndb_common_datanode_data_dir to a larger file system, or ndb_datanode_data_device to a larger disk"
     if given.get("DataMemory"):

@@ -34,5 +34,5 @@ def room_bytes(data_dir: Path) -> int:
 
 def _stats(data_dir: Path, pattern: str) -> Iterator[os.stat_result]:
     for path in data_dir.glob(pattern):
-        with suppress(FileNotFoundError):  # a checkpoint has replaced it
+        with suppress(FileNotFoundError):  # a checkpoint has replaced the file
             yield path.stat()

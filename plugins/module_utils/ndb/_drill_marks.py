@@ -13,7 +13,7 @@ class NameTaken(Exception):
 
 
 def mark_of(database: str) -> str:
-    """The name of the mark. A prefix could exceed the limit of 64 characters."""
+    """Return the name of a database's mark. It is a hash, because a prefixed name could exceed 64 characters."""
     return f"lambdafs_drill_{hashlib.sha256(database.encode()).hexdigest()[:16]}"
 
 

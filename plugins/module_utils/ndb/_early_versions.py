@@ -16,7 +16,7 @@ _BESIDE_TRANSACTION_MEMORY = ("MaxNoOfConcurrentOperations", "MaxNoOfConcurrentS
 
 
 def _has_early(versions: Iterable[str]) -> bool:
-    """A version without a patch level is the latest of its series."""
+    """Whether any version is older than 8.0.30. One without a patch level counts as the latest of its series."""
     return any(found[2] is not None and found < _FIRST_LATER for found in filter(None, map(numbers, versions)))
 
 

@@ -37,7 +37,7 @@ def is_foreign_server(mysqld: Path, run: Callable[[Sequence[str]], str]) -> bool
         return False
     if "MariaDB" in version:
         return True
-    # A build from source need not name NDB in its version, and a binary that lacks a library prints none
+    # The version is inconclusive: a build from source need not name NDB, and a binary that lacks a library prints none
     if binary.parent in PACKAGE_DIRS:
         return not any(map(_NDB_SERVER.fullmatch, _packages(run)))
     return not any(binary.parent.glob("ndb*"))
@@ -46,7 +46,7 @@ def is_foreign_server(mysqld: Path, run: Callable[[Sequence[str]], str]) -> bool
 def package_conflicts(
     missing: Collection[str], foreign: Collection[Path], run: Callable[[Sequence[str]], str]
 ) -> list[str]:
-    """The packages that MySQL's packages would remove or alter; without any, the binaries and the unit.
+    """Return the packages that MySQL's would remove or alter; if there are none, the conflicting binaries and unit.
 
     Args:
         missing: the programs to install.
@@ -58,7 +58,7 @@ def package_conflicts(
         return conflicting
     if "mysqld" not in missing:
         return []
-    # The role masks this unit before it installs the server
+    # A masked unit is no conflict, because the role masks this unit before it installs the server
     unit = parse_properties(run(["systemctl", "show", "mysql.service"]))
     is_foreign_unit = unit.get("LoadState") not in (None, "not-found", "masked")
     return sorted(map(str, foreign)) + (["mysql.service"] if is_foreign_unit else [])

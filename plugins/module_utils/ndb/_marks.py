@@ -19,7 +19,7 @@ def read_marks(server: SqlServer | None, data_dir: Path, account: str) -> dict[s
     on_disk = (data_dir / MARK).is_dir()
     found: dict[str, Any] = {"serves": False, "restoring": on_disk, "note": None, "old_password": False}
     if server is not None:
-        with suppress(SqlError):  # the fields that keep their initial value report it
+        with suppress(SqlError):  # after an error, the remaining fields keep their initial values
             found.update(restoring=is_being_restored(server), serves=True)
             found["old_password"] = bool(server.query(_OLD_PASSWORDS, [account]))
             found["note"] = read_note(server) if found["restoring"] else ""

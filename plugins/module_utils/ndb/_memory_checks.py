@@ -24,7 +24,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.parameters im
 )
 
 _DEFAULTS = {"DataMemory": 98 * MIB, "MinFreePct": 5}
-# NDB keeps MinFreePct for restarts. Without more than that, the cluster would accept no further row
+# The share of DataMemory that must stay free for new rows, in addition to MinFreePct, which NDB keeps for restarts
 _WRITABLE_PERCENT = 5
 
 
@@ -126,7 +126,7 @@ def type_problems(numbers: Mapping[str, int], nominal_mib: int) -> list[str]:
 
 
 def stopped_resize_problems(saved: str, nominal_mib: int) -> list[str]:
-    """The same for data nodes that are stopped, from the saved copy of config.ini."""
+    """Return the `type_problems` of stopped data nodes, whose parameters are in the saved copy of config.ini."""
     if not saved:
         return [
             "lambdafs_state_dir has no ndb_config.ini, expected it to show how much memory the stopped data nodes "

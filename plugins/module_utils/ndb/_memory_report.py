@@ -60,5 +60,5 @@ def read_data_memory(address: Address, node_ids: Collection[int], timeout: float
 
 
 def _combined(one: DataMemory, other: DataMemory) -> DataMemory:
-    """Each total is what the other kind leaves free."""
+    """Combine a node's reports for rows and for indexes. Each report's total excludes what the other one uses."""
     return DataMemory(one.used + other.used, one.total + other.used)

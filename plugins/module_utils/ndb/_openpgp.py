@@ -30,7 +30,7 @@ class _Key:
     is_revoked: bool = False
 
     def note(self, signature: bytes) -> None:
-        """The key's latest signature of itself decides when it expires."""
+        """Apply a signature that the key made itself. The latest self-signature decides when the key expires."""
         end = 6 + _number(signature[4:6])
         hashed, unhashed = dict(_subpackets(signature[6:end])), signature[end + 2 :][: _number(signature[end:][:2])]
         both = dict(_subpackets(unhashed)) | hashed
@@ -41,7 +41,7 @@ class _Key:
             self.signed, self.lifetime = signed, _number(hashed.get(_KEY_LIFETIME, b""))
 
     def validity(self, now: float) -> str:
-        """As GnuPG abbreviates it."""
+        """Return the key's validity as GnuPG abbreviates it: r for revoked, e for expired, otherwise -."""
         return "r" if self.is_revoked else "e" if self.lifetime and self.created + self.lifetime <= now else "-"
 
 

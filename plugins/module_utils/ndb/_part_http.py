@@ -19,7 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._part_files i
 _PAUSES = (1.0, 2.0, 4.0, 8.0, 16.0, 32.0)
 _SILENT_SECONDS = 60
 _ADVICE = {
-    # Also the code for a presigned URL that has expired
+    # S3 also returns AccessDenied for a presigned URL that has expired
     "AccessDenied": "check the permissions in docs/backup.md, and run again",
     "ExpiredToken": "renew the credentials of the control node, and run again",
 }

@@ -161,7 +161,7 @@ class StagedParts:
         """Remove all staged parts; returns whether there were any."""
         removed = [remove_tree(directory) for directory in self._staged()]
         for directory in (*self._root.glob(_BACKUPS), self._root):
-            with suppress(OSError):  # it holds somebody else's files
+            with suppress(OSError):  # a directory that holds someone else's files is kept
                 directory.rmdir()
         return any(removed)
 

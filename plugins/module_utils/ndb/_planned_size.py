@@ -43,7 +43,8 @@ def planned_size_report(given: Mapping[str, Any], planned: Mapping[str, Any], vm
             f"MiB of a data node: {size_advice(given, usable)}, or choose a larger type"
         )
     uses_root = not (planned["device"] and planned["data_gib"])
-    if uses_root and planned["device"] not in ("", "auto"):  # an instance store, which the host's check measures
+    # A named device without a data volume is an instance store, whose size is checked on the host
+    if uses_root and planned["device"] not in ("", "auto"):
         return {"problems": problems, "warning": ""}
     disk = disk_of(parameters, planned["replicas"])
     gib, wanted = (

@@ -10,7 +10,8 @@ from pathlib import Path
 def sql_data_dir(setting: str) -> str:
     """MySQL's datadir for the value of ndb_sql_data_dir.
 
-    A new datadir is renamed into place. That must not replace a link or its target, so it is created inside.
+    If the setting is a link to an uninitialized directory, the datadir is a subdirectory. A new datadir is renamed into
+    place, which must not replace the link or its target.
     """
     path = Path(setting)
     return str(path / "lambdafs") if path.is_symlink() and not (path / "mysql.ibd").exists() else setting

@@ -30,7 +30,7 @@ class SqlNodeState(common.CommonPlan):
 class SqlNodePlan(SqlNodeState):
     """The state of an SQL node, and what to write on its host."""
 
-    serves: bool  # in check mode, a new host has no server to connect to
+    serves: bool  # whether tasks can connect to the server; false in check mode unless it already runs
     files: list[Mapping[str, Any]]  # for vm_files; empty if none differs, or the host is to have no SQL node
     apparmor_profile: str
     apparmor_paths: list[dict[str, str]]
@@ -63,7 +63,8 @@ def host_plan(host: Host) -> SqlNodePlan:
         settings = {**host.resolved(keys["general"]), **extra, **tls, **fixed}
         wanted = host.rendered(plan=plan, node_id=node_id, settings=settings, read=host.paths(*_READ_FILES))
         files = pending_files(wanted, server)
-    if host.checks:  # whatever the files: a data directory with other content would not be initialized
+    # Checked even if no file differs, because a data directory with other content would not be initialized
+    if host.checks:
         common.check_directories(
             host,
             plan,

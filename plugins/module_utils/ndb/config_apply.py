@@ -209,7 +209,7 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
     live = query_any(values)
     target = program_version(module)
     sql_versions = live.versions({node["id"] for node in of_kind(nodes, SQL)})
-    # A new SQL node may already have the packages that the management server is yet to get
+    # The version to be installed is exempt, because a new SQL node may get its packages before the management server
     refuse(upgrade_problems(set(sql_versions) - {values["version"]}, target))
     versions = {target, *live.versions(set())}
     earlier = earlier_text(values, live)
@@ -233,7 +233,7 @@ def configure(module: AnsibleModule) -> dict[str, Any]:
     changes = with_restarts_of(versions, config_file.changes(found.before, found.after, NAMES)) if found.before else []
     refuse(plan.restart_problems(changes, values["confirm_restart"]))
     members = {node["name"] for node in of_kind(nodes, DATANODE) if known and node["id"] not in new}
-    if not new_type:  # the hosts are yet to get their memory
+    if not new_type:  # before a resize, the hosts still have their old memory
         refuse(host_memory_problems(values, needed, numbers_of(known)))
     refuse(list(disk_problems(values, parameters, numbers_of(known), members)))
     _check_memory(values, live, numbers_of(known), numbers_of(config_file.parse(text)))
@@ -360,12 +360,12 @@ ran_before = config_earlier.ran_before
 
 
 def full_configuration(module: AnsibleModule, program: str, path: Path) -> dict[int, ConfiguredNode]:
-    """`with_defaults` of a file."""
+    """Return `with_defaults` for the text of a file."""
     return with_defaults(module, program, read_text(path) or "")
 
 
 def compare(module: AnsibleModule, live: Live, text: str) -> Comparison:
-    """`read_both`, with this VM's file as the earlier one."""
+    """Call `read_both` with this VM's file as the earlier one."""
     return read_both(module, live, _own_text(module, live), text)
 
 

@@ -78,7 +78,7 @@ def query_any(values: Mapping[str, Any]) -> Live:
         if not live.configuration and node["host"] != values["host"]:
             try:
                 live = query(Address(node["host"], values["port"]), values["answer_timeout"], own=False)
-            except Refused:  # its VM may be the one that was lost
+            except Refused:  # the other server's VM may be down
                 continue
     return live
 

@@ -38,7 +38,7 @@ _KINDS = {
     "mysqld(api)": API,
 }
 _ID_NAMES = ("nodeid", "id")
-# These need no restart: they are read at a node's next start, or not by data nodes at all
+# Data node parameters whose change needs no restart. The node group is read only at a node's first start
 _HARMLESS = frozenset({"nodegroup"})
 
 

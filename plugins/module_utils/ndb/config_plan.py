@@ -75,7 +75,7 @@ def _moved(before: Configuration, after: Configuration, kind: str) -> list[Confi
 
 def _replacement_problems(before: Configuration, after: Configuration, in_contact: Collection[int]) -> list[str]:
     """Return a message for each node that cannot get another address, even with a system restart."""
-    # It may have the only current copy of its rows
+    # A data node that still runs must not move, because it may have the only current copy of its rows
     found = [
         f"data node {node.id} would move to {after[node.id].host} but still runs at {node.host}, expected it to be "
         f"down: revert the change, or first run 'systemctl disable --now ndb-datanode' at {node.host} while the other "

@@ -50,7 +50,7 @@ def describe_disk(module: AnsibleModule, values: Mapping[str, Any]) -> dict[str,
     if warning:
         module.warn(warning)
     return {
-        # A volume counts whole, as it does before it is created
+        # A data volume counts with its full size, as in the check before it is created
         "room_mb": (_size_bytes(device, run) if device else room_bytes(data_dir)) >> 20,
         "has_data": has_data,
         "known_ids": known_ids(Path(values["known_file"])),

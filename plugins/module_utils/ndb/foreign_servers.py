@@ -26,7 +26,10 @@ _PORTS = {"ndb-mgmd.service": (1186, "ndb_common_mgmd_port"), "ndb-sql.service":
 
 
 def _conflicts(process: Process, unit: str, port: int) -> bool:
-    """A server on other ports does not conflict; one without a port may still be starting on the default one."""
+    """Whether a process conflicts with the unit's node.
+
+    A server on other ports does not. One without a port counts as on the default port, because it may be starting.
+    """
     if process["unit"] == unit:
         return False
     if process["name"] not in _NAMES[unit]:

@@ -176,12 +176,12 @@ def describe(
     """
     installation = find_installation(layout, programs, lambda mysqld: is_foreign_server(mysqld, run))
     if installation.method == "package" and "ndbmtd" in programs:
-        # When a restore needs it, the repository may be out of reach
+        # ndb_restore is installed with the data node, because the repository may be unreachable during a restore
         programs = [*programs, "ndb_restore"]
     paths = {program: installation.path_of(program) for program in programs}
     is_partial = installation.method == "archive" and not layout.is_unpacked
     missing = [program for program in programs if is_partial or not installation.has(program)]
-    # For a symlink, ldd would look for the bundled libraries beside the link
+    # Symlinks are resolved, because ldd would look for the bundled libraries beside the link
     needs = {
         program: vm_libraries.read_ldd(run(["ldd", str(path.resolve())]))
         for program, path in paths.items()

@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-# The release from which each step of the upgrade path is left. Calendar versions (26.7, 26.10, …) follow 9.7
+# For each step of the upgrade path, the release that upgrades to the next. Calendar versions (26.7, …) follow 9.7
 _SERIES = ((7, 6), (8, 0), (8, 4), (9, 7))
 # The LTS release that Oracle has announced as the next
 _LAST_KNOWN = (28, 4)
@@ -17,7 +17,7 @@ _OLDEST = (8, 0, 19)
 
 
 def _is_older(version: str, than: str) -> bool:
-    """Patch levels are compared only if both versions have one."""
+    """Whether a version is older than another. Patch levels are compared only if both have one."""
     own, other = ([number for number in numbers(one) or () if number is not None] for one in (version, than))
     return own[: len(other)] < other[: len(own)]
 

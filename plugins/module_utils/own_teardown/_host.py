@@ -14,22 +14,22 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import mo
 
 @dataclass(frozen=True)
 class Host:
-    """`run` returns the standard output of a command, and fails with it."""
+    """The host to tear down. `run` returns the standard output of a command, and fails if the command does."""
 
     run: Callable[[Sequence[str]], str]
     root: Path = Path("/")
 
     def path(self, name: str) -> Path:
-        """A path that is the same on every host."""
+        """Return an absolute path as a path below `root`."""
         return self.root / name.lstrip("/")
 
     def mount_points(self) -> list[Path]:
-        """Those of bind mounts too."""
+        """Return the mount points, including those of bind mounts."""
         return [Path(row[1]) for row in mount_rows(text_of(self.path("/proc/self/mounts")))]
 
 
 def is_there(path: Path) -> bool:
-    """True for a dangling link too."""
+    """Whether a path exists, even as a dangling link."""
     return os.path.lexists(path)
 
 
@@ -39,5 +39,5 @@ def entries(directory: Path) -> list[Path]:
 
 
 def text_of(path: Path) -> str:
-    """Empty for anything but a file. Writing it back with the same error handler preserves every byte."""
+    """Return a file's text, or "" for anything else. Encoding it with surrogateescape restores every byte."""
     return path.read_bytes().decode(errors="surrogateescape") if path.is_file() else ""

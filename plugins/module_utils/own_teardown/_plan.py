@@ -45,7 +45,7 @@ def own_teardown_plan(
     directory, mark = Path(state_dir), hosts_plan["mark"]["content"].strip()
     is_recorded = (directory / HOSTS_FILE).exists()
     is_current = {*hosts_plan["unproven_servers"]} <= {*lost_hosts}
-    # Beside former machines, an inventory may list a client that the deployment still uses
+    # An inventory of replaced machines may also list a client that the deployment still uses, which is kept
     kept = () if is_current else hosts_plan["proven"]
     hosts = [name for name, one in found.items() if one.get("is_ours") and name not in kept]
     unreachable = [name for name, one in found.items() if "owner" not in one and name not in hosts_plan["unmarked"]]

@@ -21,14 +21,14 @@ _LISTABLE = 0o055
 
 
 class Remover:
-    """`removed` has a phrase for each change other than a deletion."""
+    """Changes a host and records the changes. `removed` has a phrase for each change other than a deletion."""
 
     def __init__(self, host: Host, check_mode: bool) -> None:
         self.removed: list[str] = []
         self._host = host
         self._check_mode = check_mode
         self._gone: set[Path] = set()
-        # Those that the deployment has created or filled
+        # The directories that the deployment has created or filled
         self._directories: set[Path] = set()
         self._mounts = host.mount_points()
         self._unmounted: set[Path] = set()
@@ -52,12 +52,13 @@ class Remover:
         self.removed += [f"the service {unit}" for unit in units if unit in (*active, *failed, *enabled)]
 
     def delete(self, path: Path) -> None:
-        """Delete a file, a link, or a directory if it is empty and no mount point. No link leads to the path."""
+        """Delete a file, a link, or an empty directory that is no mount point. Skip a path below a symbolic link."""
         if not is_there(path) or path in self._gone or real_path(path) != path:
             return
         if is_directory(path):
             self._directories.add(path)
-            is_hidden = self._check_mode and path in self._unmounted  # by the file system, which has its lost+found
+            # Check mode has not really unmounted the directory, so it still shows the volume's lost+found
+            is_hidden = self._check_mode and path in self._unmounted
             if path in self._mounts or not (is_hidden or self._gone.issuperset(path.iterdir())):
                 return
         if not self._check_mode:
@@ -65,7 +66,7 @@ class Remover:
         self._gone.add(path)
 
     def delete_all(self, paths: Iterable[Path]) -> None:
-        """Delete each, after those below it."""
+        """Delete the paths, children before their parents."""
         for path in sorted(paths, reverse=True):
             self.delete(path)
 
@@ -94,20 +95,20 @@ class Remover:
             top.chmod(top.stat().st_mode | _LISTABLE)
 
     def unmount(self, directory: Path) -> None:
-        """Fails while the file system is in use."""
+        """Unmount a directory if it is a mount point. Fails while the file system is in use."""
         if directory.resolve() in self._mounts:
             self.run("umount", "--", str(directory))
             self._mounts.remove(directory.resolve())
             self._unmounted.add(directory.resolve())
 
     def rewrite(self, file: Path, text: str, phrase: str) -> None:
-        """Replace a file of the owner, to remove what the phrase names."""
+        """Replace the text of a file that the deployment does not own. `phrase` reports what that removes."""
         if not self._check_mode:
             replace_file(file.resolve(), text.encode(errors="surrogateescape"))
         self.removed.append(phrase)
 
     def left_in(self, directory: Path) -> list[Path]:
-        """The entries that are not deleted."""
+        """Return the entries of a directory that this run does not delete."""
         return [path for path in entries(directory.resolve()) if path not in self._gone]
 
     def is_gone(self, path: Path) -> bool:
@@ -115,7 +116,7 @@ class Remover:
         return real_path(path) in self._gone
 
     def deleted(self) -> list[str]:
-        """The paths, without those below a directory of the deployment."""
+        """Return the deleted paths. Those below a directory of the deployment are reported as one entry."""
         tops = {self._top_of(path) for path in self._gone}
         return [str(path) if path in self._gone else f"the deployment's files in {path}" for path in sorted(tops)]
 
@@ -132,7 +133,10 @@ class Remover:
                 yield f"the empty directory {top}, which is a mount point or may have existed before"
 
     def _top_of(self, path: Path) -> Path:
-        """The highest directory of the deployment above a path. One like /data only holds those of several tiers."""
+        """Return the deployment's highest directory above a path, or else the path itself.
+
+        A top-level directory such as /data does not count, because it only holds the directories of several tiers.
+        """
         above = (one for one in reversed(path.parents) if one in self._directories and one.parent != self._host.root)
         return next(above, path)
 

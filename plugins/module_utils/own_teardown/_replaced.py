@@ -23,7 +23,7 @@ _CONFIGURED = ("config.yaml", "workload.yaml")
 
 
 def find_replaced(host: Host, paths: Iterable[Path], installed: Installed, checksums: Collection[str]) -> set[Path]:
-    """Those of the paths that no longer hold what the deployment has put there.
+    """Return the paths that no longer hold what the deployment has put there.
 
     `checksums` are those of the deployment's software, for the single files that 0.8.0 or older has installed.
     """

@@ -35,14 +35,15 @@ class Content:
 
 @dataclass
 class Servers:
-    """What the servers have on a host.
+    """The units and directories of the deployment's servers on a host.
 
     Attributes:
         units: the text of each unit that is ours.
-        foreign_units: the files of others with the same names.
-        data: found through `configuration`, which is found through the units. So they are deleted in this order.
-        sql_directories: those that only an installation can have created.
-        super_digest: that of ZooKeeper's superuser.
+        foreign_units: unit files that have the name of one of ours, but that the deployment did not write.
+        data: the data directories. They are found through `configuration`, which is found through the units, so the
+            three are deleted in this order.
+        sql_directories: the SQL nodes' data directories, if the deployment created them.
+        super_digest: the password digest of ZooKeeper's superuser.
         staying: a phrase for each thing that may be ours, but not provably.
     """
 
@@ -60,7 +61,10 @@ class Servers:
 
 
 def find_servers(host: Host, installed: Installed) -> Servers:
-    """The settings may have changed since. A server fills a directory only after its unit was written."""
+    """Find the servers by their units, not by the settings, which may have changed since the installation.
+
+    This misses no data, because a server fills a directory only after its unit was written.
+    """
     found = Servers()
     for name, signature in SIGNATURES.items():
         text = text_of(host.path(UNIT_DIR) / name)
@@ -87,7 +91,11 @@ def find_servers(host: Host, installed: Installed) -> Servers:
 
 
 def _add_sql_data(found: Servers, directory: Path, installed: Installed) -> None:
-    """Any MySQL writes these names. Without a record, the database ndbinfo shows that it is ours, and so goes last."""
+    """Add an SQL node's data directory if the deployment created it.
+
+    The file names are no proof, because any MySQL writes them. On a host without a complete record, the database
+    ndbinfo is the proof, so it is deleted last.
+    """
     if directory.resolve() in installed.paths or (not installed.is_complete and (directory / "ndbinfo").is_dir()):
         databases = Content(directory, _names.SQL_DATABASES, has_one_owner=True)
         found.data += [Content(directory, re.escape(name)) for name in generated_keys(directory)]

@@ -32,7 +32,10 @@ class Software:
 
 
 def find_software(host: Host, created: Collection[Path]) -> Software:
-    """No package is removed, since other software may have come to need it. `created` has the deployment's paths."""
+    """Return what to delete, disable and keep, given the paths that the deployment has `created`.
+
+    No package is removed, because other software may depend on it by now.
+    """
     found = Software(set(created))
     listing = host.run(["dpkg-query", "--show", r"--showformat=${db:Status-Status} ${Package}\n"])
     packages = sorted(filter(_PACKAGES.fullmatch, re.findall(r"^installed (\S+)", listing, re.MULTILINE)))
@@ -46,7 +49,7 @@ def find_software(host: Host, created: Collection[Path]) -> Software:
     link = host.path(NODE_EXPORTER_LINK)
     if link in created:
         found.units.append(link.name)
-        found.paths.remove(link)  # systemd does that
+        found.paths.remove(link)  # systemctl disable removes the link
     elif link.is_symlink():
         found.staying.append(f"{link.name}, because nothing proves that monitoring.yml has enabled it")
     found.staying += [f"the packages {', '.join(packages)}"] if packages else []

@@ -24,11 +24,11 @@ _INITIALIZATION_SECONDS = 60
 
 
 def generated_keys(directory: Path) -> Iterator[str]:
-    """The names of the generated files in a data directory, each before the one that proves it."""
+    """Yield the names of the generated keys and certificates, each private key before the file that identifies it."""
     for key, certificate, subject in _CERTIFIED:
         if re.search(subject, _decoded(directory / certificate), re.DOTALL):
             yield from _pair(directory, key, certificate)
-    # The pair for passwords has no subject, but the server writes it together with auto.cnf
+    # The RSA pair for password exchange has no certificate. It counts as generated if it is as old as auto.cnf
     files = [directory / "public_key.pem", directory / "auto.cnf"]
     times = [file.stat().st_mtime for file in files if file.is_file()]
     if len(times) == len(files) and max(times) - min(times) < _INITIALIZATION_SECONDS:

@@ -74,7 +74,9 @@ def tear_down(host: Host, options: Mapping[str, Any], check_mode: bool) -> dict[
     remover = Remover(host, check_mode)
     remover.stop([*_BENCHMARK_UNITS, *software.units, *servers.units])
     if options["state"] == "absent":
-        if not check_mode:  # for a site.yml after an interruption. 0.8.0 has not recorded where an archive begins
+        # Mark the archives as incomplete, so that site.yml unpacks them again after an interrupted teardown.
+        # All parent directories are marked, because 0.8.0 did not record an archive's top directory
+        if not check_mode:
             remember_unpacked({*installed.unpacked, *parents}, False, host.root)
         written = [
             *(Content(home, _names.HADOOP_HOME, is_dedicated=False) for home in homes),
@@ -91,13 +93,14 @@ def tear_down(host: Host, options: Mapping[str, Any], check_mode: bool) -> dict[
         remover.delete_all(servers.sql_directories)
         for content in servers.data:
             remover.open_if_empty(content.directory)
-        remover.delete_all(earlier.paths & software.paths)  # zoo.cfg proves whose the password is
+        # These paths go before zoo.cfg, whose digest proves that an unrecorded password file is the deployment's
+        remover.delete_all(earlier.paths & software.paths)
         for content in servers.configuration:
             remover.clear(content)
         staying += _remove_units(host, remover, servers)
         remover.delete_all(software.paths)
         staying += _remove_volume(host, remover)
-        remover.delete_all(software.paths)  # with the mount point
+        remover.delete_all(software.paths)  # again, for the mount point that is now free
         staying += _replacements({path for path in replaced if not remover.is_gone(path)})
         for path in (host.path(_LOG_DIR), host.path(_MARKS_DIR), host.path(RECORD_FILE), mark, mark.parent):
             if path == mark or not path.is_symlink():
@@ -118,7 +121,10 @@ def _hadoop_homes(directories: Iterable[Path]) -> list[Path]:
 
 
 def _other_passwords(homes: Sequence[Path]) -> Iterator[str]:
-    """Before the record, an upgrade left no trace of the Hadoop that it replaced."""
+    """Yield a phrase for the NDB password file of each unrecorded Hadoop beside these homes.
+
+    Releases that kept no record of installed files left such a directory behind at each upgrade.
+    """
     for other in _hadoop_homes({path for home in homes for path in entries(home.parent)} - {*homes}):
         if (file := other / "etc/hadoop/ndb-config.properties").exists():
             yield f"{file}, which can hold the NDB password, because the deployment has not recorded that Hadoop"

@@ -53,7 +53,7 @@ class Unrecorded:
 
 
 def find_unrecorded(host: Host, servers: Servers, settings: Mapping[str, str], hadoop_home: str) -> Unrecorded:
-    """`hadoop_home` is the Hadoop that was configured, if any."""
+    """Return what such a release has created on the host. `hadoop_home` is the configured Hadoop, if any."""
     paths = {*map(host.path, _FILES), Path(settings["ndb_datanode_known_file"])}
     password = Path(settings["zookeeper_super_password_file"])
     if super_digest(text_of(password).strip()) == servers.super_digest:
@@ -75,7 +75,7 @@ def find_unrecorded(host: Host, servers: Servers, settings: Mapping[str, str], h
 
 
 def _homes_in_use(servers: Servers) -> Iterator[Path]:
-    """Without those of packages."""
+    """Return the installation directories that the servers' units run from, except /usr, which packages own."""
     homes = [*servers.path_in("zookeeper", r":([^:\s]+)/lib/\* ")]
     for unit in ("ndb-datanode", "ndb-mgmd", "ndb-sql"):
         homes += servers.path_in(unit, r"^ExecStart=(\S+)/bin/\w+ ")

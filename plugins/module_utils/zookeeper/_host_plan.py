@@ -38,7 +38,7 @@ class ServerPlan(ServerState):
     complete: bool  # nothing is to be installed
     owner: dict[str, str]  # `owner` and `group` of its files
     settings: dict[str, Any]  # for zoo.cfg
-    has_settings: bool  # only the phase preflight compares them
+    has_settings: bool  # whether the server has these settings; only the phase preflight compares them
     files: list[Mapping[str, Any]]  # for vm_files; empty if none differs
 
 

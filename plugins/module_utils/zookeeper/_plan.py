@@ -88,7 +88,7 @@ def zookeeper_tier_plan(
         for server in in_play
         if server["id"] in member_ids and server["name"] not in member_hosts and server["line"] not in live["members"]
     ]
-    # By the fact from before any server was started: `established` changes as soon as a quorum forms
+    # Uses the fact from before any server was started, because `established` changes as soon as a quorum forms
     new = [name for name, host in hosts.items() if not host["was_established"]]
     by_host = {name: _host_steps(one, name not in new, name in serving, metrics) for name, one in plans.items()}
     plan: dict[str, Any] = {

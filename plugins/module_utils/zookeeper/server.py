@@ -28,7 +28,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper import 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.members import parse_members
 
 PACKAGE_JARS = ("/usr/share/java/zookeeper.jar", "/usr/share/java/slf4j-simple.jar")
-# What the admin server needs, and the package's class path lacks
+# The admin server needs this jar, which is not on the package's class path
 SERVLET_JAR = "/usr/share/java/servlet-api.jar"
 UNIT = "zookeeper.service"
 EXPORTER_UNIT = "zookeeper-exporter.service"
@@ -240,7 +240,7 @@ def describe_server(
         "data": asdict(read_data(layout.data_dir, layout.log_dir)),
         "configuration": asdict(read_configuration(zoo_cfg)),
         "running": is_running(unit),
-        # The options may be secret
+        # The JVM options are removed, because they may hold secrets
         "command": re.sub(" -.* -cp ", " -cp ", started_command(RUN_DIR, UNIT)) if is_running(unit) else "",
         "started_at": unit.get("ExecMainStartTimestamp", ""),
         "restart_reasons": (

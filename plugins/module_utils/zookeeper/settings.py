@@ -64,7 +64,7 @@ def differences(running: Mapping[str, str], wanted: Mapping[str, str]) -> list[s
     found: list[str] = []
     for name in sorted({*running, *wanted} - {DYNAMIC_FILE_KEY}):
         before, now = running.get(name), wanted.get(name)
-        # Any longer value may be from Ansible Vault
+        # Only short words and numbers are shown, because any other value may come from Ansible Vault
         if before != now and (is_secret(name) or any(map(is_distinctive, (before or "", now or "")))):
             found.append(f"{name} changed")
         elif before != now:

@@ -28,7 +28,7 @@
   delay: 10
   until: __driver_vm_installable is succeeded
 
-# A skipped item would be displayed with its URL
+# The loop omits URLs, which may hold secrets, because Ansible would print an item that a condition skips
 - name: Verify the local software files that will be copied to the host
   ansible.builtin.include_role:
     name: lambdafs.cluster.software_archive

@@ -10,7 +10,7 @@
   vars:
     ansible_become_user: "{{ item }}"
   loop: "{{ __driver_vm_logins }}"
-  throttle: "{{ 0 if __lambdafs_on_aws else 1 }}" # the hosts may share the home
+  throttle: "{{ 0 if __lambdafs_on_aws else 1 }}" # the hosts may share one home directory
   when: _driver_vm_key_renewing
 
 - name: Remove the old private key from the drivers

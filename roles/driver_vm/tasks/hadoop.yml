@@ -11,7 +11,7 @@
     files: "{{ __driver_vm_hadoop_files }}"
   register: __driver_vm_written
 
-# For commands that run without a login shell, as with sudo
+# Commands that run without a login shell, as with sudo, get JAVA_HOME only from this file
 - name: Set JAVA_HOME in hadoop-env.sh
   ansible.builtin.lineinfile:
     path: "{{ _driver_vm_plan.java_line.path }}"

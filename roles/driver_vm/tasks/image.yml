@@ -1,6 +1,6 @@
 ---
 # Runs on the control node before instances are created. Needs the results of the role preflight
-# One at a time, since a user's settings may depend on driver_vm_system
+# Each file system is planned separately, because a user's settings may depend on driver_vm_system
 - name: Select the software archives for each file system
   lambdafs.cluster._host_plan:
     name: driver_vm_sources

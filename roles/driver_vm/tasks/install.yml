@@ -17,7 +17,7 @@
   until: __driver_vm_installed is succeeded
   when: _driver_vm_plan.missing_packages | length > 0
 
-# A result repeats its loop's item, so that has no URL
+# The loop is over names, because each result repeats its item, and an archive's URL may hold a secret
 - name: Install the missing software archives
   ansible.builtin.include_role:
     name: lambdafs.cluster.software_archive

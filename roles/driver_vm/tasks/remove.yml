@@ -1,5 +1,5 @@
 ---
-# The proof of what is ours is in the state directory, so this runs before that is deleted
+# Must run before the state directory is deleted, because its keys and checksums identify the deployment's files
 - name: Find the homes that have entries of the deployment
   ansible.builtin.import_tasks: _find_logins.yml
 
@@ -7,7 +7,7 @@
   become: true
   vars:
     ansible_become_user: "{{ item }}"
-  throttle: 1 # the hosts may share the home
+  throttle: 1 # the hosts may share one home directory
   when: not _driver_vm_keeps_home | default(false)
   block:
     - name: Delete the deployment's files in the home
@@ -21,11 +21,11 @@
         __driver_vm_api_keys: >-
           {{ lookup('ansible.builtin.file', __driver_vm_api_keys_file) | from_json if __driver_vm_api_keys_file is file else {} }}
 
-    # Last, because the key's line identifies a login that is not recorded
+    # The keys are revoked last, because their line in authorized_keys is how an unrecorded login is found
     - name: Revoke the deployment's SSH keys, and remove the driver's login
       lambdafs.cluster._home_ssh:
         home: "~{{ item }}"
-        # A key that the user has supplied may be their login, and release 0.7.0 has replaced their own line for it
+        # A key that the user supplied is not revoked: it may be their login, and 0.7.0 replaced their own line for it
         revoke: "{{ __driver_vm_public_keys if __driver_vm_key_is_generated else [] }}"
         remove_login: "{{ __driver_vm_public_keys }}"
       loop: "{{ __driver_vm_logins }}"

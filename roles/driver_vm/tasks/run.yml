@@ -56,10 +56,11 @@
           become: true
           vars:
             ansible_become_user: "{{ lambdafs_ssh_user }}"
-          throttle: "{{ 0 if __lambdafs_on_aws else 1 }}" # the hosts may share the home
+          throttle: "{{ 0 if __lambdafs_on_aws else 1 }}" # the hosts may share one home directory
           when: __driver_vm_public_key.stdout is defined
 
-        # After the login of earlier releases has left the home, so that an interrupted run repeats both
+        # Must follow the task above, which removes earlier releases' SSH files from the home directory. While this file is
+        # missing, a rerun repeats both tasks
         - name: Write the SSH client configuration for the other hosts
           lambdafs.cluster.vm_files:
             record: true
@@ -78,7 +79,7 @@
             mode: "0600"
           when: _driver_vm_plan.is_driver and __lambdafs_on_aws
 
-        # As upstream does. Anyone with access to the driver then has access to everything that this key opens
+        # Upstream copies this key too. Anyone with access to the driver then has access to everything that the key opens
         - name: Copy the operator's private SSH key to the driver
           ansible.builtin.copy:
             src: "{{ __lambdafs_ssh_private_key_file }}"

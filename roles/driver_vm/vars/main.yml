@@ -23,7 +23,7 @@ __driver_vm_public_keys: >-
 __driver_vm_key_is_generated: >-
   {{ query('ansible.builtin.file', *[__driver_vm_ssh_key ~ '.pub'] | select('file'))
      | select('search', ' lambdafs [^ ]+$') is any }}
-# After _find_logins.yml
+# The logins that _find_logins.yml has found; until it runs, only lambdafs_ssh_user
 __driver_vm_logins: "{{ __driver_vm_key_logins.logins | default([lambdafs_ssh_user]) }}"
 _driver_vm_key_renewing: >-
   {{ __driver_vm_old_key is match('ssh-') and (__driver_vm_ssh_key ~ '.pub') is file
@@ -41,7 +41,7 @@ __driver_vm_is_unchanged: >-
      and (__driver_vm_drift == [] or not (__driver_vm_written | default({})).changed | default(true)) }}
 __driver_vm_route_unit: lambdafs-client-route.service
 
-# The rest holds secrets or a key that this run may generate, so it is not in the plan
+# The following values are not in the plan, because they hold secrets or a key that this run may generate
 __driver_vm_identity_file:
   path: "{{ driver_vm_ssh_identity }}"
   content: "{{ lookup('ansible.builtin.file', __driver_vm_ssh_key, rstrip=false) }}"
@@ -60,7 +60,7 @@ _driver_vm_facts:
   zookeeper: >-
     {{ driver_vm_zookeeper_hosts | map('extract', hostvars, 'private_ip_address') | sort
        | map('regex_replace', '$', ':' ~ driver_vm_zookeeper_port) }}
-  # Loopback in a deployment without OpenWhisk: λFS's default is an upstream host, which would receive every request
+  # Without OpenWhisk, the endpoint is loopback, because λFS's default would send every request to an upstream host
   endpoint: >-
     {{ ('https://' ~ driver_vm_openwhisk_api_host if driver_vm_openwhisk_api_host else 'http://127.0.0.1')
        ~ '/api/v1/web/whisk.system/default/' ~ driver_vm_namenode_prefix
@@ -90,7 +90,8 @@ __driver_vm_hadoop_files: >-
   {{ _driver_vm_facts | lambdafs.cluster._hadoop_files('client' if driver_vm_system == 'lambdafs' else 'hopsfs',
                                                         driver_vm_conf_dir, driver_vm_properties, __lambdafs_ssh_group,
                                                         '' if __driver_vm_group_reads_password else lambdafs_ssh_user) }}
-# On AWS, the login has a group of its own. A NameNode that runs as a third user reads the file as a member of the group
+# Whether the login's group may read the NDB password. On AWS, that group has no other members. A HopsFS NameNode
+# that runs as neither root nor the login needs the group to read the file
 __driver_vm_group_reads_password: >-
   {{ __lambdafs_on_aws
      or ('namenode_hopsfs' in group_names and hopsfs_namenode_user | default('root') not in ['root', lambdafs_ssh_user]) }}

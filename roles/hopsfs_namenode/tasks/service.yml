@@ -34,7 +34,7 @@
          or __hopsfs_namenode_service.running and __hopsfs_namenode_is_stale }}
     _hopsfs_namenode_had_stale_cache: "{{ __hopsfs_namenode_is_stale }}"
   vars:
-    # Its caches would still hold the erased file system
+    # Whether HopsFS was formatted since the NameNode started, so that its caches hold the erased file system
     __hopsfs_namenode_is_stale: >-
       {{ __hopsfs_namenode_formats | length > 0
          or 'hopsfs' in hostvars['localhost']._state_unfinished.stale_caches | default([]) }}

@@ -1,5 +1,6 @@
 ---
-# Changes nothing, and needs no GnuPG. A control node may have no route to the VMs' mirror; apt_key.yml then decides
+# Changes nothing, and needs no GnuPG. A failed download is ignored, because the control node may have no route to the
+# VMs' mirror. apt_key.yml checks the key again on each VM
 - name: Fetch the MySQL repository key
   lambdafs.cluster._download:
     url: "{{ ndb_common_apt_key }}"

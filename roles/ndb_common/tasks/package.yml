@@ -1,5 +1,5 @@
 ---
-# Preflight may not have known the cluster's version yet, or may not have run
+# Repeats the checks of preflight, which may not have known the cluster's version yet, or may not have run
 - name: Check the installation method
   ansible.builtin.fail:
     msg: "{{ _ndb_common_plan.method_problems | join('\n') }}"
@@ -21,7 +21,7 @@
   ansible.builtin.import_tasks: sources.yml
   when: not ansible_check_mode
 
-# The check of the method has found no such unit, or that of our own package
+# No other server's unit is masked: the first task fails unless mysql.service is absent or from NDB's own package
 - name: Mask mysql.service so that the packages do not start it
   ansible.builtin.file:
     src: /dev/null

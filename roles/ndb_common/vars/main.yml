@@ -12,10 +12,10 @@ _ndb_common_client_file:
   copy: "{{ role_path }}/../../plugins/module_utils/ndb/management.py"
   path: /usr/local/lib/lambdafs/ndb_management.py
 _ndb_common_upgrading: "{{ __lambdafs_scope.playbook | default('') == 'upgrade' }}"
-# After an installation, the first one is the most recent
+# The variables that may hold a host's NDB plan. _ndb_common_plan is first, because it is the newest after an installation
 _ndb_common_plan_names: [_ndb_common_plan, _ndb_mgmd_plan, _ndb_datanode_plan, _ndb_sql_plan]
 
-# What repository.yml checks, unless new_hosts.yml names a host that does not exist yet
+# The host and the packages that repository.yml checks. new_hosts.yml overrides both for a VM that does not exist yet
 __ndb_common_host: "{{ _ndb_common_plan.server }}"
 __ndb_common_apt: "{{ _ndb_common_plan.apt }}"
 __ndb_common_suite_url: >-

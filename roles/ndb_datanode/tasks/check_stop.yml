@@ -1,5 +1,5 @@
 ---
-# Runs before the instance is stopped. A play that ignores unreachable hosts must test _ndb_datanode_plan for that
+# Runs before the instance is stopped. A play that ignores unreachable hosts must test `_ndb_datanode_plan is unreachable`
 - name: Gather the host's disks and memory
   lambdafs.cluster._host_plan:
     name: ndb_datanode

@@ -1,5 +1,5 @@
 ---
-# After start.yml, in the same run
+# Must follow start.yml in the same run
 - name: Wait for the data nodes and restart outdated ones
   ansible.builtin.include_tasks:
     file: service.yml

@@ -1,5 +1,5 @@
 ---
-# Not an import: a skipped wait would overwrite the status of the cluster, which later plays read
+# wait.yml is included, not imported, because a skipped wait would overwrite the cluster status that later plays read
 - name: Wait for the data nodes to start
   ansible.builtin.include_tasks:
     file: wait.yml

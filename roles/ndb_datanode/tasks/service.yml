@@ -1,5 +1,5 @@
 ---
-# They get the new configuration before the rolling restart, as after a run that was interrupted
+# Data nodes that are down, as after an interrupted run, start with the new configuration before the rolling restart
 - name: Watch the data nodes that are down while the configuration changes
   ansible.builtin.include_tasks:
     file: watch.yml
@@ -11,7 +11,7 @@
          | difference(_ndb_datanode_cluster.nodes | selectattr('state', 'eq', 'started') | map(attribute='id')) }}
   when: _ndb_datanode_steps.wait and _ndb_datanode_cluster.outdated_ids | length > 0
 
-# Includes nodes that were already running: if one has failed since, its node group would not survive a restart
+# Also waits for nodes that were already running: if one has failed since, its node group would not survive a restart
 - name: Wait for the data nodes to start
   ansible.builtin.include_tasks:
     file: wait.yml

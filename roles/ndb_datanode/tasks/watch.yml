@@ -1,5 +1,5 @@
 ---
-# For the nodes in __ndb_datanode_watched_ids, which join a running cluster
+# Watches the nodes in __ndb_datanode_watched_ids while they join a running cluster
 - name: Wait until the data node has started or keeps failing
   lambdafs.cluster.ndb_start_wait:
     connectstring: "{{ _ndb_common_connectstring }}"

@@ -6,7 +6,7 @@ __ndb_datanode_files:
   stop_script: {copy: ndb_stop_node.py, path: /usr/local/lib/lambdafs/ndb_stop_node.py}
   unit: {template: ndb-datanode.service.j2, path: /etc/systemd/system/ndb-datanode.service}
 
-# What is to be done on the hosts of the play, given the latest status of the cluster
+# The plan for all data nodes of the play, given the latest status of the cluster
 __ndb_datanode_tier: >-
   {{ ansible_play_hosts | map('extract', hostvars, '_ndb_datanode_plan') | lambdafs.cluster._datanode_tier_plan(
        _ndb_datanode_cluster, __ndb_datanode_manager_disks.results, ndb_common_replicas, ndb_common_datanode_data_dir) }}

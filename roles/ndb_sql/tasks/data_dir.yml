@@ -10,24 +10,24 @@
 - name: Initialize the MySQL data directory
   when: not __ndb_sql_data.stat.exists
   block:
-    # Root has no password until the first start switches it to socket authentication. No client can connect before that
     - name: Remove the leftovers of an interrupted initialization
       ansible.builtin.file:
         path: "{{ _ndb_sql_plan.staging }}"
         state: absent
 
-    # Preflight has checked that it has no file. The record is only for a directory that the deployment creates
+    # Preflight has checked that the directory holds no files. It must go, because only a directory that does not exist yet
+    # is recorded for the teardown
     - name: Remove the empty data directory that a teardown has left
       ansible.builtin.command:
         argv: [find, "{{ _ndb_sql_plan.server.sql_data_dir }}", -xdev, -type, d, -user, "{{ ndb_common_user }}", -empty, -delete]
-        chdir: / # find returns to its working directory, and the home may deny root
+        chdir: / # find returns to its working directory, and root may be unable to enter the home directory
         removes: "{{ _ndb_sql_plan.server.sql_data_dir }}"
 
     - name: Record the data directory for the teardown
       lambdafs.cluster._record_paths:
         paths: ["{{ _ndb_sql_plan.server.sql_data_dir }}", "{{ _ndb_sql_plan.staging }}"]
 
-    # The AppArmor profile of MySQL's packages does not let mysqld change the owner of a directory
+    # Created with its final owner, because the AppArmor profile of MySQL's packages does not let mysqld change the owner
     - name: Create the staging directory
       lambdafs.cluster.vm_files:
         files:
@@ -37,6 +37,7 @@
             group: "{{ _ndb_sql_plan.owner.group }}"
             mode: "0750"
 
+    # MySQL's root has no password until the first start switches it to socket authentication. No client can connect before that
     - name: Initialize a MySQL data directory in a staging directory
       ansible.builtin.command:
         argv:

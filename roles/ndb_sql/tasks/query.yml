@@ -19,7 +19,7 @@
       retries: "{{ ndb_sql_start_timeout | int // 2 }}"
       delay: 2
       until: __ndb_sql_running is succeeded
-      any_errors_fatal: false # or the healthy hosts would enter the rescue section too
+      any_errors_fatal: false # otherwise, the healthy hosts would enter the rescue section too
   rescue:
     - name: Report why the SQL node does not respond
       lambdafs.cluster._failed_wait:

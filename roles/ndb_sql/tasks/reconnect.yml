@@ -19,7 +19,7 @@
   timeout: "{{ ndb_sql_start_timeout }}"
   retries: 10
   delay: 2
-  # The next task's result decides about a restart
+  # The last attempt does not fail, because the next task's result decides whether the SQL node is restarted
   until: __ndb_sql_reconnection.rowcount | default([]) == [1] or __ndb_sql_reconnection.attempts >= 10
   when: inventory_hostname in __ndb_sql_steps.reconnect
 

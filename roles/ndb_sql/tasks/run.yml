@@ -15,7 +15,7 @@
 - name: Run the SQL nodes
   tags: [ndb, service]
   block:
-    # A server that fails at every start counts as running most of the time
+    # A running server is queried too, because systemd mostly reports one that fails at every start as running
     - name: Inspect the running SQL node
       ansible.builtin.include_tasks: query.yml
       when: _ndb_sql_plan.service.running

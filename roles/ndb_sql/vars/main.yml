@@ -40,7 +40,7 @@ __ndb_sql_id: "{{ (_ndb_common_own | selectattr('kind', '==', 'sql') | first).id
 __ndb_sql_play_ids: >-
   {{ _ndb_common_nodes | selectattr('kind', '==', 'sql') | selectattr('name', 'in', ansible_play_hosts) | map(attribute='id') }}
 __ndb_sql_engine_query: SELECT SUPPORT FROM information_schema.ENGINES WHERE ENGINE = 'ndbcluster'
-# What is to be done on the hosts of the play
+# The plan for all SQL nodes of the play
 __ndb_sql_tier: >-
   {{ ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {'plan': '_ndb_sql_plan', 'status': '__ndb_sql_running'})
      | lambdafs.cluster._sql_tier_plan(__ndb_sql_data_nodes | default({})) }}

@@ -138,7 +138,7 @@ __lambdafs_may_be_booting: >-
   {{ ec2_launch_time | default('unknown') | string | replace(' ', 'T')
      > '%Y-%m-%dT%H:%M:%S' | strftime(now().timestamp() - 900, utc=true) }}
 
-# The ansible_ssh_retries of tasks that are safe to repeat. Six take a minute, for each task on a VM that stays away
+# The ansible_ssh_retries of tasks that are safe to repeat. At most six, which delay each task on an unreachable VM by a minute
 __lambdafs_ssh_retries: "{{ [lambdafs_ssh_timeout | int // 10, 6] | min }}"
 
 __lambdafs_login_commands: >-

@@ -7,7 +7,7 @@
     action: remove the deployment
   run_once: true
 
-# First, because it rejects the kubeconfig of another cluster
+# OpenWhisk is removed first, so that the kubeconfig of another cluster is rejected before any host is changed
 - name: Remove OpenWhisk from Kubernetes
   ansible.builtin.include_role:
     name: lambdafs.cluster.eks_openwhisk
@@ -36,7 +36,7 @@
     apply:
       tags: [teardown]
   vars:
-    _driver_vm_keeps_home: "{{ not __teardown_own.is_current }}" # the new machines may share it
+    _driver_vm_keeps_home: "{{ not __teardown_own.is_current }}" # the new machines may share the home directory
   when: inventory_hostname in __teardown_own.hadoop_hosts
 
 - name: Delete the deployment's data, software and units, and the host's mark

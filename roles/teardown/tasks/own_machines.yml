@@ -10,7 +10,7 @@
   diff: false
   changed_when: false # a plan changes nothing
   register: __teardown_inspected
-  # Not ignore_unreachable, with which any_errors_fatal ends the play as a success
+  # A condition skips unreachable hosts, because with ignore_unreachable, any_errors_fatal ends the play as a success
   when: inventory_hostname in __teardown_reached and inventory_hostname not in _own_hosts_plan.unmarked
 
 - name: Plan the teardown
@@ -41,6 +41,6 @@
     __teardown_listed: what is listed above
   run_once: true
 
-# Included, so that --start-at-task cannot bypass its guard
+# _own_destroy.yml is included, not imported, so that --start-at-task cannot bypass its guard
 - name: Remove the deployment from Kubernetes and the hosts
   ansible.builtin.include_tasks: _own_destroy.yml

@@ -13,6 +13,6 @@ __teardown_reasons: >-
 __teardown_result_format: >-
   {{ lookup('ansible.builtin.config', 'result_format', plugin_type='callback', plugin_name='default') }}
 
-# On the user's own machines
+# Variables for a teardown of the user's own machines
 __teardown_reached: "{{ _own_hosts_plan.listing.instances | selectattr('state', '==', 'running') | map(attribute='name') }}"
 __teardown_mark: "{{ _own_hosts_plan.marks[inventory_hostname] | default(_own_hosts_plan.mark.content) }}"

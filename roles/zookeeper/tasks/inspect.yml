@@ -1,5 +1,5 @@
 ---
-# For other roles. Unlike plan.yml, it works with a mistake in a setting that only the files need
+# Used by other roles. Unlike plan.yml, this renders no files, so an invalid setting that only they use does not fail it
 - name: Inspect the ZooKeeper server without its files
   lambdafs.cluster._host_plan:
     name: zookeeper

@@ -33,14 +33,14 @@ __zookeeper_servers: >-
   {{ zookeeper_hosts | lambdafs.cluster.zookeeper_servers(
        hostvars, zookeeper_first_server_id,
        {'client': zookeeper_client_port, 'quorum': zookeeper_quorum_port, 'election': zookeeper_election_port}) }}
-# The keys that zookeeper_info accepts; keep_keys is slow, because it parses its documentation for each server
+# The servers, with only the keys that zookeeper_info accepts. keep_keys is slow: it parses its documentation for each server
 _zookeeper_queries: >-
   {{ __zookeeper_servers | map('dict2items') | map('selectattr', 'key', 'in', ['name', 'host', 'port']) | map('items2dict') }}
 # The servers that remain after zookeeper_leaving_hosts are removed
 __zookeeper_remaining: "{{ __zookeeper_servers | rejectattr('name', 'in', zookeeper_leaving_hosts) }}"
 _zookeeper_own: "{{ __zookeeper_servers | selectattr('name', '==', inventory_hostname) | first }}"
 
-# What is to be done on the hosts of the play, given the latest status of the ensemble
+# The plan for all servers of the play, given the latest status of the ensemble
 __zookeeper_tier: >-
   {{ __zookeeper_servers | lambdafs.cluster._zookeeper_tier_plan(
        ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {

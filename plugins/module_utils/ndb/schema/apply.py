@@ -132,8 +132,10 @@ def defers_default(server: SqlServer, database: str, catalogue: Catalogue) -> bo
 
 
 def _refuse(server: SqlServer, wanted: Wanted, plan: Plan) -> None:
-    """Raises:
-    Refused: the plan would lose rows without confirmation, or the tables have drifted.
+    """Check that the plan may be applied.
+
+    Raises:
+        Refused: a restore is unfinished, the tables have drifted, or the plan would lose rows without confirmation.
     """
     if (plan.drift or plan.actions) and is_being_restored(server):
         raise Refused(

@@ -86,7 +86,7 @@ def _key_differences(wanted: Table, found: Table) -> Iterator[str]:
 
 
 def _option_differences(wanted: Table, found: Table) -> Iterator[str]:
-    """Everything else. A table without text columns may have any character set: it has no effect."""
+    """Compare the table options. The collation is ignored for a table without text columns, where it has no effect."""
     pairs = [
         ("engine", found.engine, wanted.engine),
         ("comment", normal_comment(found.comment), normal_comment(wanted.comment)),

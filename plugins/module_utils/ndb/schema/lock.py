@@ -92,11 +92,13 @@ class SchemaLock:
     """The lock of one database, for one run."""
 
     def __init__(self, server: SqlServer, beats: SqlServer, database: str, expiry: float) -> None:
-        """Args:
-        server: the connection of the run.
-        beats: a second connection, for heartbeats.
-        database: whose schema is locked; a checked name.
-        expiry: seconds without a heartbeat after which another run may take over the lock.
+        """Prepare the lock without taking it.
+
+        Args:
+            server: the connection of the run.
+            beats: a second connection, for heartbeats.
+            database: whose schema is locked; a checked name.
+            expiry: seconds without a heartbeat after which another run may take over the lock.
         """
         self._server = server
         self._beats = beats

@@ -110,7 +110,10 @@ def find_migration_state(scripts: Scripts, catalogue: Catalogue) -> MigrationSta
 
 
 def _recorded_state(scripts: Scripts, version: Version, found: Shapes) -> MigrationState:
-    """The first matching state of the next migration; a statement that changes no table is then repeated."""
+    """Return how far the migration after `version` has got: the first of its states that the tables match.
+
+    A statement that changes no table definition is therefore repeated.
+    """
     place = [step.version for step in scripts.steps].index(version)
     states: tuple[Shapes, ...] = (scripts.steps[place].after,)
     if place + 1 < len(scripts.steps):

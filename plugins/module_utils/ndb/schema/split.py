@@ -69,7 +69,10 @@ class _Splitter:
             self._statements.append(statement)
 
     def _line_comment(self) -> re.Match[str] | None:
-        """Two hyphens must be followed by whitespace, except at the start of both a statement and a line."""
+        """Match a line comment at the current position.
+
+        Two hyphens must be followed by whitespace, except at the start of both a statement and a line.
+        """
         start = self._script.rfind("\n", 0, self._at) + 1
         first = not self._script[start : self._at].strip() and not "".join(self._pending).strip()
         return (FIRST_LINE_COMMENT if first else LINE_COMMENT).match(self._script, self._at)
@@ -79,7 +82,7 @@ class _Splitter:
         return not (before.isalnum() or before in "_$@.")
 
     def _backslash(self) -> None:
-        """A following `g` or `G` ends a statement; any other unquoted backslash is left for the server to reject."""
+        """Read an unquoted backslash. With `g` or `G` it ends a statement; otherwise the server gets to reject it."""
         if self._script[self._at + 1 : self._at + 2] in ("g", "G"):
             self._at += 2
             self._flush()
