@@ -196,6 +196,12 @@ def test_fewer_data_nodes_and_other_replicas_are_rejected(site: Site, grown: Sit
     grown.play("site.yml", "-e", "lambdafs_ndb_replicas=4").rejected("replicas")
 
 
+def test_a_backup_restores_after_the_cluster_grew(grown: Site, files: list[list[object]]) -> None:
+    sql(grown, f"DELETE FROM {INODES} WHERE id < 200")  # noqa: S608
+    in_s3(grown, "of/mine", RESTORE, *CONFIRMED, "-e", "backup_before_restore=false").succeeded()
+    assert (rows(grown), inodes(grown)) == (ROWS, files)
+
+
 def test_a_new_control_node_restores_into_a_new_deployment(site: Site, files: list[list[object]]) -> None:
     password = password_file(site).read_bytes()
     passphrase = (site.state / "backup_passphrase").read_text(encoding="ascii").strip()

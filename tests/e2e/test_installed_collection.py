@@ -81,7 +81,7 @@ def key_in_agent(operator: Operator) -> dict[str, str]:
     return settings
 
 
-@pytest.fixture(params=["8ae656e6", "755fcead", "11e569bb", "950276c2", "d2420cae", "53cfbba", "empty"])
+@pytest.fixture(params=["1500f285", "8ae656e6", "755fcead", "11e569bb", "950276c2", "d2420cae", "53cfbba", "empty"])
 def earlier(request: pytest.FixtureRequest, site: Site, tmp_path: Path) -> object:
     """The contents of a deployment of that release, with files and a backup; None for an empty account."""
     if request.param == "empty":

@@ -102,6 +102,16 @@ def test_both_passwords_are_accepted_until_every_client_has_the_new_one(site: Si
 
 
 @pytest.mark.usefixtures("writers")
+def test_the_management_server_alone_is_replaced_while_the_data_nodes_keep_running(site: Site) -> None:
+    before, lost = processes(site), site.instance(MANAGER)[0]
+    site.client("ec2").terminate_instances(InstanceIds=[lost])
+    site.play("site.yml").succeeded()
+    assert site.instance(MANAGER)[0] != lost
+    assert not_restarted(before, processes(site)) >= UNITS.keys() - {MANAGER}
+    assert sql(site, "SELECT node_id FROM ndbinfo.nodes ORDER BY node_id") == [[3], [4]]
+
+
+@pytest.mark.usefixtures("writers")
 def test_lost_vms_are_replaced_and_get_their_data_back(site: Site) -> None:
     """Also the only management server, whose disk is lost with it. It has to arbitrate the data node's loss first."""
     members = {"ndb-datanode-type2-1", "lambdafs-zookeeper-2"}
