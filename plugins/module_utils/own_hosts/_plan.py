@@ -32,7 +32,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._recogn
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Host, Record, assign_indexes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import Groups
 
-_BENCHMARKED = ("lambdafs", "hopsfs")
 _NDB = frozenset(NDB_GROUPS)
 _SERVERS = _NDB | {"zookeeper"}
 
@@ -201,7 +200,6 @@ class Plan:
             chosen = {name: host.address for name, host in self.hosts.items() if not self._given_address(name)}
             yield from public_network_problems(self.reached, chosen)
         yield from self._index_problems()
-        yield from self._user_problems()
 
     def other_machines_problems(self) -> Iterator[str]:
         """A message if the inventory is not that of the recorded deployment."""
@@ -350,12 +348,3 @@ class Plan:
                         f"lambdafs_index of {name} is {self.settings[name]['lambdafs_index']!r}, expected {index}, its "
                         f"index in {tier}: remove it"
                     )
-
-    def _user_problems(self) -> Iterator[str]:
-        """Check the login users, because a driver runs benchmarks on its clients as its own user."""
-        for system in _BENCHMARKED:
-            tiers = {f"driver_{system}", f"client_{system}"}
-            users = {name: host.user for name, host in self.hosts.items() if tiers & host.indexes.keys()}
-            if len(set(users.values())) > 1:
-                logins = ", ".join(f"{user}@{name}" for name, user in users.items())
-                yield f"The drivers and clients of {system} are {logins}, expected one user: set the same ansible_user"

@@ -49,7 +49,6 @@ def test_a_benchmark_needs_the_clients_of_its_system():
         {"problem": "timed out"},
         inspected("d", owner="other 99"),
         inspected("d", is_debian=False),
-        inspected("d", user="bob"),
     ],
 )
 def test_what_is_wrong_with_a_new_host_does_not_block_a_backup(found):

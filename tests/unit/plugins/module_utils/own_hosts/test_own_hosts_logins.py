@@ -6,7 +6,7 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._logins import login_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE, Record, read_record
 
-from tests.unit.plugins.module_utils.own_hosts.own_plans import MARK, inspected, plan_of, recorded_by
+from tests.unit.plugins.module_utils.own_hosts.own_plans import GROUPS, MARK, inspected, plan_of, recorded_by
 
 
 def as_user(user, recorded, hosts="abc"):
@@ -30,6 +30,13 @@ def test_another_login_is_rejected_where_hadoop_runs(deployed, playbook, confirm
 )
 def test_a_run_that_takes_no_access_away_or_is_confirmed_passes(deployed, playbook, confirmed, hosts):
     assert list(login_problems(as_user("bob", deployed, hosts), playbook, confirmed)) == []
+
+
+def test_a_driver_and_its_clients_need_one_login_except_for_a_backup_or_teardown():
+    plan = plan_of(groups=GROUPS | {"client_hopsfs": ["c"]}, c=inspected("c", user="bob"))
+    (problem,) = login_problems(plan, "site", "")
+    assert "alice@b, bob@c" in problem
+    assert [*plan.problems(), *login_problems(plan, "backup", ""), *login_problems(plan, "teardown", "")] == []
 
 
 def test_a_reinstalled_host_may_have_another_login(deployed):

@@ -85,7 +85,6 @@ def test_an_unreachable_host_is_known_from_the_record(deployed):
         ({"b": inspected("a")}, ["a and b", "10.0.0.1"]),
         ({"given": {"b": {"private_ip_address": "10.9.9.9"}}}, ["10.0.0.2", "10.9.9.9"]),
         ({"given": {"a": {"lambdafs_index": "first"}}, "groups": {"zookeeper": ["a"]}}, ["lambdafs_index", "first"]),
-        ({"groups": GROUPS | {"client_hopsfs": ["c"]}, "c": inspected("c", user="bob")}, ["alice@b", "bob@c"]),
     ],
 )
 def test_a_problem_names_its_cause(options, names):
