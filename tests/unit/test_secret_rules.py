@@ -160,6 +160,20 @@ def test_an_exposure_is_found(task, found):
     assert list(exposures(task)) == found
 
 
+def test_a_task_that_returns_a_workload_or_a_secret_of_kubernetes_is_hidden():
+    """The module returns the whole object, whose environment has the settings. aws_eks has only its own test pod."""
+    kinds = {"DaemonSet", "Deployment", "Job", "Pod", "Secret", "StatefulSet"}
+    shown = [
+        task["name"]
+        for file in FILES
+        for task in tasks_in(load(file))
+        for key, value in task.items()
+        if key.startswith("kubernetes.core.") and "aws_eks" not in file.parts and "no_log" not in task
+        if kinds.intersection(re.findall(r"'kind': '(\w+)'", str(value)))
+    ]
+    assert shown == []
+
+
 def test_no_hiding_depends_on_how_a_run_is_displayed():
     assert [file for file in FILES for task in tasks_in(load(file)) if task.get("no_log", "true") != "true"] == []
     files = [*FILES, *ROLES.glob("*/vars/*"), *(ROOT / "plugins").rglob("*.py")]

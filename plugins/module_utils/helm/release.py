@@ -220,7 +220,9 @@ def remove(helm: Helm, check_mode: bool) -> Outcome:
         return Outcome(False, "none", 0)
     if not check_mode:
         helm.uninstall()
-    return Outcome(True, "remove", live.number, shown(live.manifest), "")
+    # Only the names: a removal gets no values, so it cannot know which parts of the objects are secret
+    objects = "".join(f"{kind} {name}\n" for kind, name in sorted(by_key(parse(live.manifest))))
+    return Outcome(True, "remove", live.number, objects, "")
 
 
 def _refuse_lost_claims(manifests: Sequence[str], new: str) -> None:

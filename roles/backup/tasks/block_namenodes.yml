@@ -32,6 +32,7 @@
         namespace: "{{ lambdafs_openwhisk_namespace }}"
         kind: StatefulSet
         name: "{{ __backup_invoker }}"
+      no_log: true
       register: __backup_invokers
 
     - name: Scale the invokers to zero
@@ -48,6 +49,7 @@
               lambdafs.cluster/replicas-before-restore: "{{ __backup_invokers.resources[0].spec.replicas | string }}"
           spec:
             replicas: 0
+      no_log: true
       when: __backup_invokers.resources | selectattr('spec.replicas') | length > 0
 
     - name: Wait until the invoker pods have terminated
@@ -56,6 +58,7 @@
         namespace: "{{ lambdafs_openwhisk_namespace }}"
         kind: Pod
         label_selectors: ["name={{ __backup_invoker }}"]
+      no_log: true
       register: __backup_invoker_pods
       retries: 100
       delay: 3
@@ -69,6 +72,7 @@
         state: absent
         kind: Pod
         label_selectors: "{{ lambdafs_openwhisk_release | lambdafs.cluster._action_pod_selector | split(',') }}"
+      no_log: true
 
 # The module only queries here: in check mode it removes nothing, and fails while a NameNode is registered
 - name: Wait until ZooKeeper lists no live NameNode

@@ -8,6 +8,7 @@
         namespace: "{{ lambdafs_openwhisk_namespace }}"
         kind: StatefulSet
         name: "{{ __backup_invoker }}"
+      no_log: true
       register: __backup_stopped_invokers
 
     - name: Scale the invokers back to their previous replica count
@@ -28,6 +29,7 @@
         wait: "{{ __backup_invokers.resources[0].status.readyReplicas | default(0) > 0 }}"
         wait_sleep: 2
         wait_timeout: 600
+      no_log: true
       vars:
         __backup_previous_replicas: >-
           {{ __backup_stopped_invokers.resources[0].metadata.annotations['lambdafs.cluster/replicas-before-restore']

@@ -55,6 +55,7 @@
         hdfs-site.xml: "<configuration/>"
         core-site.xml: "<configuration/>"
         ndb-config.properties: ""
+  no_log: true
   when:
     - not __eks_openwhisk_cluster.has_configuration
     - __eks_openwhisk_cluster.has_namespace or not ansible_check_mode

@@ -6,6 +6,7 @@
     kind: Pod
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     label_selectors: ["name in ({{ __eks_openwhisk_restarting | join(', ') }})"]
+  no_log: true
   register: __eks_openwhisk_pods
   when: __eks_openwhisk_has_cluster
 

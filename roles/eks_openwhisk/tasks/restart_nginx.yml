@@ -19,6 +19,7 @@
                     {{ lookup('ansible.builtin.file', __eks_openwhisk_certificate_path, rstrip=false) | hash('sha256') }}
         wait: true
         wait_timeout: "{{ eks_openwhisk_timeout }}"
+      no_log: true
       when:
         - __eks_openwhisk_certificate_path is file
         - __eks_openwhisk_iam is skipped

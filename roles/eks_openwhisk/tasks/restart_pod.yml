@@ -7,6 +7,7 @@
     kind: Pod
     namespace: "{{ lambdafs_openwhisk_namespace }}"
     name: "{{ __eks_openwhisk_old_pod }}"
+  no_log: true
 
 - name: Check the replacement pod
   block:
@@ -16,6 +17,7 @@
         kind: Pod
         namespace: "{{ lambdafs_openwhisk_namespace }}"
         name: "{{ __eks_openwhisk_old_pod }}"
+      no_log: true
       register: __eks_openwhisk_successor
       retries: "{{ (eks_openwhisk_timeout | int / 5) | round(0, 'ceil') | int }}"
       delay: 5

@@ -298,7 +298,8 @@ def test_a_release_is_removed_once() -> None:
     helm = MemoryHelm(("deployed", VALUES))
     assert remove(helm, check_mode=True).changed
     assert newest(helm).values == VALUES
-    assert remove(helm, check_mode=False).action == "remove"
+    removed = remove(helm, check_mode=False)
+    assert (removed.action, removed.before) == ("remove", "Job it\nPersistentVolumeClaim it\n")
     assert remove(helm, check_mode=False) == Outcome(False, "none", 0)
 
 
