@@ -42,7 +42,8 @@ def _pair(directory: Path, private: str, public: str) -> list[str]:
 
 def _decoded(file: Path) -> bytes:
     """The content of a PEM file with one block; otherwise empty."""
-    found = re.fullmatch(r"-----BEGIN [A-Z ]+-----([A-Za-z0-9+/=\s]+)-----END [A-Z ]+-----\s*", text_of(file), re.ASCII)
+    text = text_of(file).removesuffix("\0")  # MySQL ends each file with that byte
+    found = re.fullmatch(r"-----BEGIN [A-Z ]+-----([A-Za-z0-9+/=\s]+)-----END [A-Z ]+-----\s*", text, re.ASCII)
     try:
         return base64.b64decode(found[1]) if found else b""
     except binascii.Error:

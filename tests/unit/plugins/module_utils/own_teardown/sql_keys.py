@@ -31,4 +31,4 @@ def generated_by_mysqld() -> dict[str, str]:
     files = {"private_key.pem": key_pair("passwords")[0], "public_key.pem": key_pair("passwords")[2]}
     for kind, certificate in (("CA", "ca.pem"), ("Server", "server-cert.pem"), ("Client", "client-cert.pem")):
         files[f"{kind.lower()}-key.pem"], files[certificate], _public = key_pair(_SUBJECT.format(kind))
-    return files
+    return {name: f"{text}\0" for name, text in files.items()}
