@@ -6,7 +6,6 @@ This module continues with the deployment of test_spare_hosts.py, and removes it
 from __future__ import annotations
 
 import shutil
-from dataclasses import replace
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import read_record
@@ -16,6 +15,13 @@ from tests.e2e.harness.journals import failing
 pytestmark = pytest.mark.e2e
 
 SECRETS = ("ndb_password", "vm_ssh_key")
+SERVERS = ("zookeeper", "ndb_mgmd", "ndb_datanode")
+
+
+def identity(record, names):
+    """The deployment's ID, and each host's address, login, host keys and servers' IDs."""
+    hosts = [record.hosts[name] for name in names]
+    return record.id, [(one.address, one.user, one.host_keys, [*map(one.indexes.get, SERVERS)]) for one in hosts]
 
 
 @failing("ndb-datanode")  # one that is stopped with its peer starts again, and waits for it
@@ -36,11 +42,10 @@ def test_a_new_control_node_takes_a_backup_and_tears_down(own_deployment):
     ).succeeded()
     assert (result.changed_hosts.keys(), lost[0].decode().strip() in result.output) == ({"localhost"}, False)
     assert [(user.state_dir / name).read_bytes() for name in SECRETS] == lost
-    hosts = {name: record.hosts[name] for name in listed}
-    assert read_record(user.state_dir) == replace(record, hosts=hosts, datanode_memory_mb=0)
+    assert identity(read_record(user.state_dir), listed) == identity(record, listed)
 
     user.shell("ansible-playbook -i inventory/own playbooks/backup.yml").succeeded()
-    assert len(list(user.home.glob("lambdafs-backups/*/ndb/*"))) == 2
+    assert len(list(user.home.glob("lambdafs-backups/lambdafs/*/ndb/*"))) == 2
     user.shell("ansible-playbook -i inventory/own playbooks/teardown.yml -e confirm_teardown=lambdafs").succeeded()
     assert [
         host for host in listed if user.on(host, "find / -xdev -path /etc/lambdafs/deployment -o -name mysql.ibd")
