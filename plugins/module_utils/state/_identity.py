@@ -122,12 +122,18 @@ def check_unrecorded(directory: Path, wanted: Identity, instances: Collection[st
     """
     files = [name for name in _STATE_FILES if _has_content(directory / name)]
     pinned = set(_INSTANCE_ID.findall(_text(directory / "known_hosts")))
+    if files and not wanted.region:
+        raise IdentityError(
+            f"The state directory {directory} has {', '.join(files)} but no {IDENTITY_FILE}, expected an empty "
+            f"directory or that of the {wanted}: set another lambdafs_state_dir, or move these entries away if no "
+            "deployment uses them."
+        )
     if files and instances is None:
         raise IdentityError(
             f"The state directory {directory} holds the state of a deployment ({', '.join(files)}), but there is no "
             f"{wanted}.{_last_seen(directory, wanted)} Set lambdafs_region, lambdafs_project and the credentials to "
             "those of its deployment. For a new deployment, set another lambdafs_cluster_name or lambdafs_state_dir, "
-            "or move the directory away if its deployment no longer exists."
+            "or move these entries away if its deployment no longer exists."
         )
     if pinned and instances and pinned.isdisjoint(instances):
         raise IdentityError(

@@ -60,3 +60,13 @@ def test_a_directory_with_files_of_the_user_is_not_adopted(tmp_path, name, insta
     (tmp_path / name).write_text("mine")
     with pytest.raises(IdentityError, match="lambdafs_state_dir"):
         check_unrecorded(tmp_path, OURS, instances)
+
+
+def test_on_own_machines_the_advice_for_leftovers_keeps_the_passphrase(tmp_path):
+    own = replace(OURS, account="", region="")
+    for name in ("backup_passphrase", "ndb_password"):
+        (tmp_path / name).write_text("secret")
+    with pytest.raises(IdentityError, match=r"has ndb_password but .* move these entries"):
+        check_unrecorded(tmp_path, own, None)
+    (tmp_path / "ndb_password").unlink()
+    check_unrecorded(tmp_path, own, None)
