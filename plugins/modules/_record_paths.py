@@ -19,7 +19,9 @@ options:
     elements: path
     required: true
   checksum:
-    description: The content that the files are about to get, as C(sha256:DIGITS). Another content is the user's.
+    description:
+      - The content that the files are about to get, as C(sha256:DIGITS). Another content is the user's.
+      - With it, the module fails if one of the files exists and is not recorded.
     type: str
     default: ""
 author:
@@ -38,7 +40,11 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import remember, remember_checksum
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import (
+    is_users_file,
+    remember,
+    remember_checksum,
+)
 
 
 @reports_errors
@@ -48,10 +54,16 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={"paths": paths, "checksum": {"type": "str", "default": ""}}, supports_check_mode=True
     )
+    files = [Path(path) for path in module.params["paths"] if module.params["checksum"]]
+    for file in filter(is_users_file, files):
+        module.fail_json(
+            msg=f"{file} differs from the deployment's software, and the deployment has not installed it; expected no "
+            "file there, or an equal one: move it away, and run the playbook again"
+        )
     if not module.check_mode:
         remember(map(Path, module.params["paths"]))
-        for path in module.params["paths"] if module.params["checksum"] else ():
-            remember_checksum(Path(path), module.params["checksum"])
+        for file in files:
+            remember_checksum(file, module.params["checksum"])
     module.exit_json(changed=False)
 
 

@@ -411,9 +411,9 @@ def test_the_backup_on_a_host_restores_the_file_systems(user):
     for host, path in occupied:
         move_files = f"mkdir {path}.mine && find {path} -type f -exec mv --backup=t -t {path}.mine {{}} +"
         user.on(host, f"mv {path} {path}.mine" if path == "/data/ndb" else move_files)
-    (jar,) = user.on("node1", f"ls {REPLACED_JAR}").split()
-    user.play("site.yml --tags driver").failed(jar)
-    user.on("node1", f"mv {jar} /root")
+    for jar in (user.on("node1", f"ls {REPLACED_JAR}").strip(), "/usr/local/lib/lambdafs/BasicTest.jar"):
+        user.play("site.yml --tags driver").failed(jar)
+        user.on("node1", f"mv {jar} /root")
     user.shell("ansible-playbook -i inventory/own site.yml").succeeded()
     user.shell("ansible-playbook -i inventory/own playbooks/restore.yml -e confirm_restore=lambdafs").succeeded()
     assert ("/serverless" in root_entries(user, "node1"), "/serverful" in root_entries(user, "node2")) == (True, True)

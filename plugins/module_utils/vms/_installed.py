@@ -78,6 +78,12 @@ def remember_checksum(path: Path, checksum: str, root: Path = Path("/")) -> None
     _append([{"copied": str(real_path(path)), "checksum": checksum}], root)
 
 
+def is_users_file(path: Path, root: Path = Path("/")) -> bool:
+    """Whether a file exists although the deployment has not installed it. Only a complete record can show that."""
+    installed = read_installed(root)
+    return installed.is_complete and os.path.lexists(path) and real_path(path) not in installed.paths
+
+
 def _append(entries: Sequence[object], root: Path) -> None:
     if entries and is_marked(root):
         with (root / RECORD_FILE[1:]).open("a", encoding="ascii") as stream:

@@ -20,6 +20,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._rem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import install_tree, is_unpacked
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import (
     HEADER,
+    is_users_file,
     read_installed,
     remember,
     remember_checksum,
@@ -574,6 +575,17 @@ def test_the_basic_test_goes_only_if_it_is_the_installed_one(machine, proof, tex
         remember_checksum(machine.root / jar, checksum, machine.root)
     result = machine.tear_down(checksums=[] if is_recorded else [checksum])
     assert (jar in machine.paths(), stays(result, jar)) == (text != "ours",) * 2
+
+
+def test_a_basic_test_that_a_teardown_has_kept_is_the_users_in_the_next_deployment(machine):
+    jar = "usr/local/lib/lambdafs/BasicTest.jar"
+    machine.mark()
+    assert not is_users_file(machine.root / jar, machine.root)
+    machine.install(jar, text="my own build")
+    assert not is_users_file(machine.root / jar, machine.root)
+    machine.tear_down()
+    machine.mark()
+    assert is_users_file(machine.root / jar, machine.root)
 
 
 @pytest.mark.parametrize("release", ["0.8.0", "current"])
