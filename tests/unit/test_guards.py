@@ -160,11 +160,11 @@ _FIRST_START = """
           id: 3
           nodes: [{name: data0, id: 3, kind: datanode}, {name: data1, id: 4, kind: datanode}]
           server: {data_node: {known_ids: [3, 4], has_data: "{{ inventory_hostname in with_data }}"}}
-          service: {settled: false, restart_reasons: []}
+          service: {settled: false, restart_reasons: [], command: ""}
           files: []
           volume: {}
         __ndb_datanode_manager_disks: {results: []}
-        _ndb_datanode_cluster: {nodes: [], outdated_ids: [], newcomer_ids: []}
+        _ndb_datanode_cluster: {nodes: [], outdated_ids: [], newcomer_ids: [], stranded_ids: []}
     - ansible.builtin.import_role: {name: lambdafs.cluster.ndb_datanode, tasks_from: guard.yml}
 """
 
