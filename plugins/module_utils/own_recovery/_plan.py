@@ -98,7 +98,7 @@ def _problems(found: Found, directory: Path, settings: Mapping[str, Any]) -> Ite
             f"The hosts have {listed} in /etc/lambdafs/deployment, expected the mark of one deployment named "
             f"{cluster}: correct the inventory or lambdafs_cluster_name"
         )
-    if (directory / HOSTS_FILE).exists() and read_record(directory).id != next(iter(marks)).split()[-1]:
+    if (directory / HOSTS_FILE).exists() and read_record(directory).id != min(marks).split()[-1]:
         yield (
             f"{directory} records another deployment than that of these hosts, expected an empty state directory: set "
             "lambdafs_state_dir to a new one, or correct the inventory"

@@ -126,7 +126,7 @@ def zookeeper_replacement_problems(hosts: Mapping[str, Mapping[str, Any]]) -> It
     new = {plans[name]["id"]: name for name in blank if not members[name]}
     remaining = {name: ids for name, ids in members.items() if ids and name not in blank}
     if remaining and all(2 * len(ids - new.keys()) <= len(ids) for ids in remaining.values()):
-        _conf_dir, *directories = plans[next(iter(remaining))]["directories"]
+        _conf_dir, *directories = plans[min(remaining)]["directories"]
         yield (
             f"{', '.join(new.values())} replace ZooKeeper members, and {', '.join(remaining)} alone have no quorum; "
             "expected most members to have their data: bring a lost member back. To start a new ensemble instead, run "
