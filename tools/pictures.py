@@ -1,7 +1,7 @@
 """Regenerates the manual's pictures in the lab: `make pictures`.
 
-Runs the demo, which changes nothing if it ran before, and an experiment. The status page is rendered by Chromium, which
-is found on PATH; CHROMIUM names another.
+Redraws the README's figure from its stored results. Then runs the demo, which changes nothing if it ran before, and an
+experiment. The status page is rendered by Chromium, which is found on PATH; CHROMIUM names another.
 """
 
 from __future__ import annotations
@@ -23,6 +23,7 @@ from rich.text import Text
 
 ROOT = Path(__file__).resolve().parent.parent
 PICTURES = ROOT / "docs" / "pictures"
+REAL_RESULTS = ROOT / "docs" / "examples" / "limit"
 EXPERIMENT = Path(__file__).with_suffix(".yml")
 BROWSERS = ("chromium", "chromium-browser", "google-chrome")
 # Otherwise it contacts its vendor's servers
@@ -96,10 +97,18 @@ def shrink(picture: Path, target: Path) -> None:
         image.convert("RGB").quantize(COLOURS, dither=Image.Dither.NONE).save(target, optimize=True)
 
 
+def redraw(results: Path, picture: Path) -> None:
+    """Draw the figure of stored results, and leave their directory as it is."""
+    with tempfile.TemporaryDirectory() as output:
+        run([sys.executable, "scripts/draw.py", str(results), "--output", output], os.environ)
+        shrink(Path(output, "figure.png"), picture)
+
+
 def main() -> None:
     """Generate all pictures."""
     browser()
     PICTURES.mkdir(exist_ok=True)
+    redraw(REAL_RESULTS, PICTURES / "limit.png")
     demo = run(["make", "--no-print-directory", "demo"], os.environ | {"ANSIBLE_FORCE_COLOR": "true"})
     (PICTURES / "demo.svg").write_text(terminal(demo, "make demo"), encoding="utf-8")
 

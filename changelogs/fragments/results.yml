@@ -3,6 +3,7 @@ minor_changes:
   - >-
     ``python scripts/draw.py DIRECTORY`` draws the tables and figures of experiments from their results, on any machine and
     without a deployment. It also draws an unfinished experiment, combines several, and renames series.
+    ``docs/examples/limit`` has results of the real λFS to try it on.
   - experiment_report - without ``prices``, an experiment has the prices of its last report.
   - >-
     Each point of an experiment states how many of λFS's loaded deployments were at their limit (``deployments_at_limit`` and

@@ -58,7 +58,8 @@ def test_the_documented_commands_draw_the_results(tmp_path):
     for name, builds in {"compare": ("baseline", "modified"), "again": ("baseline",)}.items():
         for build in builds:
             measure(tmp_path / "results" / name, f"systems: lambdafs\n{ONE_RUN}", build)
-    (tmp_path / "scripts").symlink_to(ROOT / "scripts")
+    for name in ("scripts", "docs"):
+        (tmp_path / name).symlink_to(ROOT / name)
     commands = re.findall(r"^python scripts/.*", (ROOT / "docs/results.md").read_text(encoding="utf-8"), re.MULTILINE)
     done = shell(" && ".join(commands), tmp_path, tmp_path)
     assert done.returncode == 0, done.stderr
@@ -67,6 +68,7 @@ def test_the_documented_commands_draw_the_results(tmp_path):
     figure = (tmp_path / "paper/figure.svg").read_text(encoding="utf-8")
     assert ("λFS with batching" in figure, "λFS, baseline" in figure, "modified" in figure) == (True, True, False)
     assert column(tmp_path / "both", "experiment") == ["compare", "compare", "again"]
+    assert sorted(column(tmp_path / "limit", "axis_value")) == ["1", "1", "2", "2", "3", "3"]
 
 
 @pytest.mark.slow
