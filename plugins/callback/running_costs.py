@@ -56,6 +56,7 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
         self._deployment: Mapping[str, str] | None = None
         self._prices: dict[str, Any] = {}
         self._passed_preflight = False
+        self._hung_up = False
         self._unreachable: set[str] = set()
         self._pid = os.getpid()
         self._terminals = [stream for stream in (_STDOUT, _STDERR) if os.isatty(stream)]
@@ -65,6 +66,11 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
     def v2_playbook_on_start(self, playbook: Any) -> None:
         if signal.getsignal(signal.SIGHUP) == signal.SIG_DFL:
             signal.signal(signal.SIGHUP, self._interrupt)
+
+    def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
+        # Python discards the first KeyboardInterrupt if the hangup arrives in a hook of a fork or an import
+        if self._hung_up:
+            raise KeyboardInterrupt
 
     def v2_runner_on_unreachable(self, result: Any) -> None:
         if not result.task.ignore_unreachable:
@@ -88,6 +94,7 @@ class CallbackModule(CallbackBase):  # type: ignore[misc] # ansible-core has no 
     def _interrupt(self, _number: int, _frame: object) -> None:
         """Handle a hangup like Ctrl-C. Writing to the closed terminal would fail, so its streams are replaced."""
         signal.signal(signal.SIGHUP, signal.SIG_IGN)  # the shell and the kernel each send one
+        self._hung_up = True
         if _STDOUT in self._terminals:
             os.dup2(os.open(os.devnull, os.O_WRONLY), _STDOUT)
         if _STDERR in self._terminals:
