@@ -70,6 +70,11 @@ def turnover(
     return counts, [problem] if replaced >= limit else []
 
 
+def _counted_until(start: float, end: float) -> float:
+    """The end of a run, or a time after the next sample if the run is so short that it may contain none."""
+    return end if end - start > _SAMPLE_SECONDS else start + 2 * _SAMPLE_SECONDS
+
+
 class NameNodeCounter:
     """Lists the live NameNodes once a second in the background. `members` has the latest IDs of each deployment."""
 
@@ -90,7 +95,8 @@ class NameNodeCounter:
         if not samples or start is None or end is None:
             return []
         times = [time for time, _count in samples]
-        moments = (min(start + second + 1, end) for second in range(max(math.ceil(round(end - start, 3)), 1)))
+        whole_seconds = range(1, math.ceil(round(end - start, 3)))
+        moments = [*(start + second for second in whole_seconds), _counted_until(start, end)]
         return [samples[index - 1][1] if (index := bisect_right(times, moment)) else None for moment in moments]
 
     def await_expiry(self, end: float | None) -> None:
@@ -119,7 +125,7 @@ class NameNodeCounter:
         """For each deployment, the most NameNodes that were alive at once between two monotonic times, if known."""
         if not self.members or start is None or end is None:
             return []
-        changes = list(self._changes)
+        changes, end = list(self._changes), _counted_until(start, end)
         joined = {(one.deployment, one.namenode): one.time for one in changes if one.has_joined}
         # A znode outlives its NameNode, which must not count beside its replacement
         exited = {(one.deployment, one.namenode): one.time - _EXPIRY_SECONDS for one in changes if not one.has_joined}

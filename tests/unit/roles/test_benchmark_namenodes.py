@@ -25,6 +25,15 @@ def test_namenodes_are_counted_for_each_second_of_the_measurement():
     assert counter.finish(6.0, 6.1) == [1]
 
 
+def test_a_run_between_two_samples_has_the_namenodes_of_the_next_one(monkeypatch):
+    counter = namenodes.NameNodeCounter({})
+    for time, members in ((10.0, ""), (11.02, "a")):
+        monkeypatch.setattr(namenodes, "monotonic", lambda time=time: time)
+        counter._note([frozenset(members)])
+        counter._samples.append((time, len(members)))
+    assert (counter.finish(10.01, 10.3), counter.peaks(10.01, 10.3)) == ([1], [1])
+
+
 def counted(*samples, killed=(), start=None):
     """Each sample has a word for each deployment, with a letter for each NameNode."""
     counter = namenodes.NameNodeCounter({})
