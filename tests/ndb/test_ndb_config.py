@@ -89,15 +89,6 @@ def test_a_changed_parameter_is_applied_and_the_nodes_to_restart_are_reported(
 
 
 @pytest.mark.usefixtures("configured")
-def test_another_port_of_the_data_nodes_needs_a_system_restart(ndb: NdbCluster) -> None:
-    def stranded(port: int) -> list[int]:
-        assert configure(ndb, datanode_port=port, confirm_restart="system", reload=True)["restart"] == "system"
-        return list(run_module(ndb_cluster_info, connectstring=ndb.connectstring, generations=True)["stranded_ids"])
-
-    assert [stranded(free_port()), stranded(0)] == [[3, 4], []]
-
-
-@pytest.mark.usefixtures("configured")
 @pytest.mark.parametrize(
     ("changes", "message"),
     [
@@ -142,6 +133,17 @@ def test_a_rollback_restores_what_the_data_nodes_run_with_and_keeps_added_nodes(
     assert found.get("undone") == ["datanode 3, 4: DataMemory: 80M -> 56M"], found
     assert not run_module(_ndb_config_rollback, **arguments)["changed"]
     assert configure(ndb, nodes=nodes, reload=True)["changes"] == []
+
+
+# Must follow the test of the rollback. A system restart removes config.ini.previous, and no new copy is saved until the
+# data nodes have restarted, which these tests never do.
+@pytest.mark.usefixtures("configured")
+def test_another_port_of_the_data_nodes_needs_a_system_restart(ndb: NdbCluster) -> None:
+    def stranded(port: int) -> list[int]:
+        assert configure(ndb, datanode_port=port, confirm_restart="system", reload=True)["restart"] == "system"
+        return list(run_module(ndb_cluster_info, connectstring=ndb.connectstring, generations=True)["stranded_ids"])
+
+    assert [stranded(free_port()), stranded(0)] == [[3, 4], []]
 
 
 @pytest.mark.usefixtures("configured")
