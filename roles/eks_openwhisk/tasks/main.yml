@@ -1,12 +1,12 @@
 ---
 - name: Deploy OpenWhisk
   block:
-    - name: Run the OpenWhisk preflight checks unless they already ran
+    - name: Run the OpenWhisk preflight checks unless they already passed
       ansible.builtin.include_tasks:
         file: preflight.yml
         apply:
           tags: [openwhisk, preflight, install, configure, service, health, namenodes]
-      when: _eks_openwhisk_capacity is not defined
+      when: _eks_openwhisk_capacity is not defined or _eks_openwhisk_capacity is failed
       tags: [openwhisk, preflight, install, configure, service, health, namenodes]
 
     - name: Load the OpenWhisk credentials

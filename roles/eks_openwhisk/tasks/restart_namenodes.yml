@@ -9,7 +9,7 @@
 
 - name: Compute the NameNodes' limits unless they are known
   ansible.builtin.include_tasks: capacity.yml
-  when: _eks_openwhisk_capacity is not defined
+  when: _eks_openwhisk_capacity is not defined or _eks_openwhisk_capacity is failed
 
 - name: Mark the running NameNodes as outdated
   kubernetes.core.k8s:
