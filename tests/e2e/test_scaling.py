@@ -24,7 +24,7 @@ from tests.e2e.aws.scaling import (
 from tests.e2e.harness.advice import advice
 from tests.e2e.harness.result import Task
 from tests.e2e.harness.shell import extra_vars
-from tests.e2e.harness.site import CLUSTER, SHORT_DRAIN
+from tests.e2e.harness.site import CHECKOUT, CLUSTER, SHORT_DRAIN
 from tests.e2e.services import experiments
 from tests.e2e.services.database import DATABASE, has_format_default, sql
 from tests.e2e.services.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
@@ -155,7 +155,8 @@ def test_a_benchmark_runs_with_its_followers(site, command):
 def test_an_experiment_in_awx_keeps_earlier_results_and_leaves_no_stale_cache(site):
     definition = "systems: hopsfs_cache\nclients: 0\noperations: write\n"
     wanted = experiments.save_experiment(site, "cached", definition + experiments.ONE_SHORT_RUN + experiments.FEW_FILES)
-    without_format = json.dumps({"name": "cached", "systems": ["hopsfs"]})
+    first_release = json.loads((CHECKOUT / "tests/unit/scripts/released/0.1.0.json").read_text(encoding="utf-8"))
+    without_format = json.dumps(first_release["small/experiment.json"] | {"name": "cached"})
     experiments.results(site, "cached").mkdir(parents=True)
     (experiments.results(site, "cached") / "experiment.json").write_text(without_format, encoding="utf-8")
     result = site.play(experiments.EXPERIMENT, *wanted, "-e", "awx_job_id=1").succeeded()
