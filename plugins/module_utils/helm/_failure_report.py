@@ -24,6 +24,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._jour
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._pods import containers, last_crash, state
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._refusals import WORKLOADS, obstacles
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.diagnosis import SHOWN, diagnosis
+from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state.directory import write
 
 _STEP_SECONDS = 30
@@ -31,6 +32,8 @@ _MAX_BYTES = 20 * 2**20
 _TIMESTAMP = re.compile(r"^\d{4}-\d\d-\d\dT\S+ ", re.MULTILINE)
 # The kubelet's response, with status 200, for a container that it has just removed
 _REMOVED = "unable to retrieve container logs"
+# How long a pod's status may still name that container
+_OUTDATED_STATUS_SECONDS = 10
 
 
 def report_failure(release: Release, directory: str = "", secrets: Sequence[str] = ()) -> list[str]:
@@ -53,9 +56,19 @@ def report_failure(release: Release, directory: str = "", secrets: Sequence[str]
     found = evidence.gather(queries, _deadline())
     notes = [f"could not read {problem}" for problem in evidence.problems[:1]]
     pods, jobs, claims, events, *others = (redactor.data(found.get(name, [])) for name in queries)
-    crashed = [pod for pod in pods if any(map(last_crash, containers(pod)))]
-    readers = dict(_log_jobs(release, [*crashed, *(pods if directory else [])])) if can_redact else {}
-    logs = {name: redactor.text(text) for name, text in fit(evidence.gather(readers, _deadline()), _MAX_BYTES).items()}
+
+    def read_logs(listed: list[Object]) -> dict[str, str]:
+        crashed = [pod for pod in listed if any(map(last_crash, containers(pod)))]
+        texts = evidence.gather(dict(_log_jobs(release, [*crashed, *(listed if directory else [])])), _deadline())
+        return {name: redactor.text(text) for name, text in fit(texts, _MAX_BYTES).items()}
+
+    def read_again() -> tuple[list[Object], dict[str, str]]:
+        listed = redactor.data(evidence.gather({"pods": queries["pods"]}, _deadline()).get("pods", pods))
+        return listed, read_logs(listed)
+
+    logs = read_logs(pods) if can_redact else {}
+    if _has_outdated_status(pods, logs):
+        pods, logs = poll(read_again, lambda again: not _has_outdated_status(*again), _OUTDATED_STATUS_SECONDS)
     if directory and (pods or events):
         sections = {
             "events": "".join(sorted(map(_event_line, events))),
@@ -69,7 +82,7 @@ def report_failure(release: Release, directory: str = "", secrets: Sequence[str]
     # A refusal is reported alone, because it ends the wait while the other objects are still starting
     causes = refusals[:1] or [
         *(one.cause for one in blocking[:SHOWN]),
-        *diagnosis(pods, jobs, claims, events, dict(_quotes(crashed, logs))),
+        *diagnosis(pods, jobs, claims, events, _quotes(pods, logs)),
     ]
     return [*causes, *notes]
 
@@ -78,19 +91,30 @@ def _deadline() -> float:
     return time.monotonic() + _STEP_SECONDS
 
 
-def _quotes(pods: Sequence[Object], logs: Mapping[str, str]) -> Iterator[tuple[tuple[str, str], str]]:
-    """Yield an excerpt of each crashed container's log, by the names of pod and container.
+def _crash_logs(pods: Sequence[Object], logs: Mapping[str, str]) -> Iterator[tuple[tuple[str, str], list[str]]]:
+    """Yield each crashed container's logs that are not empty, by the names of pod and container.
 
-    The log of the run that crashed is preferred. The other log is the fallback, because a container can restart or exit
+    The log of the run that crashed is first. The other log is the fallback, because a container can restart or exit
     between two requests.
     """
     for pod in pods:
         for container in filter(last_crash, containers(pod)):
             file = f"{pod['metadata']['namespace']}/logs/{name_of(pod)}/{container['name']}"
             endings = (".log", ".previous.log") if state(container, "terminated") else (".previous.log", ".log")
-            runs = (logs.get(file + ending, "") for ending in endings)
-            log = next((text for text in runs if text and not text.startswith(_REMOVED)), "")
-            yield (name_of(pod), container["name"]), quote_output(_TIMESTAMP.sub("", log))
+            yield (name_of(pod), container["name"]), [text for ending in endings if (text := logs.get(file + ending))]
+
+
+def _has_outdated_status(pods: Sequence[Object], logs: Mapping[str, str]) -> bool:
+    """Return whether a crashed container has logs only of removed runs, as it does just after another crash."""
+    return any(runs and all(text.startswith(_REMOVED) for text in runs) for _names, runs in _crash_logs(pods, logs))
+
+
+def _quotes(pods: Sequence[Object], logs: Mapping[str, str]) -> dict[tuple[str, str], str]:
+    """Return an excerpt of each crashed container's log, by the names of pod and container."""
+    return {
+        names: quote_output(_TIMESTAMP.sub("", next((text for text in runs if not text.startswith(_REMOVED)), "")))
+        for names, runs in _crash_logs(pods, logs)
+    }
 
 
 def _save(directory: Path, release: str, sections: Mapping[str, str]) -> str:

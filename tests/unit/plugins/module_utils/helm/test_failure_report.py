@@ -61,6 +61,22 @@ def test_the_exception_is_quoted_and_the_whole_log_is_saved(api: Api, tmp_path: 
     assert (saved.count(FRAMES[0]), "Unhealthy" in saved, "-value" in saved) == (600, True, False)
 
 
+def test_a_container_that_crashes_again_during_the_report_is_quoted(api: Api, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The kubelet removes the run before the last one, and only then updates the pod's status."""
+    respond = api.respond
+
+    def crash_again(path, authorization):
+        status, body = respond(path, authorization)
+        if path.endswith("/log") and api.requests.count(path) == 1:
+            api.objects[f"{CORE}/pods"] = {"items": [crashed("invoker-0", 4)]}
+            return status, b"unable to retrieve container logs for containerd://ad442e8d"
+        return status, body
+
+    monkeypatch.setattr(api, "respond", crash_again)
+    (cause,) = report_failure(release(api))
+    assert EXCEPTION in cause and "restarts: 3" in cause
+
+
 def test_no_log_is_read_if_the_secrets_are_unknown(api: Api) -> None:
     del api.objects[f"{CORE}/secrets"]
     cause, note = report_failure(release(api))
