@@ -1652,3 +1652,103 @@ releases:
       - start.yml
       - structure.yml
     release_date: '2027-01-04'
+  0.9.0:
+    changes:
+      bugfixes:
+        - A closed terminal interrupts a run like Ctrl-C, with the cost report.
+        - AWS - a run no longer fails when AWS does not yet know a new resource, or
+          still lists a deleted one.
+        - AWS - waits for Auto Scaling groups, node groups, add-ons and host keys
+          end early on a lasting failure, and report its cause. A resize of EKS waits
+          until the new nodes have joined.
+        - NDB - NameNodes restart when data nodes are added or move, and ``site.yml``
+          restarts an SQL node that stays disconnected from a started data node.
+        - NDB - with ``ndb_mgmd_confirm_restart=system``, a spare with another address
+          replaces the host of a data node or of the only management server. The confirmation
+          used to cause an outage. Another address for a running data node or for
+          one of two management servers, and new hosts for most of ZooKeeper's members,
+          are rejected before any change.
+        - Own machines - ``site.yml`` no longer overwrites your own ``BasicTest.jar``
+          or ``kubectl``. ``teardown.yml`` keeps your ``BasicTest.jar``, your ``zoo.cfg.bak``,
+          and your keys in an SQL node's data directory.
+        - Own machines - a new or reinstalled host no longer blocks ``backup.yml``.
+          It counts as down, with a warning.
+        - Own machines - another ``ansible_user`` needs ``-e confirm_new_login=LOGIN``,
+          and no longer takes the deployment from the first login silently. ``teardown.yml``
+          and ``renew.yml`` revoke the deployment's SSH key for every login that has
+          used it.
+        - benchmark.yml - a run is invalid if a HopsFS NameNode cannot be reached
+          after the load. A run shorter than a second no longer records 0 NameNodes.
+        - "eks_openwhisk - an outage of OpenWhisk no longer reaches \u03BBFS's clients\
+          \ as an error status, which they can report as a successful write. Waiting\
+          \ requests no longer run after their clients have timed out."
+        - eks_openwhisk - an upgrade is rolled back if nginx or the queue does not
+          start. ``--tags namenodes`` finishes an interrupted upgrade, and ``verify.yml``
+          fails until then.
+        - 'eks_openwhisk - if AWS refuses to create the load balancer, the run stops
+          at once and quotes AWS. Continue with ``eks_openwhisk_ingress_type: NodePort``.'
+        - "experiment.yml - ``operations-paper`` and ``operations-trial`` sent every\
+          \ ``mkdir`` to one deployment of \u03BBFS. These runs are measured again."
+        - experiment.yml - an edited experiment file no longer replaces results silently,
+          and the earlier tables stay in ``earlier/``. Lowering ``repetitions`` no
+          longer drops valid runs.
+        - experiment.yml - later runs inherited the NameNodes and caches of earlier
+          ones. NameNodes now restart before each operation at each point, and before
+          each run without a warm-up. Stored runs of ``mixed`` and ``faults`` are
+          measured again, and the included experiments take up to a tenth longer.
+        - experiment_report - two copies of an experiment whose directories have the
+          same name are no longer averaged. Captions count only the NameNodes that
+          an operation loads. Without matplotlib, earlier figures stay.
+        - preflight - missing software is reported before the advice to upgrade the
+          account's plan, which cannot be undone.
+        - site.yml - a file in an installation directory that differs from the archive
+          fails the run by name. ZooKeeper and NDB no longer count as installed because
+          one of their files exists.
+        - teardown.yml - if a deletion on AWS fails, the resources that it needs stay,
+          such as the IAM roles of an EKS cluster.
+      minor_changes:
+        - '``python scripts/draw.py DIRECTORY`` draws the tables and figures of experiments
+          on any machine, without a deployment. It also draws an unfinished experiment,
+          and combines several. Try it on ``docs/examples/limit``.'
+        - experiment.yml - continues after a client or HopsFS NameNode was terminated,
+          and after the control node has slept or changed its address. It prints the
+          throughput, time left and cost after each run, and writes tables and figures
+          after each point.
+        - experiment.yml - secrets no longer identify a run. With a value from Ansible
+          Vault in Java options or Hadoop's properties, or a URL with a login in a
+          property, the next run starts a new series. The earlier tables stay.
+        - experiment.yml - the results say what limited a point, such as the queue,
+          OpenWhisk, a saturated tier, or deployments at their limit.
+        - iam_policy - the operator's policy allows the creation of the service-linked
+          role for Spot Instances. Earlier policies keep working.
+        - lab - ``LAMBDAFS_LAB_INCONSISTENT`` makes the AWS API eventually consistent.
+        - restore.yml - ``--tags state -e confirm_lost_state=CLUSTER_NAME`` rebuilds
+          a lost state directory from your own machines.
+        - settings - ``lambdafs_spot`` launches clients and HopsFS NameNodes as Spot
+          Instances.
+        - teardown.yml - ``teardown_release_timeout`` is 20 minutes instead of 2.
+      release_summary: "This release keeps secrets out of task results and benchmark\
+        \ manifests. If you use Ansible Vault, AWX or URLs with a login, read the\
+        \ security fixes, and rotate what has leaked. An outage of OpenWhisk no longer\
+        \ lets \u03BBFS report a lost write as done, a spare can replace a dead host,\
+        \ and experiments continue through a night. The first ``site.yml`` restarts\
+        \ nginx and the NameNodes once. The release is tested against an emulated\
+        \ AWS and on containers, and has not run on real AWS."
+      security_fixes:
+        - Own machines - the login's primary group could read the NDB password in
+          ``ndb-config.properties``. ``site.yml`` restricts the file to the login
+          and root. If that group has other members, rotate the password with ``renew.yml``.
+        - Up to 0.8.0, task results had secrets from settings such as ``zookeeper_extra_settings``,
+          ``driver_vm_environment``, ``eks_openwhisk_values``, Java options and URLs,
+          also from Ansible Vault. AWX stored them at any verbosity, and ``-v`` printed
+          them. A benchmark's ``manifest.json``, an experiment's files, exported software
+          and the hosts' journals could have them too. **Check the manifests and results
+          that you have published, AWX's stored jobs and any output that you have
+          kept, and rotate the secrets that you find.** Now no task returns a secret,
+          and results are redacted by value; ``docs/security.md`` lists the exceptions.
+    fragments:
+      - 00-summary.yml
+      - features.yml
+      - fixes.yml
+      - secrets.yml
+    release_date: '2027-01-05'
