@@ -91,6 +91,10 @@
 ## never writes to NDB.
 # lambdafs_access_time_precision_ms: 0
 
+## Whether λFS's NameNodes cache metadata, as in the λFS paper. Reads are then faster, but can return deleted or
+## outdated entries. Experiments ignore it and turn the cache on while they measure λFS.
+# lambdafs_namenode_cache: false
+
 ## Whether HopsFS NameNodes cache metadata and clients select a NameNode by the hash of the parent directory.
 ## This is the system that the λFS paper calls HopsFS+Cache. Experiments ignore it and set the cache for each
 ## system that they measure.

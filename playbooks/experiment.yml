@@ -53,6 +53,8 @@
   any_errors_fatal: true
   max_fail_percentage: 0
   tags: [benchmark]
+  vars:
+    __lambdafs_measures_cache: true # a build is identified by the properties that it is measured with
   roles:
     - role: lambdafs.cluster.members
   tasks:
@@ -92,6 +94,7 @@
   ansible.builtin.import_playbook: experiment_system.yml
   vars:
     _experiment_system: lambdafs
+    __lambdafs_measures_cache: true
 
 - name: Measure HopsFS
   ansible.builtin.import_playbook: experiment_system.yml

@@ -200,5 +200,6 @@ class NameNodes:
             for number in sorted({deployment, below}):
                 member.agree(number, path, seconds)
         with closing(Cache(self._caches, pod, deployment, self._configuration.deployments)) as cache:
-            namespace = Namespace(self._database, cache)
+            has_cache = self._configuration.flag("serverless.metadatacache.enabled", True)
+            namespace = Namespace(self._database, cache if has_cache else None)
             return operations.perform(namespace, request.operation, request.arguments, request.client)

@@ -20,7 +20,8 @@ DOCUMENTATION:
           C(ndb_connectstring), C(ndb_sql_host), C(ndb_sql_port), C(ndb_user), C(ndb_password), C(ndb_database),
           C(conf_dir), C(dal_jar) (path of the NDB storage driver), and C(extra) (properties that are merged last).
         - Each file needs only some of them.
-        - The optional C(write_only_deployments) defaults to V(2), and C(access_time_precision_ms) to V(0).
+        - The optional C(write_only_deployments) defaults to V(2), C(access_time_precision_ms) to V(0), and
+          C(namenode_cache) to V(false).
         - Other optional keys are C(random_http_percent) and C(straggler_mitigation) for λFS clients, and C(hopsfs_cache)
           (true if omitted) and C(hopsfs_handlers) for HopsFS.
         - The optional C(ndb_datanodes) (list of C(host:port)) is written for NameNodes, so that a change restarts them.

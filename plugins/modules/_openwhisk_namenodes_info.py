@@ -39,6 +39,10 @@ namenodes:
   description: By the name of each action that the queue limits, its C(running) NameNodes and its C(limit).
   returned: success
   type: dict
+has_cache:
+  description: Whether the NameNodes' configuration turns their metadata cache on.
+  returned: success
+  type: bool
 stayed_pending:
   description: The pods of actions that were pending for more than 40 seconds.
   returned: success
@@ -48,6 +52,7 @@ stayed_pending:
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._inspection import has_namenode_cache
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._release_module import (
     RELEASE_OPTIONS,
     run_on_release,
@@ -65,6 +70,7 @@ def main() -> None:
         module,
         lambda release: {
             "namenodes": namenode_counts(release, given["prefix"]),
+            "has_cache": has_namenode_cache(release),
             "stayed_pending": [] if given["since"] is None else stayed_pending(release, given["since"]),
         },
     )

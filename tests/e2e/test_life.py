@@ -15,6 +15,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import NAMENODE_CACHE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper.kazoo import session
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import read_role_options
 
@@ -30,9 +31,17 @@ from tests.e2e.harness.result import Task
 from tests.e2e.harness.shell import extra_vars
 from tests.e2e.harness.site import COMPLETE_DEPLOYMENTS, SECOND, SHORT_DRAIN, program, running_site
 from tests.e2e.services.backups import CONFIRMED, DATA_NODES, rows, stored
-from tests.e2e.services.database import MANAGER, password_file
-from tests.e2e.services.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, formats, on_driver
-from tests.e2e.services.experiments import FEW_FILES, ONE_SHORT_RUN, SHORT_BENCHMARK, has_figure, save_experiment, table
+from tests.e2e.services.database import DATABASE, MANAGER, password_file, sql
+from tests.e2e.services.drivers import DRIVER, HADOOP_CONF, HOPSFS_DRIVER, driver_properties, formats, on_driver
+from tests.e2e.services.experiments import (
+    FEW_FILES,
+    ONE_SHORT_RUN,
+    SHORT_BENCHMARK,
+    has_figure,
+    results,
+    save_experiment,
+    table,
+)
 from tests.e2e.services.openwhisk import Platform, action_names, command_lines
 from tests.e2e.services.writers import ENSEMBLE, Writers
 
@@ -222,6 +231,13 @@ def test_verify_keeps_the_files_of_a_file_system_in_use(site):
     assert root_entries(site) == before >= {"/kept"}
 
 
+def test_a_deleted_tree_can_be_created_again(site):
+    create = "hdfs dfs -mkdir -p /reused/reused{1..3}/reused{1..2}"
+    on_driver(site, f"{create} && hdfs dfs -rm -r /reused && {create}")
+    assert sql(site, f"SELECT COUNT(*) FROM {DATABASE}.hdfs_inodes WHERE name LIKE 'reused%'") == [[10]]  # noqa: S608
+    on_driver(site, "hdfs dfs -rm -r /reused")
+
+
 def test_a_support_bundle_has_every_vm(site):
     site.shell("ansible-playbook playbooks/support_bundle.yml").unchanged()
     (path,) = (site.state / "support").iterdir()
@@ -244,6 +260,7 @@ def test_a_benchmark_stores_a_valid_result(site):
     assert (stored["outcome"]["problems"], stored["outcome"]["evictions"]) == ([], 0)
     assert stored["cpu_sampled_seconds"].keys() == {"clients", "ndb", "zookeeper"}
     assert len(stored["outcome"]["periods"]) == 1
+    assert stored["namenode_cache"] is False
     assert stored["outcome"]["peak_namenodes"] is not None
     assert stored["settings"]["ndb_sql_extra_settings"].items() >= {
         ("report_user", "(hidden)"),
@@ -259,6 +276,9 @@ def test_an_experiment_with_one_system_ends_with_its_figure(site):
     ]
     assert (system, clients, throughput > 0) == ("lambdafs", "0", True)
     assert has_figure(site, "my")
+    manifests = (path.read_text(encoding="utf-8") for path in results(site, "my").glob("runs/*/manifest.json"))
+    assert {json.loads(manifest)["namenode_cache"] for manifest in manifests} == {True}
+    assert Platform(site).namenode_properties()[NAMENODE_CACHE] == driver_properties(site)[NAMENODE_CACHE] == "false"
 
 
 @pytest.fixture(scope="module")

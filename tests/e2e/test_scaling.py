@@ -82,6 +82,15 @@ def test_clients_go_and_namenodes_of_hopsfs_serve_what_lambdafs_wrote(site):
     assert "/kept" in on_driver(site, "hdfs dfs -ls /", HOPSFS_DRIVER)
 
 
+@pytest.mark.parametrize(("reader", "writer"), [(DRIVER, HOPSFS_DRIVER), (HOPSFS_DRIVER, DRIVER)])
+def test_each_file_system_sees_what_the_other_has_deleted(site, reader, writer):
+    exists = "hdfs dfs -test -e /shared/below; echo $?"
+    on_driver(site, "hdfs dfs -mkdir -p /shared/below", writer)
+    assert on_driver(site, exists, reader) == "0\n"
+    on_driver(site, "hdfs dfs -rm -r /shared", writer)
+    assert on_driver(site, exists, reader) == "1\n"
+
+
 def test_a_stop_that_is_killed_after_the_namenodes_fails_verify_until_they_are_started(site):
     before_the_vms = Task("List the VMs and wait for any that are stopping")
     assert site.play_until_task("playbooks/stop.yml", 1, 0, "-e", SHORT_DRAIN, task=before_the_vms)

@@ -24,6 +24,8 @@ IMAGE_NDB_CONFIG = f"/metadata-dal/{NDB_CONFIG}"
 IMAGE_DAL_JAR = "/metadata-dal/hops-metadata-dal-impl-ndb-3.2.0.3-SNAPSHOT.jar"
 # The number of deployments, counted from the last, that take the writes. Clients and NameNodes must agree on it
 WRITE_ONLY_DEPLOYMENTS = 2
+# Whether λFS's NameNodes cache metadata. λFS's own default is true
+NAMENODE_CACHE = "serverless.metadatacache.enabled"
 
 _STORAGE: dict[str, Any] = {
     "dfs.storage.driver.class": "io.hops.metadata.ndb.NdbStorageFactory",
@@ -51,7 +53,6 @@ _LAMBDAFS: dict[str, Any] = {
     "serverless.http.batch-size": 8,
     "serverless.http.send-interval": 15,
     "serverless.task.timeoutmillis": 60000,
-    "serverless.metadatacache.enabled": True,
     "serverless.metadatacache.capacity": 825000,
     "serverless.localmode.enabled": False,
     "serverless.localmode.endpoint": "http://localhost:8080/run",
@@ -110,7 +111,8 @@ def hadoop_properties(facts: Mapping[str, Any], kind: str, role: str) -> dict[st
             leaves what the file has), `ndb_database`, `conf_dir`, `dal_jar` (path of NDB's storage driver; empty where
             the class path has it), `extra` (merged last; null leaves what the file has). Optional: for λFS's clients
             `random_http_percent` and `straggler_mitigation`, for HopsFS `hopsfs_cache` and `hopsfs_handlers`;
-            `write_only_deployments`, `access_time_precision_ms` and `ndb_datanodes` (`host:port` each).
+            `namenode_cache`, `write_only_deployments`, `access_time_precision_ms` and `ndb_datanodes` (`host:port`
+            each).
         kind: one of KINDS.
         role: one of ROLES: a client or a NameNode of λFS, or any VM of HopsFS.
 
@@ -169,6 +171,8 @@ def _hdfs_site(facts: Mapping[str, Any], role: str) -> dict[str, Any]:
         **driver,
         **({**_NAMENODE, **access_times} if role == "namenode" else _client(facts)),
         **deployment_properties(deployments, int(facts.get("write_only_deployments", WRITE_ONLY_DEPLOYMENTS))),
+        # Clients select a deployment by the parent's path, but invalidations go by its inode ID, so caches become stale
+        NAMENODE_CACHE: facts.get("namenode_cache", False),
         "serverless.zookeepers.hosts": facts["zookeeper"],
         "serverless.endpoint": facts["endpoint"] or None,
     }

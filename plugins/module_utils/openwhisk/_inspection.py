@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import base64
 import hashlib
 from typing import Any
 
@@ -14,6 +15,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes impor
     Release,
     name_of,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import parse
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import NAMENODE_CACHE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import runtime_images
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import (
     COUCHDB,
@@ -55,6 +58,13 @@ def inspect(release: Release, node_group: str | None, timeout: float) -> dict[st
         "database": read_state(release, components.of(COUCHDB))[0],
         "needs_recovery": needs_recovery(release, components),
     }
+
+
+def has_namenode_cache(release: Release) -> bool:
+    """Whether the NameNodes' configuration in the cluster enables their cache. In λFS, only `false` disables it."""
+    stored = (release.get(f"secrets/{release.name}-{CONFIGURATION}") or {}).get("data", {}).get("hdfs-site.xml")
+    properties = parse(base64.b64decode(stored).decode(), "xml") if stored else {}
+    return properties.get(NAMENODE_CACHE, "").strip().lower() != "false"
 
 
 def _has_namespace(release: Release, timeout: float) -> bool:

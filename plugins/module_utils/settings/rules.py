@@ -486,7 +486,7 @@ def _aws_limit_warnings(settings: Settings) -> list[str]:
 
 
 def shared_database_warnings(settings: Settings, hopsfs_namenodes: int) -> list[str]:
-    """A warning if NameNodes of both systems can serve one database, since neither invalidates the other's cache.
+    """A warning if NameNodes of both systems can serve one database with a cache, which the other never invalidates.
 
     Args:
         settings: of the deployment.
@@ -495,13 +495,13 @@ def shared_database_warnings(settings: Settings, hopsfs_namenodes: int) -> list[
     database = settings.get("lambdafs_ndb_database")
     wanted = str(settings.get("lambdafs_hopsfs_namenode_count", "")).strip()
     both_live = settings.get("lambdafs_eks") and (wanted.strip("0") if wanted else hopsfs_namenodes)
-    if not both_live or database is None or database != settings.get("lambdafs_hopsfs_database"):
+    caches = [name for name in ("lambdafs_namenode_cache", "lambdafs_hopsfs_cache") if settings.get(name)]
+    if not (both_live and caches) or database is None or database != settings.get("lambdafs_hopsfs_database"):
         return []
-    stale = "both can" if settings.get("lambdafs_hopsfs_cache") else "λFS can"
     return [
-        f"λFS and HopsFS both serve database {database} and neither invalidates the other's cache, so {stale} return"
-        " stale metadata; use each system on its own paths, or give HopsFS an empty file system of its own with"
-        " lambdafs_hopsfs_database"
+        f"λFS and HopsFS both serve database {database} and neither invalidates the other's cache, so reads can be"
+        f" stale with {' and '.join(caches)}; use each system on its own paths, or give HopsFS an empty file system of"
+        " its own with lambdafs_hopsfs_database"
     ]
 
 

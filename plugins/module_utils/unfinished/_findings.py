@@ -28,7 +28,7 @@ class Stage(Enum):
     PASSWORD_PENDING = ("rotation", "NDB or its clients may lack the new password")
     VERSIONS_MIXED = ("upgrade", "servers may run different versions")
     OLD_SECRET_VALID = ("rotation", "an old secret is still valid")
-    SETTINGS_CHANGED = ("experiment", "the deployment may have the experiment's settings and VMs")
+    SETTINGS_CHANGED = ("experiment", "the deployment may have the experiment's settings, stale caches and VMs")
     GROUPS_SCALED = ("experiment", "the VMs that it added may still be billed")
     TYPES_DIFFER = ("resize", "VMs still have their old instance type")
     GROUPS_STOPPED = ("stop", "the clients or HopsFS NameNodes are scaled to zero")

@@ -103,5 +103,7 @@
     fail_msg: >-
       {{ __benchmark_outcome
          | lambdafs.cluster._benchmark_failure(benchmark_name | lambdafs.cluster._or_empty, __benchmark_location) }}
-    success_msg: "{{ benchmark_name }} has finished; its results are in {{ __benchmark_location }}"
+    success_msg: >-
+      {{ benchmark_name }} has finished, with the metadata cache {{ __benchmark_cache | ternary('on', 'off', 'unknown') }};
+      its results are in {{ __benchmark_location }}
     quiet: "{{ _benchmark_experiment is defined }}"

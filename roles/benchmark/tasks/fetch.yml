@@ -82,7 +82,7 @@
     __benchmark_periods: "{{ __benchmark_leader_outcome.periods | default([]) }}"
   when: __benchmark_plan.done | length > 0
 
-- name: Find the pods of λFS's NameNodes that stayed pending
+- name: Read the cache setting of λFS's NameNodes, and find their pods that stayed pending
   lambdafs.cluster._openwhisk_namenodes_info:
     kubeconfig: "{{ __lambdafs_kubeconfig }}"
     namespace: "{{ lambdafs_openwhisk_namespace }}"
@@ -110,6 +110,7 @@
       benchmark: "{{ benchmark_name | lambdafs.cluster._or_empty }}"
       labels: "{{ benchmark_labels }}"
       system: "{{ benchmark_system }}"
+      namenode_cache: "{{ __benchmark_cache }}"
       caveat: "{{ benchmark_caveat | lambdafs.cluster._or_empty }}"
       cluster: "{{ lambdafs_cluster_name }}"
       region: "{{ lambdafs_region }}"

@@ -155,6 +155,10 @@ __benchmark_outcome: >-
                {'problems': __benchmark_pods | lambdafs.cluster._pending_problems},
                __benchmark_queue_before | default(__benchmark_queue_after)
                | lambdafs.cluster._queue_outcome(__benchmark_queue_after), list_merge='append') }}
+# Whether the NameNodes cached metadata; null if that is unknown. HopsFS's clients and NameNodes read the same property
+__benchmark_cache: >-
+  {{ __benchmark_pods.has_cache | default(none) if benchmark_system == 'lambdafs'
+     else {'true': true, 'false': false}.get(__benchmark_written_outcome.properties['metadatacache.enabled'] | default('')) }}
 __benchmark_leader_outcome: >-
   {{ __benchmark_written_outcome
      | combine({'problems': lookup('lambdafs.cluster._redacted', value=__benchmark_written_outcome.problems)}

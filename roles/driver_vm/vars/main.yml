@@ -82,6 +82,7 @@ _driver_vm_facts:
   straggler_mitigation: "{{ lambdafs_straggler_mitigation | bool }}"
   write_only_deployments: "{{ lambdafs_write_only_deployments | int }}"
   access_time_precision_ms: "{{ lambdafs_access_time_precision_ms | int }}"
+  namenode_cache: "{{ __lambdafs_namenode_cache }}"
   hopsfs_cache: "{{ driver_vm_hopsfs_cache | bool }}"
   hopsfs_handlers: "{{ lambdafs_hopsfs_handlers | int }}"
 # hadoop_properties() in plugins/module_utils/file_system/hadoop_properties.py has the keys of hdfs-site.xml, core-site.xml

@@ -16,8 +16,15 @@
       experiment_file: "{{ experiment_file | lambdafs.cluster._or_empty }}"
       groups: "{{ __experiment_groups | to_json }}"
 
-# They may have warm or stale caches, older properties than the results will record, or those of an interrupted experiment
-- name: Restart λFS's NameNodes with the deployment's settings
+- name: Scale the groups for the largest point
+  ansible.builtin.include_tasks: scale.yml
+  vars:
+    __experiment_size: "{{ __experiment_part.sizes[0] }}"
+    __experiment_sizes: "{{ __experiment_sizes_wanted if __experiment_part.sizes else __experiment_groups }}"
+
+# They may have warm or stale caches, older properties than the results will record, or those of an interrupted experiment.
+# This follows the scaling, so that a lack of capacity does not leave the caches on
+- name: Restart λFS's NameNodes with the deployment's settings and empty caches
   ansible.builtin.include_tasks: restore_openwhisk.yml
   when: _experiment_system == 'lambdafs' and lambdafs_eks | bool
 
@@ -27,9 +34,3 @@
     dest: "{{ __experiment_release_marker }}"
     mode: "0644"
   when: __experiment_part.sizes[0].changes_release | default(false)
-
-- name: Scale the groups for the largest point
-  ansible.builtin.include_tasks: scale.yml
-  vars:
-    __experiment_size: "{{ __experiment_part.sizes[0] }}"
-    __experiment_sizes: "{{ __experiment_sizes_wanted if __experiment_part.sizes else __experiment_groups }}"

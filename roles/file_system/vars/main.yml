@@ -25,6 +25,7 @@ __file_system_facts:
   conf_dir: /conf
   write_only_deployments: "{{ lambdafs_write_only_deployments | int }}"
   access_time_precision_ms: "{{ lambdafs_access_time_precision_ms | int }}"
+  namenode_cache: "{{ __lambdafs_namenode_cache }}"
 __file_system_namenode_files: >-
   {{ __file_system_facts | lambdafs.cluster._hadoop_files('namenode', __file_system_dir, file_system_namenode_properties) }}
 

@@ -31,6 +31,7 @@ lambdafs_random_http_percent: 1
 lambdafs_straggler_mitigation: false
 lambdafs_write_only_deployments: 2
 lambdafs_access_time_precision_ms: 0
+lambdafs_namenode_cache: false
 lambdafs_hopsfs_cache: false
 lambdafs_hopsfs_handlers: "{{ __lambdafs_sized.hopsfs_handlers }}"
 

@@ -123,6 +123,13 @@ argument_specs:
         description:
           - Precision of the access times of files in λFS and HopsFS, in milliseconds. V(0) turns them off, so that a read
             never writes to NDB.
+      lambdafs_namenode_cache:
+        type: bool
+        default: false
+        description:
+          - Whether λFS's NameNodes cache metadata, as in the λFS paper. Reads are then faster, but can return deleted or
+            outdated entries.
+          - Experiments ignore it and turn the cache on while they measure λFS.
       lambdafs_hopsfs_cache:
         type: bool
         default: false

@@ -18,6 +18,9 @@ __lambdafs_records:
   group_name: "{{ lambdafs_security_group_name }}"
   cluster_name: "{{ lambdafs_cluster_name }}"
   project: "{{ lambdafs_project }}"
+# Whether λFS's NameNodes cache metadata. An experiment sets __lambdafs_measures_cache, because -e would override the setting
+__lambdafs_namenode_cache: "{{ lambdafs_namenode_cache | bool or __lambdafs_measures_cache | default(false) }}"
+
 # The clients and HopsFS NameNodes by group. A point of an experiment sets __lambdafs_scaled_sizes to use fewer
 __lambdafs_scaled: "{{ groups | lambdafs.cluster._scaled_hosts(__lambdafs_scaled_sizes | default({})) }}"
 

@@ -95,10 +95,14 @@ class Platform:
         """The version of each action."""
         return {name: action["version"] for name, action in self.actions().items()}
 
-    def namenode_property(self, name: str) -> int:
-        """A numeric property of the hdfs-site.xml that is mounted into λFS's NameNodes."""
+    def namenode_properties(self) -> dict[str, str]:
+        """The hdfs-site.xml that is mounted into λFS's NameNodes."""
         secret = self.kubectl("get", "secret", "owdev-namenode-config")
-        return int(hadoop_properties(base64.b64decode(secret["data"]["hdfs-site.xml"]).decode())[name])
+        return hadoop_properties(base64.b64decode(secret["data"]["hdfs-site.xml"]).decode())
+
+    def namenode_property(self, name: str) -> int:
+        """A numeric one of those properties."""
+        return int(self.namenode_properties()[name])
 
 
 def action_names(count: int) -> set[str]:

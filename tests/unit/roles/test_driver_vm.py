@@ -205,7 +205,14 @@ def test_hadoop_scripts_get_the_class_path_and_library_path() -> None:
                 "serverless.invoker.randomhttp.enabled": "true",
                 "serverless.invoker.randomhttp.chance": "0.01",
                 "serverless.straggler.mitigation.enabled": "false",
+                "serverless.metadatacache.enabled": "false",
             },
+        ),
+        ("lambdafs", {"lambdafs_namenode_cache": "yes"}, {"serverless.metadatacache.enabled": "true"}),
+        (
+            "lambdafs",
+            {"lambdafs_namenode_cache": "no", "__lambdafs_measures_cache": True},
+            {"serverless.metadatacache.enabled": "true"},
         ),
         (
             "lambdafs",

@@ -16,19 +16,20 @@ SHARED = {"lambdafs_eks": True, "lambdafs_ndb_database": "one", "lambdafs_hopsfs
 @pytest.mark.parametrize(
     ("changes", "running", "stale"),
     [
-        ({"lambdafs_hopsfs_namenode_count": ""}, 0, []),
-        ({"lambdafs_hopsfs_namenode_count": ""}, 1, ["λFS"]),
-        ({"lambdafs_hopsfs_namenode_count": "0"}, 1, []),
-        ({"lambdafs_hopsfs_namenode_count": "10", "lambdafs_hopsfs_cache": True}, 0, ["both"]),
+        ({"lambdafs_hopsfs_namenode_count": ""}, 1, []),
+        ({"lambdafs_hopsfs_namenode_count": "", "lambdafs_namenode_cache": True}, 0, []),
+        ({"lambdafs_hopsfs_namenode_count": "", "lambdafs_namenode_cache": True}, 1, ["lambdafs_namenode_cache"]),
+        ({"lambdafs_hopsfs_namenode_count": "0", "lambdafs_namenode_cache": True}, 1, []),
+        ({"lambdafs_hopsfs_namenode_count": "10", "lambdafs_hopsfs_cache": True}, 0, ["lambdafs_hopsfs_cache"]),
         ({"lambdafs_hopsfs_database": "other", "lambdafs_hopsfs_cache": True}, 1, []),
         ({"lambdafs_eks": False, "lambdafs_hopsfs_cache": True}, 1, []),
     ],
 )
-def test_two_live_systems_on_one_database_get_a_warning(
+def test_a_cache_on_a_database_that_two_live_systems_serve_gets_a_warning(
     changes: dict[str, Any], running: int, stale: list[str]
 ) -> None:
     warnings = shared_database_warnings(SHARED | changes, running)
-    assert [warning.partition(" can return stale")[0].split()[-1] for warning in warnings] == stale
+    assert [warning.partition(";")[0].split()[-1] for warning in warnings] == stale
 
 
 @pytest.mark.parametrize(
