@@ -243,6 +243,7 @@ def test_a_support_bundle_has_every_vm(site):
     (path,) = (site.state / "support").iterdir()
     with tarfile.open(path) as archive:
         assert {part for name in archive.getnames() for part in Path(name).parts} >= VMS
+        assert [bool(file.size) for file in archive if file.name.endswith("_cluster.log")] == [True]
 
 
 def test_the_software_is_exported(site):

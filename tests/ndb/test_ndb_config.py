@@ -44,6 +44,14 @@ def test_nodes_and_their_states_are_reported(ndb: NdbCluster) -> None:
     assert {node["config_generation"] for node in found["nodes"] if node["kind"] == "datanode"} != {None}
 
 
+def test_a_validation_leaves_nothing_in_the_data_directory(ndb: NdbCluster, tmp_path: Path) -> None:
+    data_dir = tmp_path / "data"
+    data_dir.mkdir()
+    unused = {"path": str(tmp_path / "config.ini"), "data_dir": str(data_dir), "config_dir": str(data_dir)}
+    assert configure(ndb, **unused, port=free_port())["changed"]
+    assert list(data_dir.iterdir()) == []
+
+
 def test_a_condition_that_times_out_is_reported(ndb: NdbCluster) -> None:
     found = run_module(
         ndb_cluster_info, connectstring=ndb.connectstring, wait_for="connected", node_ids=[146], timeout=0.2

@@ -18,16 +18,14 @@ TEMPORARY_NDB = frozenset(
 TEMPORARY_SERVER = frozenset({1036, 1053, 1180, 1205, 1213, 1297})
 LOST = frozenset({2002, 2003, 2006, 2013, 2014, 2055, 0})
 WRAPPERS = frozenset({1005, 1025, 1030, 1050, 1051, 1296, 1297, 3168})
+# The setting of the role ndb_mgmd that raises the limit which a code reports
 LIMITS = {
-    707: "MaxNoOfTables",
-    708: "MaxNoOfAttributes",
-    904: "MaxNoOfOrderedIndexes",
-    905: "MaxNoOfAttributes",
-    903: "MaxNoOfUniqueHashIndexes",
-    826: "DataMemory",
-    827: "DataMemory",
-    1501: "InitialLogFileGroup",
-    1517: "InitialTablespace",
+    **dict.fromkeys((625, 827, 902), "ndb_mgmd_data_memory"),
+    **dict.fromkeys((708, 826, 905), "ndb_mgmd_max_attributes"),
+    **dict.fromkeys((903, 904), "ndb_mgmd_max_ordered_indexes"),
+    707: "ndb_mgmd_max_tables",
+    1517: "ndb_mgmd_disk_page_buffer_memory",
+    4237: "ndb_mgmd_max_triggers",
 }
 CODE = re.compile(r"(?:error|errno|code)[: ]+(\d+)|NDB error (\d+)", re.IGNORECASE)
 
@@ -57,4 +55,4 @@ def is_temporary(number: int, messages: Iterable[str]) -> bool:
 def advice(messages: Iterable[str]) -> str:
     """What to do about the messages' codes; empty if nothing is known."""
     limits = sorted({LIMITS[code] for code in ndb_codes(messages) if code in LIMITS})
-    return f"; raise {' and '.join(limits)} in NDB's configuration" if limits else ""
+    return f"; raise {' and '.join(limits)}, and run site.yml" if limits else ""

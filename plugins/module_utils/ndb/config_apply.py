@@ -64,6 +64,7 @@ if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
 
 _MODE = "0640"
+_DATA_DIR = re.compile(r"^([ \t]*DataDir[ \t]*=[ \t]*)(.*\S)", re.IGNORECASE | re.MULTILINE)
 _VERSION = re.compile(r"\bndb-(\d+\.\d+\.\d+)")
 
 
@@ -87,10 +88,15 @@ def with_defaults(module: AnsibleModule, program: str, text: str) -> dict[int, C
         Refused: it cannot read the file.
     """
     with tempfile.TemporaryDirectory(dir=module.tmpdir) as directory:
+        # ndb_mgmd creates its cluster log in DataDir even now, and the service could not write to root's file
+        managers = [node.values for node in config_file.of(config_file.parse(text), MGMD)]
+        substitutes = {one["datadir"]: tempfile.mkdtemp(dir=directory) for one in managers if "datadir" in one}
         path = Path(directory, "config.ini")
-        path.write_text(text, encoding="utf-8")
+        path.write_text(_DATA_DIR.sub(lambda line: line[1] + substitutes.get(line[2], line[2]), text), encoding="utf-8")
         command = [program, "--no-defaults", "--print-full-config", f"--config-file={path}", f"--configdir={directory}"]
         code, output, errors = module.run_command([*command, "--skip-config-cache"])
+    for data_dir, substitute in substitutes.items():
+        output = output.replace(substitute, data_dir)
     # It also exits with 1 for a valid file; if there are several errors, the first is the cause
     messages = [line.partition("--")[2].strip() for line in (errors + output).split("\n") if " ERROR " in line]
     if messages or "(DB)]" not in output:
@@ -110,8 +116,7 @@ class Comparison:
 def read_both(module: AnsibleModule, live: Live, earlier: str, text: str) -> Comparison:
     """Parse both configurations: with ndb_mgmd if it is installed, otherwise as text.
 
-    ndb_mgmd rejects a file whose DataDir does not exist, so it is not used before the first start. It also rejects one
-    without a management server at a local address, as the earlier file is on a spare.
+    ndb_mgmd rejects a file without a management server at a local address, as the earlier file is on a spare.
 
     Args:
         module: for its parameters and its temporary directory.
@@ -123,7 +128,7 @@ def read_both(module: AnsibleModule, live: Live, earlier: str, text: str) -> Com
         Refused: ndb_mgmd cannot read the desired file.
     """
     program = module.params["program"]
-    if not has_program(module) or not Path(module.params["data_dir"]).is_dir():
+    if not has_program(module):
         return Comparison(config_file.parse(earlier), config_file.parse(text))
     after = with_defaults(module, program, text)
     if live.configuration or not earlier:

@@ -7,13 +7,18 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Protocol
 
-# ndbinfo.memoryusage gives bytes; numbers may come as Decimal
-STATEMENT = (
-    "SELECT nodes.node_id, nodes.uptime, memory.used, memory.total FROM ndbinfo.nodes nodes"
-    " LEFT JOIN ndbinfo.memoryusage memory"
-    " ON memory.node_id = nodes.node_id AND memory.memory_type = 'Data memory'"
-)
-KEYS = ("uptime_s", "data_memory_used_bytes", "data_memory_bytes")
+# ndbinfo.memoryusage gives bytes; numbers may come as Decimal. NDB keeps the share MinFreePct free for restarts
+STATEMENT = """
+SELECT nodes.node_id, nodes.uptime, memory.used, memory.total, memory.total * (100 - reserve.percent) DIV 100
+FROM ndbinfo.nodes nodes
+LEFT JOIN ndbinfo.memoryusage memory ON memory.node_id = nodes.node_id AND memory.memory_type = 'Data memory'
+LEFT JOIN (
+  SELECT v.node_id, MAX(CAST(v.config_value AS UNSIGNED)) AS percent
+  FROM ndbinfo.config_values AS v JOIN ndbinfo.config_params AS p ON p.param_number = v.config_param
+  WHERE p.param_name = 'MinFreePct' GROUP BY 1
+) reserve ON reserve.node_id = nodes.node_id
+"""
+KEYS = ("uptime_s", "data_memory_used_bytes", "data_memory_bytes", "data_memory_usable_bytes")
 
 
 class Server(Protocol):
@@ -24,7 +29,7 @@ class Server(Protocol):
 
 
 def memory_by_node(server: Server) -> dict[int, dict[str, int]]:
-    """Uptime in seconds, and used and total `DataMemory` in bytes, by data node ID; 0 if not reported.
+    """Uptime in seconds, and used, total and usable `DataMemory` in bytes, by data node ID; 0 if not reported.
 
     Raises:
         SqlError: the SQL node does not answer.

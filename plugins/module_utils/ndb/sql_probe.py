@@ -8,6 +8,8 @@ import time
 import uuid
 from dataclasses import dataclass
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.capacity import memory_shortages
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.memory import memory_by_node
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import (
     Login,
     SqlError,
@@ -23,7 +25,7 @@ TABLEACCESS_DENIED = 1142
 
 
 class ProbeFailed(Exception):
-    """The SQL node lost the row, or the connection is not encrypted."""
+    """The SQL node lost the row, the connection is not encrypted, or NDB has no room for new rows."""
 
 
 @dataclass(frozen=True)
@@ -43,7 +45,7 @@ def probe(login: Login, database: str, patience: float) -> ProbeResult:
         patience: seconds to keep retrying after transient errors.
 
     Raises:
-        ProbeFailed: the row that was read differs, or a TCP connection is not encrypted.
+        ProbeFailed: the row that was read differs, a TCP connection is not encrypted, or DataMemory is full.
         SqlError: the SQL node returned an error or is unreachable.
     """
     server = SqlServer(login)
@@ -53,7 +55,7 @@ def probe(login: Login, database: str, patience: float) -> ProbeResult:
         status = retry(lambda: server.query("SHOW STATUS LIKE 'Ssl_cipher'"), patience)
         cipher = str(status[0][1]) if status else ""
         if not cipher and not login.socket:
-            raise ProbeFailed(f"{login}: the connection is not encrypted, expected TLS: set require_secure_transport")
+            raise ProbeFailed(f"{login}: the connection is not encrypted, expected TLS: run the configure stage")
         started = time.monotonic()
         retry(
             lambda: server.execute(
@@ -73,6 +75,10 @@ def probe(login: Login, database: str, patience: float) -> ProbeResult:
                 f"{login}: {len(rows)} rows were read after one was written to {table}, expected exactly that row"
             )
         _read_memory(server, patience)
+        # The test row may have fitted into a page that its table already has
+        for shortage in memory_shortages(retry(lambda: memory_by_node(server), patience)):
+            if shortage["is_exhausted"]:
+                raise ProbeFailed(f"{login}: {shortage['message']}")
     finally:
         server.close()
     return ProbeResult(cipher, round(milliseconds, 1))

@@ -296,7 +296,11 @@ def ndb_part(report: Report) -> list[Part]:
         for node in ndb["nodes"]
     ]
     schema = ndb["schema"]
-    notes = [schema_line(schema), *map(namespace_line, schema.get("file_systems", []))]
+    notes = [
+        *(shortage["message"] for shortage in ndb["shortages"]),
+        schema_line(schema),
+        *map(namespace_line, schema.get("file_systems", [])),
+    ]
     return [Part("NDB", ndb_text(ndb), header, rows, notes)]
 
 
@@ -318,7 +322,11 @@ def ndb_text(ndb: Report) -> str:
     if not ndb["asked"]:
         return f"{text}; none could be queried"
     bad = [node for node in ndb["nodes"] if node["state"] not in NDB_GOOD[node["kind"]]]
-    return f"{text}; {plural(len(bad), 'node')} unhealthy" if bad else f"{text}; all healthy"
+    findings = [
+        *([f"{plural(len(bad), 'node')} unhealthy"] if bad else []),
+        *(f"{'out of' if one['is_exhausted'] else 'low on'} {one['name']}" for one in ndb["shortages"]),
+    ]
+    return f"{text}; {', '.join(findings) or 'all healthy'}"
 
 
 def plural(number: int, noun: str) -> str:

@@ -17,6 +17,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import (
     title_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._warnings import endpoint_warning, support_warning
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.capacity import memory_shortages, slot_shortages
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE, FIRST_ID, MGMD, SQL
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.plan import is_leaving, launched_by
 
@@ -271,6 +272,7 @@ def ndb_report(instances: Iterable[Resource], answers: list[Mapping[str, Any]]) 
         "asked": bool(views),
         "nodes": nodes,
         "node_groups": groups,
+        "shortages": memory_shortages(memory) + slot_shortages(seen.values()),
         "schema": {"known": True, **schemas[0]} if schemas else {"known": False},
     }
 

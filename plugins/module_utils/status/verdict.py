@@ -86,6 +86,8 @@ def database_faults(ndb: Report) -> list[str]:
         return ["no NDB server could be queried"]
     if not any(node["kind"] == DATANODE and node["state"] in NDB_GOOD[DATANODE] for node in ndb["nodes"]):
         return ["no NDB data node is started"]
+    if exhausted := [f"NDB is out of {one['name']}" for one in ndb["shortages"] if one["is_exhausted"]]:
+        return exhausted
     namespaces = ndb["schema"].get("file_systems", [])
     return [] if not namespaces or any(one["formatted"] for one in namespaces) else ["no file system is formatted"]
 
@@ -108,7 +110,7 @@ def ensemble_problems(ensemble: Report) -> list[str]:
 
 
 def database_problems(ndb: Report) -> list[str]:
-    """List the unhealthy nodes, and the problems of the schema and the file systems."""
+    """List the unhealthy nodes, the low capacities, and the problems of the schema and the file systems."""
     bad = [
         (one["name"], one["state"], one["note"]) for one in ndb["nodes"] if one["state"] not in NDB_GOOD[one["kind"]]
     ]
@@ -116,6 +118,7 @@ def database_problems(ndb: Report) -> list[str]:
     wrong = schema.get("problems", [])
     return [
         *by_reason("NDB", bad),
+        *(f"NDB: {shortage['message']}" for shortage in ndb["shortages"]),
         *([f"schema of {schema['database']}: {first_of(wrong)}"] if wrong else []),
         *(namespace_line(one) for one in schema.get("file_systems", []) if one["unfinished"] or not one["formatted"]),
     ]

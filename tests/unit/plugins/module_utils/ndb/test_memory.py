@@ -19,15 +19,15 @@ class Answers:
 
 
 def test_memory_and_uptime_come_as_numbers() -> None:
-    found = memory_by_node(Answers((3, Decimal(7), Decimal(5), Decimal(80)), (4, 1, None, None)))
+    found = memory_by_node(Answers((3, Decimal(7), Decimal(5), Decimal(80), 76), (4, 1, None, None, None)))
     assert found == {
-        3: {"uptime_s": 7, "data_memory_used_bytes": 5, "data_memory_bytes": 80},
-        4: {"uptime_s": 1, "data_memory_used_bytes": 0, "data_memory_bytes": 0},
+        3: {"uptime_s": 7, "data_memory_used_bytes": 5, "data_memory_bytes": 80, "data_memory_usable_bytes": 76},
+        4: {"uptime_s": 1, "data_memory_used_bytes": 0, "data_memory_bytes": 0, "data_memory_usable_bytes": 0},
     }
 
 
 def test_nodes_without_an_answer_have_null() -> None:
-    memory = {3: {"uptime_s": 7, "data_memory_used_bytes": 5, "data_memory_bytes": 80}}
+    memory = {3: {"uptime_s": 7, "data_memory_used_bytes": 5, "data_memory_bytes": 80, "data_memory_usable_bytes": 76}}
     one, other = with_memory([{"id": 3}, {"id": 145}], memory)
     assert one == {"id": 3, **memory[3]}
-    assert other == {"id": 145, "uptime_s": None, "data_memory_used_bytes": None, "data_memory_bytes": None}
+    assert other == {"id": 145, **dict.fromkeys(memory[3])}

@@ -38,5 +38,5 @@ def test_a_lost_connection_is_detected() -> None:
 
 
 def test_a_limit_names_its_parameter() -> None:
-    assert advice(["Can't create table", TABLES]) == "; raise MaxNoOfTables in NDB's configuration"
+    assert advice(["Can't create table", TABLES]) == "; raise ndb_mgmd_max_tables, and run site.yml"
     assert advice([RESTART]) == ""

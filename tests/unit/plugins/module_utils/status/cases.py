@@ -71,10 +71,11 @@ NDB_VMS = [
     vm("NDB_DataNodeVM", 1, name="data-1"),
 ]
 NDB_NODES = [
-    {"id": 1, "state": "connected", "node_group": None, "version": "9.7.4"},
-    {"id": 3, "state": "started", "node_group": 0, "version": "9.7.4"},
-    {"id": 4, "state": "started", "node_group": 0, "version": "9.7.4"},
-    {"id": 145, "state": "connected", "node_group": None, "version": "9.7.4"},
+    {"id": 1, "kind": "mgmd", "connected": True, "state": "connected", "node_group": None, "version": "9.7.4"},
+    {"id": 3, "kind": "datanode", "connected": True, "state": "started", "node_group": 0, "version": "9.7.4"},
+    {"id": 4, "kind": "datanode", "connected": True, "state": "started", "node_group": 0, "version": "9.7.4"},
+    {"id": 145, "kind": "api", "connected": True, "state": "connected", "node_group": None, "version": "9.7.4"},
+    {"id": 146, "kind": "api", "connected": False, "state": "no_contact", "node_group": None, "version": ""},
 ]
 SCHEMA = {"database": "vanilla_hopsfs", "version": "3.2.0.4", "tables": 105, "deployments": 20, "problems": []}
 

@@ -34,7 +34,7 @@ def test_the_page_shows_them_below_the_schema() -> None:
         "problems": [],
         "file_systems": [NAMESPACE],
     }
-    answer = {"name": "m", "problem": "", "nodes": [{"id": 1, "state": "connected"}], "schema": schema}
+    answer = {"name": "m", "problem": "", "nodes": [{"id": 1, "kind": "mgmd", "state": "connected"}], "schema": schema}
     report = {"ndb": ndb_report([vm], [answer])}
     assert ndb_section(report)[-2:] == [
         "  schema of d: version 1, 2 tables, 3 deployments",

@@ -118,7 +118,7 @@ def ndb_page(ndb: list[dict[str, Any]], vms: list[dict[str, Any]] | None = None)
 
 
 def test_the_page_of_a_running_database() -> None:
-    memory = {"data_memory_bytes": 80 << 20, "data_memory_used_bytes": 12 << 20}
+    memory = {"data_memory_bytes": 80 << 20, "data_memory_usable_bytes": 76 << 20, "data_memory_used_bytes": 12 << 20}
     nodes = [node | memory if node["id"] == 3 else node for node in NDB_NODES]
     assert ndb_page([{"name": "mgm-0", "problem": "", "nodes": nodes, "schema": SCHEMA}]) == [
         "NDB: 1 management server, 2 data nodes in 1 group, 1 SQL node; all healthy",

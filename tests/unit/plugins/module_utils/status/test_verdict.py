@@ -143,3 +143,28 @@ def test_an_unfinished_operation_is_shown_with_its_command(operation: str, level
     assert verdict(found).level == level
     assert "    ansible-playbook a.yml" in status_page(found).splitlines()
     assert "ansible-playbook a.yml" in status_html(found)
+
+
+@pytest.mark.parametrize(
+    ("used_mib", "used_slots", "level", "summary", "setting"),
+    [
+        (60, 6, "good", "all healthy", None),
+        (61, 0, "fair", "low on DataMemory", "ndb_mgmd_data_memory"),
+        (76, 0, "bad", "out of DataMemory", "ndb_mgmd_data_memory"),
+        (0, 7, "fair", "low on API slots", "ndb_mgmd_reserved_datanodes"),
+        (0, 9, "bad", "out of API slots", "ndb_mgmd_reserved_datanodes"),
+    ],
+)
+def test_a_capacity_of_ndb_is_reported_before_and_when_it_runs_out(used_mib, used_slots, level, summary, setting):
+    sizes = {"data_memory_bytes": 80 << 20, "data_memory_usable_bytes": 76 << 20}
+    used = {3: 0, 4: used_mib << 20}
+    nodes = [
+        *(node | sizes | {"data_memory_used_bytes": used[node["id"]]} for node in NDB_NODES if node["id"] in used),
+        *(node for node in NDB_NODES if node["id"] in (1, 145)),
+        *({"id": 146 + slot, "kind": "api", "connected": slot < used_slots} for slot in range(9)),
+    ]
+    ndb = report({"instances": NDB_VMS}, [], [{"name": "m", "problem": "", "nodes": nodes, "schema": {}}])["ndb"]
+    found = running() | {"ndb": ndb}
+    assert verdict(found).level == level
+    assert [setting in problem for problem in verdict(found).problems] == [True] * bool(setting)
+    assert f"1 SQL node; {summary}\n" in status_page(found)
