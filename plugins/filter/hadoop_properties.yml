@@ -24,6 +24,7 @@ DOCUMENTATION:
           C(namenode_cache) to V(false).
         - Other optional keys are C(random_http_percent) and C(straggler_mitigation) for λFS clients, and C(hopsfs_cache)
           (true if omitted) and C(hopsfs_handlers) for HopsFS.
+        - The optional C(namenode_key) is the key that λFS's clients send to the NameNodes.
         - The optional C(ndb_datanodes) (list of C(host:port)) is written for NameNodes, so that a change restarts them.
       type: dict
       required: true

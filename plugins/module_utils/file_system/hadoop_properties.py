@@ -19,6 +19,7 @@ ROLES = ("client", "namenode", "hopsfs")
 LAMBDAFS_PORT = 9000
 HOPSFS_PORT = 8020
 NDB_CONFIG = "ndb-config.properties"
+KEY_PROPERTY = "serverless.openwhisk.auth"
 # Paths in the image of the serverless NameNodes
 IMAGE_NDB_CONFIG = f"/metadata-dal/{NDB_CONFIG}"
 IMAGE_DAL_JAR = "/metadata-dal/hops-metadata-dal-impl-ndb-3.2.0.3-SNAPSHOT.jar"
@@ -112,7 +113,7 @@ def hadoop_properties(facts: Mapping[str, Any], kind: str, role: str) -> dict[st
             the class path has it), `extra` (merged last; null leaves what the file has). Optional: for λFS's clients
             `random_http_percent` and `straggler_mitigation`, for HopsFS `hopsfs_cache` and `hopsfs_handlers`;
             `namenode_cache`, `write_only_deployments`, `access_time_precision_ms` and `ndb_datanodes` (`host:port`
-            each).
+            each); `namenode_key` (empty leaves what the file has).
         kind: one of KINDS.
         role: one of ROLES: a client or a NameNode of λFS, or any VM of HopsFS.
 
@@ -175,6 +176,7 @@ def _hdfs_site(facts: Mapping[str, Any], role: str) -> dict[str, Any]:
         NAMENODE_CACHE: facts.get("namenode_cache", False),
         "serverless.zookeepers.hosts": facts["zookeeper"],
         "serverless.endpoint": facts["endpoint"] or None,
+        KEY_PROPERTY: facts.get("namenode_key") or None,
     }
 
 
