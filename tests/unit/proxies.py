@@ -1,4 +1,4 @@
-"""Debian's nginx and HAProxy with the configuration of a rendered release, in front of a fake controller."""
+"""The real nginx and HAProxy with the configuration of a rendered release, in front of a fake controller."""
 
 import json
 import socket
@@ -15,6 +15,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haprox
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
 from lab.files import exclusive
+from lab.kubernetes import packages
 from lab.openwhisk.handlers import Invocation
 from lab.openwhisk.pool import Pools
 from lab.openwhisk.release import Invoker
@@ -26,6 +27,22 @@ CONCURRENCY = 4
 WEB = "/api/v1/web/whisk.system/default/"
 JSON = {"Content-Type": "application/json"}
 RESULT = {**JSON, "x-openwhisk-activation-id": "0" * 32}
+# A stable release of Debian keeps its series of HAProxy
+_SUITE = "trixie"
+_NGINX = (
+    packages.Package(
+        "nginx-1.21.3-hf848003_1.tar.bz2",
+        "3391b767bdba0e08e53eedd31cfd3d444a7d52cf0b65a69b6ee1b2e241c4f04a",
+        ("nginx",),
+        "sbin",
+    ),
+    packages.Package(
+        "pcre-8.45-h9c3ff4c_0.tar.bz2",
+        "8f35c244b1631a4f31fb1d66ab6e1d9bfac0ca9b679deced1112c7225b3ad138",
+        ("libpcre.so.1",),
+        "lib",
+    ),
+)
 
 
 class Controller(ThreadingHTTPServer):
@@ -42,13 +59,19 @@ class Controller(ThreadingHTTPServer):
         self.server_bind()
         self.is_warm = threading.Event()
         self.containers = []
-        self.invocations = []
+        self.invocations, self.answered = [], []
         self.refusal, self.refused, self.failure = 0, [], None
         self.pools = Pools(self._start, lambda _directory: None)
+        self._thread = threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True)
 
     def listen(self):
         self.server_activate()
-        threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
+        self._thread.start()
+
+    def stop(self):
+        """`shutdown` waits forever for a server that has not started."""
+        if self._thread.is_alive():
+            self.shutdown()
 
     def handle_error(self, request, client_address):
         """A proxy that is killed resets its connections."""
@@ -75,6 +98,7 @@ class _Handler(BaseHTTPRequestHandler):
         with self.server.pools.container(Invoker("", "uid", "", "", "", is_healthy=True), invocation):
             self.server.is_warm.wait()
         self._respond(*self.server.failure or (200, RESULT))
+        self.server.answered.append(action)
 
     def do_OPTIONS(self):
         self._respond(self.server.refusal or 200, JSON)
@@ -102,13 +126,15 @@ def _is_listening(port):
         return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
-def _program(name):
-    """Unpacked into the lab's cache, because installing the packages would start their services."""
+def program(name):
+    """The command for `haproxy` or `nginx`. Both are unpacked into the lab's cache, and use Debian's libraries."""
     directory = cache_root() / "proxies"
     with exclusive(directory):
-        packages = ["haproxy", "nginx"]
-        root = mmdebstrap.once("trixie", directory / "trixie", packages, lambda *_, **__: None, *mmdebstrap.EXTRACT)
-    return [*loader_command(root), str(root / "usr/sbin" / name)]
+        root = mmdebstrap.once(_SUITE, directory / _SUITE, ["haproxy"], lambda *_, **__: None, *mmdebstrap.EXTRACT)
+    if name == "haproxy":
+        return [*loader_command(root), str(root / "usr/sbin/haproxy")]
+    nginx = packages.ensure(lambda *_, **__: None, *_NGINX)
+    return [*loader_command(root), "--preload", str(nginx / "libpcre.so.1"), str(nginx / "nginx")]
 
 
 @dataclass(frozen=True)
@@ -134,10 +160,10 @@ def proxies(directory, nginx_config, haproxy_config, controller):
         nginx_config = nginx_config.replace(old, new)
     (directory / "nginx.conf").write_text(nginx_config)
     (directory / "haproxy.cfg").write_text(haproxy_config.replace(f":{PORT}", f"127.0.0.1:{queue_port}"))
-    foreground = "daemon off; master_process off; pid nginx.pid; error_log stderr;"
+    foreground = "daemon off; master_process off; user nobody nogroup; pid nginx.pid; error_log stderr;"
     commands = {
-        port: [*_program("nginx"), "-p", directory, "-c", "nginx.conf", "-e", "stderr", "-g", foreground],
-        queue_port: [*_program("haproxy"), "-db", "-f", directory / "haproxy.cfg"],
+        port: [*program("nginx"), "-p", directory, "-c", "nginx.conf", "-e", "stderr", "-g", foreground],
+        queue_port: [*program("haproxy"), "-db", "-f", directory / "haproxy.cfg"],
     }
     with ExitStack() as stack:
         log = stack.enter_context((directory / "queue.log").open("w"))

@@ -2,9 +2,15 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Builds haproxy.cfg of the queue in front of OpenWhisk's controller.
 
-A request to a NameNode passes HAProxy twice, because HAProxy cannot both drop a waiting request whose client has left,
-and keep the slot of a running one. The first pass holds it for as long as its client waits. The second pass keeps its
-slot until OpenWhisk responds, and returns a request that has not run to the first, with the status 425.
+A request to a NameNode passes four proxies of one process, because no two of these jobs fit into one:
+
+1. `deploymentN` lists the request in a table for as long as its client waits. It must not retry: HAProxy's
+   `do_l7_retry` clears the flags that record a client's close.
+2. `slotsN` is the queue. It works on TCP, where a close drops a waiting request but lets a running one keep its slot.
+3. `repeat` sends a request again after the status 425.
+4. `admitted` passes it to OpenWhisk only if the table still lists it, and answers 425 if OpenWhisk has refused it.
+
+No request waits between that last check and OpenWhisk.
 
 λFS takes an error status for an empty result. If a request has failed and may have run, its connection is closed.
 """
@@ -22,18 +28,21 @@ PORT = 8090
 WEB_ACTIONS = "/api/v1/web/whisk.system/default/"
 COUNTERS_PATH = "counters"
 COUNTERS = ("arrived", "entered", "returned", "refused", "failed", "answered", "waited_ms", "waited")
-"""The requests to NameNodes that `arrived`, and how often one `entered` the second pass and was `returned` from there.
+"""The requests to NameNodes that `arrived`, and how often one `entered` the last proxy and was `returned` from there.
 
 OpenWhisk has `refused` some of the latter. Those that it has `answered` may have `failed`. They have `waited_ms` in
 total, and `waited` is the number that did so for WAIT_MS or more. The response also has the time at which HAProxy
-`started`, and the requests that are `open` in the second pass.
+`started`, and the requests that are `open` in the last proxy.
 """
 WAIT_MS = 10
-# The second pass listens on an abstract socket. Over TCP, the first pass would reset the connection and end the second
-_SECOND_PASS = f"abns@queue:{PORT}"
-# The second pass does not notice that a client has left, so a request waits there only this long at a time
-_ATTEMPT_MS = 100
+# The pause after a refusal, because HAProxy retries at once
+_PAUSE_MS = 100
+# A waiting request takes two connections. The rest of HAProxy's 32,000 must remain for those that run
+_MAX_CLIENTS = 12000
 _ARRIVAL = "X-Queue-Arrival"
+_NUMBER = "X-Queue-Number"
+# OpenWhisk compares this header with an annotation of the action. λFS can send the key only in Authorization
+_KEY = "X-Require-Whisk-Auth"
 # HAProxy conditions. 202 is a failure, because the controller has stopped waiting for the result
 _FAILED = "{ status 202 400:599 }"
 _REFUSED = "{ var(txn.outcome) -m str refused }"
@@ -58,57 +67,69 @@ def _count(name: str, amount: str = "1") -> str:
     return f"set-var(proc.{name}) var(proc.{name}),add({amount})"
 
 
+def _socket(name: str) -> str:
+    """An abstract socket. Over TCP, the first proxy would reset its connection and so free a running request's slot."""
+    return f"abns@{name}:{PORT}"
+
+
 _DEFAULTS = f"""
-defaults common
-    mode http
-    log global
-    no option abortonclose
-    http-reuse always
+defaults patient
+    retries 0
     timeout connect 5s
     timeout client {PATIENCE_SECONDS}s
     timeout queue {PATIENCE_SECONDS}s
     timeout server {PATIENCE_SECONDS}s
-"""
-# `retries` is doubled, because a refusal and the pause after it take two attempts
-_FIRST_PASS_DEFAULTS = f"""
-defaults first_pass from common
-    option abortonclose
+
+defaults common from patient
+    mode http
+    log global
+    no option abortonclose
+    http-reuse always
+
+defaults forwarding from common
     option http-server-close
     option http-buffer-request
-    retry-on 425
-    retries {2 * PATIENCE_SECONDS * 1000 // _ATTEMPT_MS}
-    http-request {_count("arrived")}
-    http-request set-header {_ARRIVAL} %[date(0,ms)]
     # An empty error file closes the connection
     errorfile 500 /dev/null
     errorfile 502 /dev/null
     errorfile 503 /dev/null
     errorfile 504 /dev/null
 """
-_SECOND_PASS_DEFAULTS = f"""
-defaults second_pass from common
-    retries 0
+_DEPLOYMENT_DEFAULTS = f"""
+defaults deployment from forwarding
+    option abortonclose
+    http-request {_count("arrived")}
+    http-request set-header {_NUMBER} %[var(proc.arrived)]
+    http-request track-sc0 req.hdr({_NUMBER}) table namenodes
+    http-request set-header {_ARRIVAL} %[date(0,ms)]
+    http-request del-header Authorization
+"""
+_RUNNING_DEFAULTS = f"""
+defaults running from common
     timeout connect 1s
-    timeout queue {_ATTEMPT_MS}ms
-    timeout tarpit {_ATTEMPT_MS}ms
+    timeout tarpit {_PAUSE_MS}ms
     # The controller has no database, throttles, or has no invoker. Akka's own 503 is no JSON, and follows a timeout
     acl refusal status 404 429 503
     acl json res.hdr(content-type) -m beg application/json
     acl activated res.hdr(x-openwhisk-activation-id) -m found
     http-response set-var(txn.outcome) str(refused) if refusal json !activated !{_WANTED}
     http-response set-var(txn.outcome,ifnotset) str(answered)
-    # HAProxy's own responses: after a pause, without a free slot, or without a connection to the controller
-    http-after-response set-var(txn.outcome,ifnotset) str(delayed) if {{ status 425 }} || {{ txn.sess_term_state sQ }}
+    # HAProxy's own responses: after a pause, or without a connection to the controller
+    http-after-response set-var(txn.outcome,ifnotset) str(delayed) if {{ status 425 }}
     http-after-response set-var(txn.outcome,ifnotset) str(refused) if {{ status 503 }}
 """
 _FIRST_FRONTEND = f"""
 frontend namenodes from common
     bind :{PORT}
+    maxconn {_MAX_CLIENTS}
+    # An entry expires only after its request has ended
+    stick-table type string len 20 size 1m expire 1s store conn_cur
     # nginx would wait 40 ms for the acknowledgement of a large body
     no option tcp-smart-accept
     monitor-uri /ready
     http-request return content-type application/json lf-string '{{{_COUNTERS_JSON}}}' if {{ path /{COUNTERS_PATH} }}
     http-request set-var(txn.arrival) date
+    http-request set-header {_KEY} %[req.fhdr(authorization)] unless {{ req.fhdr({_KEY}) -m found }}
     http-request set-var(txn.wants_status) req.hdr({_WANTS_STATUS})
     # Log only the requests that failed or took seconds. OpenWhisk's status is in braces
     option httplog
@@ -119,9 +140,22 @@ frontend namenodes from common
     default_backend unlimited
     use_backend unlimited if METH_OPTIONS
 """
-_SECOND_FRONTEND = f"""
+# `retries` is doubled, because a refusal and the pause after it take two attempts
+_REPEAT = f"""
+listen repeat from forwarding
+    bind {_socket("repeat")}
+    no log
+    retry-on 425
+    retries {2 * PATIENCE_SECONDS * 1000 // _PAUSE_MS}
+    server admitted {_socket("admitted")}
+"""
+_LAST_FRONTEND = f"""
 frontend admitted from common
-    bind {_SECOND_PASS}
+    bind {_socket("admitted")}
+    acl client_waits req.hdr({_NUMBER}),table_conn_cur(namenodes) -m int gt 0
+    http-request set-log-level silent unless client_waits
+    http-request reject unless client_waits
+    http-request del-header {_NUMBER}
     http-request {_count("entered")}
     http-request set-var(txn.arrival) req.hdr({_ARRIVAL})
     http-request del-header {_ARRIVAL}
@@ -157,21 +191,27 @@ backend unlimited from common
 
 def haproxy_config(slots: Mapping[str, int]) -> str:
     """The configuration for the slots of each action. The environment variable CONTROLLER has a host and port."""
-    sections = [_GLOBAL, _DEFAULTS, _FIRST_PASS_DEFAULTS, _SECOND_PASS_DEFAULTS]
-    sections += [_FIRST_FRONTEND, _routes(slots, "deployment"), _SECOND_FRONTEND, _routes(slots, "running")]
-    return "".join([*sections, _UNLIMITED, *(_backends(number, count) for number, count in enumerate(slots.values()))])
+    sections = [_GLOBAL, _DEFAULTS, _DEPLOYMENT_DEFAULTS, _RUNNING_DEFAULTS]
+    sections += [_FIRST_FRONTEND, _routes(slots, "deployment"), _REPEAT, _LAST_FRONTEND, _routes(slots, "running")]
+    return "".join([*sections, _UNLIMITED, *(_proxies(number, count) for number, count in enumerate(slots.values()))])
 
 
-def _backends(number: int, slots: int) -> str:
-    """Return a deployment's backends. The second pass pauses after a refusal, because HAProxy retries at once."""
+def _proxies(number: int, slots: int) -> str:
+    """Return the proxies of one deployment."""
     return f"""
-backend deployment{number} from first_pass
-    server queue {_SECOND_PASS} maxconn {slots}
+backend deployment{number} from deployment
+    server slots {_socket(f"slots{number}")}
 
-backend running{number} from second_pass
+listen slots{number} from patient
+    bind {_socket(f"slots{number}")}
+    mode tcp
+    option abortonclose
+    server repeat {_socket("repeat")} maxconn {slots}
+
+backend running{number} from running
     http-after-response set-var(proc.refused_at{number}) date(0,ms) if {_REFUSED}
-    http-request tarpit deny_status 425 if {{ date(0,ms),sub(proc.refused_at{number}) lt {_ATTEMPT_MS} }}
-    {_SERVER} maxconn {slots}
+    http-request tarpit deny_status 425 if {{ date(0,ms),sub(proc.refused_at{number}) lt {_PAUSE_MS} }}
+    {_SERVER}
 """
 
 

@@ -20,7 +20,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haprox
     haproxy_config,
 )
 
-_IMAGE = {"imageName": "haproxy", "imageTag": "3.2.22"}
+# The series of Debian 13, whose package the tests run
+_IMAGE = {"imageName": "haproxy", "imageTag": "3.0.26"}
 # After twice the action's timeout and a minute, the controller itself considers an invocation lost
 _LOST_AFTER_SECONDS = 70
 # The controller's minimum of Kafka threads. Its three consumers each block one. A JVM that sees one CPU starts only

@@ -41,8 +41,9 @@ def nginx_of(manifest):
 def test_no_proxy_gives_up_on_a_request_before_its_client_or_the_controller():
     values = values_of(namenode_timeout_ms=30000)
     queue, options = values["lambdafsQueue"], values["controller"]["options"]
-    first_pass = re.sub(r"defaults second_pass.*?\n\n", "", queue["haproxy"], flags=re.DOTALL)
-    held = re.findall(r"(?:timeout (?:client|queue|server)|retries|_timeout) (\d+)", first_pass + queue["nginx"])
+    held = re.findall(
+        r"(?:timeout (?:client|queue|server)|retries|_timeout) ([1-9]\d*)", queue["haproxy"] + queue["nginx"]
+    )
     held.append(values["whisk"]["ingress"]["annotations"][f"{BALANCER}connection-idle-timeout"])
     assert len(held) == 9 and min(map(int, held)) > RENAME_SECONDS
     # The controller's wait, Akka's two timeouts, and that of nginx for other invocations
@@ -61,7 +62,8 @@ def test_own_controller_options_keep_the_wait_and_come_last():
 
 
 def test_several_nginx_pods_share_the_slots():
-    assert re.findall(r"maxconn (\d+)", values_of(nginx_replicas=3)["lambdafsQueue"]["haproxy"]) == ["2", "2", "4", "4"]
+    config = values_of(nginx_replicas=3)["lambdafsQueue"]["haproxy"]
+    assert re.findall(r"server .* maxconn (\d+)", config) == ["2", "4"]
 
 
 @pytest.mark.system

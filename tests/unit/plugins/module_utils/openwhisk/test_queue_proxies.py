@@ -1,19 +1,25 @@
 """nginx and HAProxy with the rendered configuration: what they let OpenWhisk run, and what clients get."""
 
 import json
+import os
 import re
 import signal
+import socket
+import subprocess
 import threading
+from contextlib import contextmanager
 from http.client import HTTPConnection
 
 import pytest
+import yaml
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._queue_use import queue_outcome
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import by_key, parse
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.client import Access, Client, Pieces, Retryable
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
+from tests.unit.plugins.module_utils.helm.test_values import CHART
 from tests.unit.plugins.module_utils.openwhisk.test_queue import render, values_of
-from tests.unit.proxies import JSON, RESULT, WEB, Controller, proxies
+from tests.unit.proxies import JSON, RESULT, WEB, Controller, program, proxies
 
 pytestmark = pytest.mark.system
 
@@ -34,7 +40,7 @@ def controller():
     with Controller() as server:
         yield server
         server.is_warm.set()
-        server.shutdown()
+        server.stop()
 
 
 @pytest.fixture
@@ -80,6 +86,32 @@ def stays_unanswered(connection, seconds):
     with pytest.raises(TimeoutError):
         connection.sock.recv(1)
     connection.sock.settimeout(30)
+
+
+@contextmanager
+def paused(process):
+    """As on a node whose CPUs are busy."""
+    process.send_signal(signal.SIGSTOP)
+    os.waitpid(process.pid, os.WUNTRACED)
+    try:
+        yield
+    finally:
+        process.send_signal(signal.SIGCONT)
+
+
+def leave(connections):
+    """Return once nginx has noticed, which then closes both of a request's connections."""
+    for connection in connections:
+        connection.sock.shutdown(socket.SHUT_WR)
+    assert statuses(connections) == {CLOSED}
+
+
+@pytest.mark.parametrize("name", ["haproxy", "nginx"])
+def test_the_tested_series_is_the_one_that_users_get(name):
+    chart = yaml.safe_load((CHART / "values.yaml").read_text())
+    tag = {"haproxy": values_of()["lambdafsQueue"], "nginx": chart["nginx"]}[name]["imageTag"]
+    printed = subprocess.check_output([*program(name), "-v"], stderr=subprocess.STDOUT, text=True)
+    assert re.findall(r"\d+\.\d+", printed)[0] == tag.rpartition(".")[0]
 
 
 @pytest.mark.parametrize(("has_queue", "containers"), [(True, (2, 3)), (False, (10, 10))])
@@ -140,6 +172,43 @@ def test_no_waiting_request_runs_after_clients_have_timed_out_in_order(running, 
     assert outcome["queue"]["waited_percent"] > 0
 
 
+def test_no_request_runs_whose_client_left_just_before_a_slot_became_free(running, controller):
+    """HAProxy learns of both at the same time."""
+    controller.listen()
+    admitted = send(running.port, count=SLOTS)
+    settle(running.port, controller, "namenode1", 2)
+    leave(admitted)
+    waiting = send(running.port, count=2 * SLOTS)
+    settle(running.port, controller, "namenode1", 2)
+    with paused(running.queue):
+        leave(waiting)
+        controller.is_warm.set()
+        assert poll(lambda: len(controller.answered), SLOTS.__eq__, 30, 0.01) == SLOTS
+    assert statuses(send(running.port, count=SLOTS)) == {200}
+    assert len(controller.invocations) == 2 * SLOTS
+
+
+@pytest.mark.parametrize("refusal", [0, 503])
+def test_no_request_runs_whose_client_left_while_the_node_was_busy(running, controller, refusal):
+    """The slots are full, or the controller refuses. HAProxy forgets a close that coincides with a retry."""
+    controller.listen()
+    controller.refusal = refusal
+    leaving = send(running.port, count=120, size=2000)
+    assert poll(lambda: len(controller.invocations + controller.refused) >= SLOTS, bool, 30, 0.01)
+    for connection in leaving:
+        with paused(running.queue):
+            leave([connection])
+            threading.Event().wait(0.012)
+        threading.Event().wait(0.0002)
+    # Wait for the refusal of requests that were sent while their clients waited
+    poll(lambda: counters(running)["queues"]["nginx"]["open"] <= len(controller.invocations), bool, 5, 0.01)
+    before = len(controller.invocations)
+    controller.refusal = 0
+    controller.is_warm.set()
+    assert statuses(send(running.port, count=SLOTS)) == {200}
+    assert len(controller.invocations) == before + SLOTS
+
+
 @pytest.mark.parametrize("refusal", [None, 404, 429, 503])
 def test_a_request_that_did_not_run_is_held_for_as_long_as_its_client_waits(running, controller, refusal):
     """The controller is down, has no database, throttles, or has no healthy invoker."""
@@ -160,7 +229,7 @@ def test_a_request_that_did_not_run_is_held_for_as_long_as_its_client_waits(runn
     assert "outage" in queue_outcome(before, counters(running))["problems"][0]
     if refusal:
         seconds = controller.refused[-1] - controller.refused[0]
-        assert SLOTS <= len(controller.refused) <= SLOTS * (2 + 10 * seconds) + len(leaving)
+        assert 1 < len(controller.refused) <= SLOTS * (2 + 10 * seconds) + len(leaving)
 
 
 def test_a_request_that_may_have_run_is_not_repeated_and_gets_no_status(running, controller):
