@@ -130,6 +130,11 @@ left:
     text:
       description: The resource and the reason, in one line.
       type: str
+kept:
+  description: The IAM roles and instance profiles that would stay because somebody else uses them, as in RV(left).
+  returned: in check mode
+  type: list
+  elements: dict
 untagged_addresses:
   description: Elastic IPs of the cluster's NAT gateways that remain allocated because they lack the cluster's tags.
   returned: always

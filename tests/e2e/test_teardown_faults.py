@@ -27,6 +27,7 @@ pytestmark = pytest.mark.e2e
 
 OWNER = Owner("ours", "LambdaFS", "us-east-1", "eks")
 TAGS = cluster_tags("ours")
+PROFILE_OF_EKS = "eks-2ec3b1f4-0a5d-4c1e-9d7b-6f8a2b3c4d5e"
 
 
 class Cloud:
@@ -62,6 +63,19 @@ class Cloud:
         eks, network = self.clients["eks"], {"subnetIds": subnets}
         eks.create_cluster(name="eks", roleArn=self.add_role("eks"), resourcesVpcConfig=network, tags=dict(OWNER))
         eks.create_nodegroup(clusterName="eks", nodegroupName="core", nodeRole=self.add_role("ec2"), subnets=subnets)
+
+    def add_profile(self, name, role):
+        self.iam.create_instance_profile(InstanceProfileName=name)
+        self.iam.add_role_to_instance_profile(InstanceProfileName=name, RoleName=role)
+
+    def run_instance(self, profile, tags=()):
+        image = self.ec2.describe_images()["Images"][0]["ImageId"]
+        options = {"IamInstanceProfile": {"Name": profile}, **spec("instance", list(tags))}
+        return self.ec2.run_instances(ImageId=image, MinCount=1, MaxCount=1, **options)["Instances"][0]["InstanceId"]
+
+    def plan(self):
+        module = SimpleNamespace(params={"stages": None}, check_mode=True, client=self.clients.get)
+        return removal.teardown(module, OWNER)
 
     def fail(self, service, operation, code, times=1):
         """Answer the next requests of an operation with an error."""
@@ -201,3 +215,37 @@ def test_a_foreign_load_balancer_keeps_its_certificate_and_subnet_without_a_wait
     left = cloud.tear_down()
     assert all("theirs" in left[kind] for kind in ("server_certificates", "subnets"))
     assert (cloud.requests["DeleteServerCertificate"], cloud.requests["DeleteSubnet"]) == (0, 1)
+
+
+@pytest.mark.parametrize("profile", ["theirs", PROFILE_OF_EKS])
+def test_a_role_stays_whole_for_a_foreign_instance_and_the_plan_says_so(cloud, profile):
+    role = cloud.add_role("ec2")
+    policy = {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "s3:GetObject", "Resource": "*"}]}
+    cloud.iam.put_role_policy(RoleName="ec2", PolicyName="read", PolicyDocument=json.dumps(policy))
+    cloud.add_profile(profile, "ec2")
+    instance = cloud.run_instance(profile)
+
+    plan, left = cloud.plan(), cloud.tear_down()
+
+    assert len(cloud.iam.get_instance_profile(InstanceProfileName=profile)["InstanceProfile"]["Roles"]) == 1
+    assert cloud.iam.list_role_policies(RoleName="ec2")["PolicyNames"] == ["read"]
+    assert (list(left), instance in left["iam_roles"]) == (["iam_roles"], True)
+    assert [(one["id"], instance in one["text"]) for one in plan["kept"]] == [(role, True)]
+
+
+def test_a_role_stays_in_a_foreign_profile_whose_instances_may_be_in_another_region(cloud):
+    cloud.add_role("ec2")
+    cloud.add_profile("theirs", "ec2")
+    assert "theirs" in cloud.tear_down()["iam_roles"]
+    cloud.iam.remove_role_from_instance_profile(InstanceProfileName="theirs", RoleName="ec2")
+    assert cloud.tear_down() == {}
+
+
+def test_the_profile_of_our_own_nodes_keeps_no_role(cloud):
+    cloud.add_role("ec2")
+    cloud.add_profile(PROFILE_OF_EKS, "ec2")
+    node = cloud.run_instance(PROFILE_OF_EKS, [{"Key": "eks:cluster-name", "Value": OWNER.eks_cluster}])
+    cloud.run_instance(PROFILE_OF_EKS, TAGS)
+    assert cloud.plan()["kept"] == []
+    cloud.ec2.terminate_instances(InstanceIds=[node])
+    assert cloud.tear_down() == {}

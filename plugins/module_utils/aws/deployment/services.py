@@ -136,14 +136,15 @@ def roles(client: Any, owner: Owner) -> list[Item]:
 
     def with_holds(role: Item) -> Item:
         name = {"RoleName": role["RoleName"]}
+        attached = call(client, "list_attached_role_policies", **name)["AttachedPolicies"]
+        inline = call(client, "list_role_policies", **name)["PolicyNames"]
+        profiles = call(client, "list_instance_profiles_for_role", **name)["InstanceProfiles"]
         return {
             **role,
-            "AttachedPolicies": call(client, "list_attached_role_policies", **name)["AttachedPolicies"],
-            "InlinePolicies": call(client, "list_role_policies", **name)["PolicyNames"],
-            "InstanceProfiles": [
-                profile["InstanceProfileName"]
-                for profile in call(client, "list_instance_profiles_for_role", **name)["InstanceProfiles"]
-            ],
+            "AttachedPolicies": attached,
+            "InlinePolicies": inline,
+            "InstanceProfiles": [profile["InstanceProfileName"] for profile in profiles],
+            "InstanceProfileArns": [profile["Arn"] for profile in profiles],
         }
 
     return each_existing(with_holds, below_path(client, owner, "iam_roles"))

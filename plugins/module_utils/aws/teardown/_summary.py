@@ -27,12 +27,14 @@ def teardown_plan(found: Mapping[str, Any], identity: Mapping[str, Any], timeout
         "region or account",
     ]
     if resources:
+        kept = {one["id"] for one in found["kept"]}
         overview = [
             f"{len(resources)} resources have the tags of {deployment}",
-            *(f"  {resource['text']}" for resource in resources),
+            *(f"  {resource['text']}" for resource in resources if resource["id"] not in kept),
             f"Stages (each waits up to {timeout} s until AWS no longer lists its resources)",
             *(f"  {stage['name']}: {stage['text']}" for stage in stages),
             *(f"Not deleted, because it lacks the tags: Elastic IP {one}" for one in found["untagged_addresses"]),
+            *(f"Not deleted, because somebody else uses it: {one['text']}" for one in found["kept"]),
         ]
     slow = [stage for stage in stages if stage["name"] in _SLOW_STAGES]
     fast = [stage for stage in stages if stage["name"] not in _SLOW_STAGES]

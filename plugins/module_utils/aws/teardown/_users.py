@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from ansible_collections.amazon.aws.plugins.module_utils.errors import AWSErrorHandler
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
@@ -13,6 +13,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.ki
     KINDS_BY_NAME,
     Owner,
     Resource,
+    belongs_to,
     to_resource,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import Clients, list_items
@@ -23,6 +24,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.hold
 # The descriptions that AWS gives the network interfaces of a NAT gateway and of a Classic Load Balancer
 _NAT_INTERFACE = re.compile(r"Interface for NAT Gateway (nat-\w+)")
 _BALANCER_INTERFACE = re.compile(r"ELB ([\w-]+)")
+# The name of the instance profile that EKS creates for a node group
+_NODE_PROFILE = re.compile(r"eks-(.+-)?[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+_CLUSTER_TAG = "eks:cluster-name"
+IDENTITY_KINDS = ("instance_profiles", "iam_roles")
 
 
 def alive(clients: Clients, kind: str, filters: Mapping[str, str]) -> list[Resource]:
@@ -33,11 +38,14 @@ def alive(clients: Clients, kind: str, filters: Mapping[str, str]) -> list[Resou
 
 
 def users(clients: Clients, owner: Owner, kind: str, resource: Resource) -> list[Holder]:
-    """Return the users of an address, a route table or a certificate.
+    """Return the users of an address, a route table, a role, an instance profile or a certificate.
 
-    AWS disassociates an address or a route table from a running instance without an error. Its error for a
-    certificate in use does not name the load balancer.
+    AWS takes any but the last from a running instance without an error. Its error for a certificate in use does not
+    name the load balancer.
     """
+    if kind in IDENTITY_KINDS:
+        profiles = resource["instance_profile_arns"] if kind == "iam_roles" else [resource["id"]]
+        return _profile_users(clients, owner, profiles)
     if kind == "server_certificates" and "elb" in clients:
         return [
             Holder("load_balancers", one)
@@ -53,6 +61,31 @@ def users(clients: Clients, owner: Owner, kind: str, resource: Resource) -> list
     else:
         return []
     return [Holder("instances", one) for query in filters for one in alive(clients, "instances", query)]
+
+
+def foreign_users(clients: Clients, owner: Owner, kind: str, resource: Resource) -> list[Holder]:
+    """Return those users of a resource that the teardown does not delete."""
+    return [
+        holder
+        for holder in users(clients, owner, kind, resource)
+        if not belongs_to(holder.resource, owner) and holder.resource["tags"].get(_CLUSTER_TAG) != owner.eks_cluster
+    ]
+
+
+def _profile_users(clients: Clients, owner: Owner, profiles: Sequence[str]) -> list[Holder]:
+    """Return the instances with these profiles, and then the profiles that neither we nor EKS have created.
+
+    Such a profile counts without an instance, because another region or an empty Auto Scaling group may use it.
+    """
+    instances = alive(clients, "instances", {}) if profiles else []
+    found = [
+        Holder("instances", one) for one in instances if one.get("iam_instance_profile", {}).get("arn") in profiles
+    ]
+    for arn in profiles:
+        name = arn.rpartition("/")[2]
+        if not arn.endswith(f":instance-profile{owner.path}{name}") and not _NODE_PROFILE.fullmatch(name):
+            found.append(Holder("instance_profiles", {"id": arn, "name": name, "tags": {}}))
+    return found
 
 
 def has_live_service(clients: Clients, owner: Owner, interface: Resource) -> bool:

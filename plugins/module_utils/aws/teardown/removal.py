@@ -38,7 +38,13 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._end
     release_advice,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._order import NEEDED_BY, dependents
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._users import alive, has_live_service, users
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._users import (
+    IDENTITY_KINDS,
+    alive,
+    foreign_users,
+    has_live_service,
+    users,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown.calls import (
     Call,
     removal_phases,
@@ -188,13 +194,22 @@ def _needed(removal: Removal, steps: Sequence[Step]) -> list[Leftover]:
 
     needed = poll(read, lambda found: ids(found) <= removal.remaining, _stale_seconds(removal), POLL_INTERVAL)
     removal.remaining.update(ids(needed))
-    return [Leftover(step.kind, step.resource, _kept_for(removal, step, holders)) for step, holders in needed]
+    return [Leftover(step.kind, step.resource, _kept_for(removal.owner, step, holders)) for step, holders in needed]
 
 
-def _kept_for(removal: Removal, step: Step, holders: Sequence[Holder]) -> str:
+def _kept_for(owner: Owner, step: Step, holders: Sequence[Holder]) -> str:
     more = f" and {len(holders) - 1} more" if len(holders) > 1 else ""
-    advice = deletion_advice(step.kind, step.resource["id"], removal.owner.region)
+    advice = deletion_advice(step.kind, step.resource["id"], owner.region)
     return "; ".join([f"kept for {describe(holders[0].kind, holders[0].resource)}{more}", *advice])
+
+
+def _kept_for_others(clients: Clients, owner: Owner, steps: Iterable[Step]) -> list[Leftover]:
+    """Return the roles and instance profiles that a teardown keeps, because somebody else uses them."""
+    return [
+        Leftover(step.kind, step.resource, _kept_for(owner, step, holders))
+        for step in steps
+        if step.kind in IDENTITY_KINDS and (holders := foreign_users(clients, owner, step.kind, step.resource))
+    ]
 
 
 def _stale_seconds(removal: Removal) -> float:
@@ -376,7 +391,11 @@ def teardown(module: AnsibleAWSModule, owner: Owner) -> dict[str, Any]:
         "untagged_addresses": untagged_addresses(before),
         "diff": {"before": lines_of((step.kind, step.resource) for step in steps), "after": ""},
     }
-    if not module.check_mode:
+    if module.check_mode:
+        kept = _kept_for_others(clients, owner, steps)
+        result["kept"] = [item.as_dict() for item in kept]
+        result["diff"]["after"] = lines_of((item.kind, item.resource) for item in kept)
+    else:
         removal = Removal(clients, owner, module.params["wait_timeout"], module.params["release_timeout"])
         left = remove_stages(removal, stages)
         result["left"] = [item.as_dict() for item in left]
