@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Mapping
 from functools import partial
 from typing import Any
@@ -12,6 +13,7 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import (
     choose,
     describe,
+    describe_newest,
     read_catalog,
     shares,
 )
@@ -48,7 +50,10 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
 def _inspect(given: Mapping[str, Any], store: Store) -> dict[str, Any]:
     cluster, backups = given["store"]["cluster"], read_catalog(store)
     if given["query"] == "list":
-        return {"lines": [f"{len(backups)} backups in {store.url}", *describe(backups, cluster)]}
+        return {
+            "lines": [f"{len(backups)} backups in {store.url}", *describe(backups, cluster)],
+            "newest": describe_newest(backups, cluster, store.url, store.origin, time.time()),
+        }
     backup = choose(backups, given["name"], cluster, store.url, store.origin)
     found: dict[str, Any] = {"name": backup.name, "summary": f"{store.url}/{backup.name}: {backup.summary}"}
     warn_of_damage(backups, store)

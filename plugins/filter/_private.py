@@ -166,6 +166,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.software._builds 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import recorded_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._renewal_plan import renewal_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.status._answers import status_answers, status_schema
+from ansible_collections.lambdafs.cluster.plugins.module_utils.teardown_losses.plan import (
+    aws_teardown_losses,
+    own_teardown_losses,
+    teardown_hosts,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._inventory_freshness import inventory_is_current
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._members import excluded_hosts, scaled_hosts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._operator_keys import (
@@ -200,6 +205,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     address_in,
     alternative_names,
     apparmor_rules,
+    aws_teardown_losses,
     axis_problem,
     benchmark_failure,
     build_parts,
@@ -286,6 +292,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     output_problems,
     own_state_files,
     own_recovery_plan,
+    own_teardown_losses,
     own_teardown_plan,
     package_plan,
     parse_duration,
@@ -326,6 +333,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     tag_drift,
     tag_record_additions,
     tagged,
+    teardown_hosts,
     teardown_plan,
     tier_plan,
     unfinished_plan,

@@ -52,6 +52,11 @@ lines:
   returned: with O(query=list)
   type: list
   elements: str
+newest:
+  description: One line with the age of the deployment's newest complete backup, or that it has none.
+  returned: with O(query=list)
+  type: str
+  version_added: 0.10.0
 name:
   description: Name of the backup.
   returned: unless O(query=list)

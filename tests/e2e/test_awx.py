@@ -175,7 +175,8 @@ def test_the_first_run_creates_everything(laptop: Laptop) -> None:
         f"lambdafs {name}" for name in ("site", "ndb", "verify", "restart", "backup", "upgrade", "stop")
     } <= templates.keys()
     survey = controller.surveys[templates["lambdafs teardown"]["url"]]
-    assert [(question["variable"], question["required"]) for question in survey["spec"]] == [("confirm_teardown", True)]
+    questions = {question["variable"]: question["required"] for question in survey["spec"]}
+    assert questions == {"confirm_teardown": True, "confirm_data_loss": False}
     workflows = controller.named("workflow_job_templates")
     assert workflows.keys() == {"lambdafs deploy", "lambdafs start", "lambdafs scale"}
     assert "lambdafs_client_count" in str(controller.surveys[workflows["lambdafs scale"]["url"]])

@@ -13,7 +13,7 @@ import pytest
 from botocore.exceptions import ClientError
 
 from lab.aws.api import LIMITED_KEY
-from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, changed, play, settled_resources
+from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, changed, play, settled_resources, uninspected
 from tests.e2e.aws.api_operator import client
 from tests.e2e.aws.policies import attached, generated_policy, released_policy
 from tests.e2e.aws.teardown_account import Account, cluster_tags, spec
@@ -126,7 +126,7 @@ def test_the_operator_policy_covers_the_lifecycle_of_a_deployment(
         entries = set(client("eks").list_access_entries(clusterName=EKS_CLUSTER)["accessEntries"])
         assert finish_eks(admins="") == 1
         assert entries - set(client("eks").list_access_entries(clusterName=EKS_CLUSTER)["accessEntries"]) == {colleague}
-    result = play(limited, "-e", f"confirm_teardown={CLUSTER}")
+    result = play(limited, "-e", f"confirm_teardown={CLUSTER}", "-e", uninspected(account))
     assert result.returncode == 0, result.stdout + result.stderr
     assert account.everything() == before
 

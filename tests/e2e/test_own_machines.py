@@ -26,6 +26,7 @@ from tests.e2e.harness.result import Task
 from tests.e2e.own.foreign_files import REPLACED_JAR, damaged, plant, with_their_directories
 from tests.e2e.own.own_machines import HOSTS, INVENTORY, PAGE, SQL_PORT, hdfs, root_entries
 from tests.e2e.own.snapshots import STAYING, differences, snapshot
+from tests.e2e.services.database import DATABASE, sql_command
 from tests.e2e.services.experiments import SHORT_BENCHMARK
 
 pytestmark = pytest.mark.e2e
@@ -33,6 +34,12 @@ pytestmark = pytest.mark.e2e
 # ZooKeeper's ports, and those of NDB's management server, data nodes and SQL node
 CLUSTER_PORTS = {2181, 2888, 3888, 1186, 2202, SQL_PORT}
 TEARDOWN = "playbooks/teardown.yml -e confirm_teardown=lambdafs"
+OWN_TABLES = (
+    "CREATE DATABASE lab",
+    "CREATE TABLE lab.runs (id INT PRIMARY KEY) ENGINE=InnoDB",
+    f"CREATE TABLE {DATABASE}.notes (id INT PRIMARY KEY) ENGINE=NDB",
+)
+LOSSES = f"confirm_data_loss=lab.runs,{DATABASE}.notes"
 STOP_SSH = "systemctl stop ssh; pkill sshd; ! systemctl is-active ssh"
 BACKUPS_ON_A_HOST = "/var/lib/lambdafs/backups"
 # A colleague in the user's primary group, with a local home, sudo, and the same SSH key
@@ -338,9 +345,14 @@ def test_the_deployment_is_handed_over_to_another_login(user):
 
 
 def test_a_teardown_without_confirmation_or_in_check_mode_changes_nothing(user):
+    for statement in OWN_TABLES:
+        user.on("node1", sql_command(statement))
     deployed = {"node1": snapshot(partial(user.on, "node1"))}
     user.play("playbooks/teardown.yml").rejected("confirm_teardown")
+    user.play(TEARDOWN).rejected(LOSSES)
     result = user.play("playbooks/teardown.yml --check --diff").succeeded()
+    assert ("lab.runs" in result.text, "runs.ibd" in result.text) == (True, False)
+    assert max((user.home / "lambdafs-backups/lambdafs").glob("2*")).name in result.text
     assert [path for path in ("/scratch/sql", "/data/zookeeper", "ndb-datanode") if path not in result.output] == []
     # Running servers write to their data directories
     assert changes(user, deployed, ["/data/*", "/disk2/*", "/scratch/sql/*", "/var/lib/*", "/tmp/*"]) == {}
@@ -369,7 +381,7 @@ def planted(user, before):
 @failing("ndb-datanode")  # one that is stopped with its peer starts again, and waits for it
 def test_a_teardown_names_a_host_that_is_down_and_keeps_the_state(user, planted):
     user.on("node4", STOP_SSH)
-    result = user.play(TEARDOWN).failed("node4", "confirm_lost_hosts")
+    result = user.play(f"{TEARDOWN} -e {LOSSES}").failed("node4", "confirm_lost_hosts")
     assert [
         path for path in ("/scratch/sql/dump.sql", "/data/ndb/", "/var/lib/lambdafs") if path not in result.output
     ] == []

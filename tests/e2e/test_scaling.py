@@ -176,6 +176,14 @@ def test_an_experiment_in_awx_keeps_earlier_results_and_leaves_no_stale_cache(si
     assert "experiment" not in on_driver(site, "hdfs dfs -ls /benchmark", HOPSFS_DRIVER)
 
 
+def test_a_teardown_names_those_results_and_a_users_table_and_deletes_nothing(site):
+    sql(site, f"CREATE TABLE {DATABASE}.notes (id INT PRIMARY KEY) ENGINE=NDB")
+    result = site.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}")
+    sql(site, f"DROP TABLE {DATABASE}.notes")
+    result.rejected(f"confirm_data_loss={DATABASE}.notes,", f"{DRIVER}:lambdafs-results")
+    assert "lambdafs-results/experiments/cached" in result.text
+
+
 def test_hopsfs_gets_a_database_of_its_own_and_a_new_driver_never_formats_it_again(site):
     site.settings += (f"lambdafs_hopsfs_database={OWN_DATABASE}",)
     site.play("site.yml", "--tags", "ndb,driver").succeeded()

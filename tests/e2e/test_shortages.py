@@ -7,7 +7,7 @@ from contextlib import contextmanager
 import pytest
 
 from lab.aws import faults
-from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, await_settled, settled_resources
+from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, await_settled, settled_resources, uninspected
 from tests.e2e.aws.api_operator import SET, client, deadline, policies, run, running
 from tests.e2e.aws.policies import released_policy
 from tests.e2e.harness.lab_under_test import wait_for
@@ -160,7 +160,7 @@ def test_spot_instances_keep_no_other_vm_running(run, policies, deadline, accoun
     assert deadline.outcome(deadline.start()).status == "FAILED"
     assert list(running(account)) == [detached]
     run(*settings, playbook="playbooks/stop.yml").failed(detached, "Spot")
-    run(f"confirm_teardown={CLUSTER}", playbook="playbooks/teardown.yml").succeeded()
+    run(f"confirm_teardown={CLUSTER}", uninspected(account), playbook="playbooks/teardown.yml").succeeded()
     assert running(account) == {}
 
 
@@ -206,4 +206,4 @@ def test_a_failed_node_group_is_replaced_and_its_bill_can_be_stopped(run, polici
         SetAsDefault=True,
     )
     assert "eks:DeleteNodegroup" in run(SHORT_DRAIN).unchanged().warnings
-    run(f"confirm_teardown={CLUSTER}", playbook="playbooks/teardown.yml").succeeded()
+    run(f"confirm_teardown={CLUSTER}", uninspected(account), playbook="playbooks/teardown.yml").succeeded()

@@ -16,6 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention
     with_predecessors,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import TIMED_NAME, BackupError, Store
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._duration import format_duration
 
 
 def read_catalog(store: Store) -> list[Backup]:
@@ -38,6 +39,16 @@ def describe(backups: Sequence[Backup], cluster: str) -> list[str]:
         return "; ".join([f"{backup.name}: {backup.summary}", *notes])
 
     return [line(backup) for backup in backups]
+
+
+def describe_newest(backups: Sequence[Backup], cluster: str, url: str, origin: str, now: float) -> str:
+    """One line with the age of the deployment's newest complete backup. `now` is in seconds since 1970."""
+    own = [one for one in with_predecessors(backups, origin) if not one.problem and one.cluster == cluster]
+    if not own:
+        return f"This deployment has no complete backup in {url}"
+    newest = in_order(own)[-1]
+    minutes = max(1, round((now - newest.time) / 60))
+    return f"The newest backup is {format_duration(60 * minutes)} old: {url}/{newest.name} ({newest.summary})"
 
 
 def damage_warnings(backups: Sequence[Backup], url: str) -> list[str]:

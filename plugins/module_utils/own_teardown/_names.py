@@ -25,6 +25,8 @@ SQL_DATA = (
 )
 SQL_DATABASES = r"(?!ndbinfo/)[^/]+/|(mysql|performance_schema|sys)/[^/]+\.(ibd|sdi|CSM|CSV|MYD|MYI)"
 """The deployment's databases are empty directories, because NDB holds their tables. All belong to the server's user."""
+SQL_TABLES = r"(?!ndbinfo/)[\w@]+/([\w@#]+\.(ibd|sdi|ARZ|CSM|CSV|MYD|MYI))?|(?!mysql\.)[\w@]+\.ibd"
+"""The user's tables and tablespaces, which no server opens without the dictionary. confirm_data_loss names them."""
 SQL_CONFIGURATION = r"my\.cnf|init\.sql"
 HADOOP_HOME = (
     r"etc/(hadoop/((core|hdfs)-site\.xml|ndb-config\.properties|hadoop-env\.sh)?)?"

@@ -43,6 +43,7 @@ class Servers:
         data: the data directories. They are found through `configuration`, which is found through the units, so the
             three are deleted in this order.
         sql_directories: the SQL nodes' data directories, if the deployment created them.
+        sql_sockets: the SQL nodes' Unix sockets.
         super_digest: the password digest of ZooKeeper's superuser.
         staying: a phrase for each thing that may be ours, but not provably.
     """
@@ -52,6 +53,7 @@ class Servers:
     data: list[Content] = field(default_factory=list)
     configuration: list[Content] = field(default_factory=list)
     sql_directories: list[Path] = field(default_factory=list)
+    sql_sockets: list[Path] = field(default_factory=list)
     super_digest: str = ""
     staying: list[str] = field(default_factory=list)
 
@@ -85,6 +87,7 @@ def find_servers(host: Host, installed: Installed) -> Servers:
         found.configuration.append(Content(file.parent, _names.NDB_CONFIGURATION))
     for file in found.path_in("ndb-sql", r" --defaults-file=(\S+)"):
         found.configuration.append(Content(file.parent, _names.SQL_CONFIGURATION))
+        found.sql_sockets += _paths(text_of(file), r"^socket = (.+)")
         for directory in _paths(text_of(file), r"^datadir = (.+)"):
             _add_sql_data(found, directory, installed)
     return found
@@ -98,6 +101,7 @@ def _add_sql_data(found: Servers, directory: Path, installed: Installed) -> None
     """
     if directory.resolve() in installed.paths or (not installed.is_complete and (directory / "ndbinfo").is_dir()):
         databases = Content(directory, _names.SQL_DATABASES, has_one_owner=True)
+        found.data.append(Content(directory, _names.SQL_TABLES, has_one_owner=True))
         found.data += [Content(directory, re.escape(name)) for name in generated_keys(directory)]
         found.data += [Content(directory, _names.SQL_DATA), databases, Content(directory, "ndbinfo/")]
         found.sql_directories.append(directory.resolve())

@@ -48,6 +48,7 @@ CONFIRM_PREFIX = "confirm_"
 CONFIRM_VARIABLES = frozenset(
     f"confirm_{action}"
     for action in (
+        "data_loss",
         "eks_upgrade",
         "format",
         "lost_hosts",

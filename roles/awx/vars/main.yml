@@ -75,7 +75,7 @@ __awx_templates:
   - name: teardown
     description: Deletes all AWS resources of the deployment
     playbook: playbooks/teardown.yml
-    ask: [confirm_teardown]
+    ask: [confirm_teardown, confirm_data_loss]
     required: [confirm_teardown]
 
 # A job's inventory is fixed when it starts, so new VMs need an inventory sync before they can be configured
@@ -95,7 +95,9 @@ __awx_workflows:
 __awx_options: >-
   {{ __awx_settings_specs.settings.options
      | combine(__awx_benchmark_specs.main.options, {'confirm_teardown': {
-         'description': 'Name of the deployment, ' ~ lambdafs_cluster_name ~ ', to confirm that it may be deleted.'}}) }}
+         'description': 'Name of the deployment, ' ~ lambdafs_cluster_name ~ ', to confirm that it may be deleted.'},
+       'confirm_data_loss': {'type': 'list', 'description': 'Your tables, unfetched results and uninspected hosts that may be '
+         ~ 'deleted too, by the names that a rejected job has printed.'}}) }}
 __awx_settings_specs: >-
   {{ (lookup('ansible.builtin.file', role_path ~ '/../settings/meta/argument_specs.yml') | from_yaml).argument_specs }}
 __awx_benchmark_specs: >-

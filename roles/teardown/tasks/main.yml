@@ -15,6 +15,17 @@
   changed_when: false # a plan changes nothing
   register: __teardown_found
 
+- name: List the deployment's EC2 instances
+  lambdafs.cluster.aws_deployment_info:
+    region: "{{ lambdafs_region }}"
+    cluster_name: "{{ lambdafs_cluster_name }}"
+    project: "{{ lambdafs_project }}"
+    kinds: [instances]
+  register: __teardown_listed_vms
+
+- name: Find the data on the instances that is not the deployment's
+  ansible.builtin.import_tasks: inspect_instances.yml
+
 - name: Print the resources to be deleted
   ansible.builtin.debug:
     msg: "{{ __teardown_plan.overview | join('\n') if __teardown_result_format == 'yaml' else __teardown_plan.overview }}"
@@ -31,7 +42,7 @@
 - name: Require the confirmation
   ansible.builtin.import_tasks: _confirm.yml
   vars:
-    __teardown_listed: the {{ __teardown_found.plan | length }} resources listed above
+    __teardown_listed: the {{ __teardown_found.plan | length - __teardown_found.kept | length }} resources listed above
 
 # destroy.yml is included, not imported, so that --start-at-task cannot bypass its guard
 - name: Remove the deployment

@@ -28,6 +28,21 @@
     quiet: true
   run_once: true
 
+- name: List the user's tables
+  lambdafs.cluster._teardown_losses_info:
+    databases: "{{ __teardown_databases }}"
+  become: true
+  register: __teardown_tables
+  when: inventory_hostname in __teardown_own.hosts
+
+- name: Determine the losses that need a confirmation
+  ansible.builtin.set_fact:
+    __teardown_losses: >-
+      {{ __teardown_own.hosts | lambdafs.cluster._host_variables(hostvars, {'found': '__teardown_tables'})
+         | lambdafs.cluster._own_teardown_losses(groups['ndb_datanode'] | default([]) | difference(__teardown_reached),
+                                                 __lambdafs_state_dir, confirm_data_loss | default('')) }}
+  run_once: true
+
 - name: Print what is deleted and what stays
   ansible.builtin.debug:
     msg:

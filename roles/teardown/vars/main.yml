@@ -12,6 +12,7 @@ __teardown_reasons: >-
   }}
 __teardown_result_format: >-
   {{ lookup('ansible.builtin.config', 'result_format', plugin_type='callback', plugin_name='default') }}
+__teardown_databases: ["{{ lambdafs_ndb_database }}", "{{ lambdafs_hopsfs_database }}"]
 
 # Variables for a teardown of the user's own machines
 __teardown_reached: "{{ _own_hosts_plan.listing.instances | selectattr('state', '==', 'running') | map(attribute='name') }}"

@@ -88,6 +88,13 @@ def play(
     return subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True, check=False)
 
 
+def uninspected(account: Account) -> str:
+    """The setting that lets a teardown delete the cluster's instances, which run nothing that it could inspect."""
+    found = account.ec2.describe_instances(Filters=[{"Name": "tag:Cluster", "Values": [CLUSTER]}])["Reservations"]
+    tags = [tag for reservation in found for instance in reservation["Instances"] for tag in instance["Tags"]]
+    return ",".join(["confirm_data_loss=ndb", *(tag["Value"] for tag in tags if tag["Key"] == "Name")])
+
+
 def changed(result: subprocess.CompletedProcess[str]) -> int:
     found = re.search(r"changed=(\d+)", result.stdout)
     assert found, result.stdout + result.stderr

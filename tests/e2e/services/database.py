@@ -21,10 +21,15 @@ print(json.dumps(cursor.fetchall(), default=str))
 """
 
 
+def sql_command(statement: str) -> str:
+    """The shell command with which root runs a statement on an SQL node."""
+    program = f"import base64; exec(base64.b64decode('{base64.b64encode(_CLIENT.encode()).decode()}'))"
+    return f"python3 -c {shlex.quote(program)} {shlex.quote(statement)}"
+
+
 def sql(site: Site, statement: str) -> list[list[Any]]:
     """Run a statement as root over the SQL node's local socket; returns the rows."""
-    program = f"import base64; exec(base64.b64decode('{base64.b64encode(_CLIENT.encode()).decode()}'))"
-    answer = site.ssh(site.instance(MANAGER), f"sudo python3 -c {shlex.quote(program)} {shlex.quote(statement)}")
+    answer = site.ssh(site.instance(MANAGER), f"sudo {sql_command(statement)}")
     rows: list[list[Any]] = json.loads(answer)
     return rows
 

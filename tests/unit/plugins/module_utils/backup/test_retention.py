@@ -6,7 +6,12 @@ import time
 from dataclasses import replace
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import choose, describe, shares
+from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._catalog import (
+    choose,
+    describe,
+    describe_newest,
+    shares,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._manifest import Backup
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._retention import collapses, expired, rotated
 from ansible_collections.lambdafs.cluster.plugins.module_utils.backup._store import BackupError
@@ -131,3 +136,16 @@ def test_each_part_is_loaded_once_however_many_data_nodes_there_are(hosts):
     found = shares(Backup("b", ndb={"node_ids": [3, 4, 5, 33]}, files=files), [{"host": n} for n in range(hosts)])
     assert sorted(file["name"] for share in found for file in share["files"]) == sorted(files)
     assert len(found) == min(hosts, 4)
+
+
+def test_the_newest_backup_is_a_complete_one_of_this_deployment():
+    backups = taken(taken([], NOW - DAY, origin="here"), NOW, name="mine", origin="here")
+    for fields in (
+        {"origin": "elsewhere"},
+        {"origin": "here", "cluster": "other"},
+        {"origin": "here", "problem": "cut"},
+    ):
+        backups = taken(backups, NOW + DAY, **fields)
+    line = describe_newest(backups, "own", "/backups", "here", NOW + 2 * DAY + 3 * 3600 + 10)
+    assert (" 2d3h " in line, "/backups/mine " in line) == (True, True)
+    assert "/backups/" not in describe_newest(backups, "own", "/backups", "new", NOW)

@@ -334,6 +334,17 @@ def test_the_data_of_another_sql_server_stays(machine):
     assert "var/lib/mysql/ibdata1" in machine.paths()
 
 
+def test_no_table_is_listed_as_staying_without_its_dictionary(machine):
+    machine.deploy()
+    tables = ("lab/runs.ibd", "lab/log#p#p0.ibd", "lab/old.MYD", "lab/old_412.sdi", "my@002ddb/t.CSV", "shared.ibd")
+    machine.create(*(f"var/lib/ndb-sql/data/{name}" for name in (*tables, "lab/dump.sql", "lab.saved/runs.ibd")))
+    planned = machine.tear_down(check_mode=True)
+    assert [name for name in tables if stays(planned, name)] == []
+    machine.tear_down()
+    data = machine.root / "var/lib/ndb-sql/data"
+    assert {str(path.relative_to(data)) for path in data.rglob("*/*")} == {"lab/dump.sql", "lab.saved/runs.ibd"}
+
+
 @pytest.mark.system
 def test_a_table_of_another_user_stays(machine):
     machine.deploy()
@@ -407,9 +418,9 @@ def test_the_users_unit_in_place_of_ours_stays(machine):
 
 
 @pytest.mark.parametrize("has_record", [True, False])
-def test_the_users_database_and_a_copy_of_ours_stay(machine, has_record):
+def test_a_dump_in_a_database_and_a_copy_of_ours_stay(machine, has_record):
     machine.deploy(has_record=has_record)
-    theirs = {f"var/lib/ndb-sql/data/{name}" for name in ("results/runs.MYD", "sys.bak/sys_config.ibd")}
+    theirs = {f"var/lib/ndb-sql/data/{name}" for name in ("results/runs.sql", "sys.bak/sys_config.ibd")}
     machine.create(*theirs)
     assert (stays(machine.tear_down(), *theirs), machine.paths() >= theirs) == (True, True)
 

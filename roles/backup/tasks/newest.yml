@@ -1,0 +1,11 @@
+---
+# On the control node; needs no VM. A store that cannot be read does not fail the caller
+- name: Find the newest backup
+  lambdafs.cluster.backup_info:
+    store: "{{ __backup_own_store }}"
+  register: __backup_listed
+  failed_when: false
+
+- name: Report the age of the newest backup
+  ansible.builtin.debug:
+    msg: "{{ __backup_listed.newest | default('The backups could not be listed: ' ~ __backup_listed.msg | default('')) }}"
