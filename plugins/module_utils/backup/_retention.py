@@ -99,12 +99,18 @@ def dispensable(backups: Sequence[Backup], candidates: Iterable[Backup], newest:
     Retention thus keeps the last backup with the data that the newest one lacks, and a backup that accepts that loss.
     """
     verdict = suspects(backups, newest.cluster).get(newest.name)
-    found = []
-    for candidate in candidates:
-        rest = [one for one in backups if one.name != candidate.name]
+    found: list[Backup] = []
+    # Few candidates are needed, so they are tried together, and a group is halved only if it contains such a one
+    groups = [list(candidates)]
+    while groups:
+        group = groups.pop()
+        names = {one.name for one in group}
+        rest = [one for one in backups if one.name not in names]
         if suspects(rest, newest.cluster).get(newest.name) == verdict:
             backups = rest
-            found.append(candidate)
+            found += group
+        elif middle := len(group) // 2:
+            groups += [group[middle:], group[:middle]]
     return found
 
 
