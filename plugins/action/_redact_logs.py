@@ -9,6 +9,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics._bundle import state_secrets
+from ansible_collections.lambdafs.cluster.plugins.module_utils.diagnostics.log_redaction import redact_log
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import for_sharing
 
 
@@ -26,10 +27,6 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         given = self.validate_argument_spec(spec)[1]
         password = self._templar.template((task_vars or {}).get("lambdafs_ndb_password"))
         redactor = for_sharing(self._templar, self._loader, [*state_secrets(Path(given["state_dir"])), str(password)])
-        for log in Path(given["path"]).glob("*.log"):
-            text = log.read_bytes().decode(errors="surrogateescape")
-            if (redacted := redactor.values(text)) != text:
-                result["changed"] = True
-                if not self._task.check_mode:
-                    log.write_bytes(redacted.encode(errors="surrogateescape"))
+        for log in list(Path(given["path"]).glob("*.log")):
+            result["changed"] |= redact_log(log, redactor, self._task.check_mode)
         return result
