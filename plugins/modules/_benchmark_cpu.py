@@ -11,7 +11,12 @@ version_added: 0.6.0
 description:
   - This module is internal to the collection's roles and may change in any release.
   - Starts a sampler in a transient systemd unit, or stops it and returns its samples.
+  - Also postpones unattended upgrades, which would use the CPU and can replace Java.
 options:
+  pause_seconds:
+    description: For how long no unattended upgrade starts. V(0) ends an earlier pause.
+    type: int
+    default: 0
   periods:
     description: Start and end of each measured trial, in seconds since 1970.
     type: list
@@ -46,6 +51,10 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+may_upgrade:
+  description: Whether unattended upgrades could not be postponed.
+  returned: failure
+  type: bool
 percent:
   description: The CPU use during O(periods), or null without a sample.
   returned: if O(state=stopped)
@@ -67,6 +76,7 @@ from collections.abc import Sequence
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_sampler import cpu_use_in, start, stop
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.upgrade_pause import pause_upgrades
 from ansible_collections.lambdafs.cluster.plugins.module_utils.transient_unit import UnitError
 
 
@@ -75,6 +85,7 @@ def main() -> None:
     """Run the module."""
     module = AnsibleModule(
         argument_spec={
+            "pause_seconds": {"type": "int", "default": 0},
             "periods": {"type": "list", "elements": "list", "default": []},
             "seconds": {"type": "int", "default": 3600},
             "state": {"type": "str", "choices": ["started", "stopped"], "required": True},
@@ -84,6 +95,10 @@ def main() -> None:
     def run(argv: Sequence[str]) -> str:
         return str(module.run_command(list(argv), check_rc=True)[1])
 
+    try:
+        pause_upgrades(module.params["pause_seconds"], run)
+    except UnitError as error:
+        module.fail_json(msg=str(error), may_upgrade=True)
     try:
         if module.params["state"] == "stopped":
             module.exit_json(changed=True, vcpus=os.cpu_count(), **cpu_use_in(stop(run), module.params["periods"]))

@@ -41,7 +41,7 @@ APPARMOR_MARKER = "of what Ansible manages for ndb-sql.service"
 VOLUME_LABEL, VOLUME_OPTIONS = "ndb-data", "defaults,noatime,nofail"
 _VOLUME = re.compile(rf"^LABEL={VOLUME_LABEL}[ \t]+/\S+[ \t]+\S+[ \t]+{VOLUME_OPTIONS}\s.*\n?", re.MULTILINE)
 _APPARMOR_BLOCK = re.compile(rf"# BEGIN {APPARMOR_MARKER}\r?\n.*?# END {APPARMOR_MARKER}\r?\n?", re.DOTALL)
-_BENCHMARK_UNITS = tuple(f"lambdafs-benchmark-{name}.service" for name in ("leader", "follower", "cpu"))
+_BENCHMARK_UNITS = tuple(f"lambdafs-benchmark-{name}.service" for name in ("leader", "follower", "cpu", "pause"))
 _HADOOP = re.compile(r"hadoop-(lambdafs|hopsfs)-[0-9a-f]{12}")
 # Modules create these when they first need them
 _LOG_DIR, _MARKS_DIR = "/var/log/lambdafs", "/var/lib/lambdafs"

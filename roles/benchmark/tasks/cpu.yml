@@ -1,17 +1,19 @@
 ---
 # Runs before and after the load
-- name: Start or stop the CPU samplers
+- name: Start or stop the CPU samplers and the pause of unattended upgrades
   lambdafs.cluster._benchmark_cpu:
     state: "{{ __benchmark_cpu_state }}"
     seconds: "{{ benchmark_timeout }}"
     periods: "{{ __benchmark_periods }}"
+    pause_seconds: "{{ __benchmark_pause_seconds[__benchmark_cpu_state] }}"
   vars:
     ansible_ssh_retries: 0
-  loop: "{{ __benchmark_cpu_tiers.values() | flatten | unique }}"
+  loop: "{{ [__benchmark_cpu_tiers.values() | list, __benchmark_tiers.ndb_mgmd, __benchmark_tiers.ndb_sql] | flatten | unique }}"
   delegate_to: "{{ item }}"
   become: true
   register: __benchmark_cpu_samples
-  failed_when: false # a measurement is valid without its CPU use, which then stays empty
+  # A measurement is valid without its CPU use, which then stays empty
+  failed_when: __benchmark_cpu_state == 'started' and __benchmark_cpu_samples.may_upgrade is defined
   ignore_unreachable: true
 
 - name: Read the CPU time of λFS's NameNodes

@@ -184,6 +184,10 @@ __benchmark_cpu_tiers:
   namenodes: "{{ __benchmark_tiers.namenode_hopsfs if benchmark_system == 'hopsfs' else [] }}"
   ndb: "{{ __benchmark_tiers.ndb_datanode }}"
   zookeeper: "{{ __benchmark_tiers.zookeeper if benchmark_system == 'lambdafs' else [] }}"
+# For how long no unattended upgrade starts. An experiment's pause lasts until its next run, so that all have the same Java
+__benchmark_pause_seconds:
+  started: "{{ benchmark_timeout | int + 1200 }}"
+  stopped: "{{ 1200 if _benchmark_experiment is defined else 0 }}"
 __benchmark_cpu_facts: >-
   {{ __benchmark_cpu_tiers
      | lambdafs.cluster._cpu_facts(__benchmark_cpu_samples.results,
