@@ -56,9 +56,14 @@ def lasting_failure(activities: Sequence[Activity], started: datetime, now: date
     return text if now - first >= patience else ""
 
 
+def can_pass(text: str) -> bool:
+    """Whether the cause in AWS's words can end without a person's action."""
+    return not _advice(text)
+
+
 def launch_problem(text: str, tags: Mapping[str, str], is_spot: bool = False) -> str:
     """Return the message for AWS's words about a failed launch of a group with these tags."""
-    if is_spot and not _advice(text):
+    if is_spot and can_pass(text):
         return (
             f'EC2 does not launch its Spot Instances ("{text}"), expected Spot capacity and quota for them: run again '
             "later, or set lambdafs_spot to false for On-Demand Instances"

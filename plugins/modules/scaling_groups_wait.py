@@ -17,6 +17,11 @@ description:
 author:
   - lambdafs.cluster developers (@lambdafs)
 options:
+  await_spot:
+    description:
+      - Whether to wait for Spot capacity until O(timeout), and then return RV(spot_shortages) instead of failing.
+    type: bool
+    default: false
   groups:
     description: Names of the Auto Scaling groups. They must have the cluster's tags.
     type: list
@@ -43,6 +48,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+spot_shortages:
+  description: EC2's words for each group that still lacks Spot Instances.
+  returned: if there is such a group, with O(await_spot)
+  type: list
+  elements: str
 states:
   description: The state of each group, by group name.
   returned: success
@@ -64,6 +74,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.scaling.groups import run, wait
 
 OPTIONS = {
+    "await_spot": {"type": "bool", "default": False},
     "groups": {"type": "list", "elements": "str", "required": True},
     "timeout": {"type": "int", "default": 600},
 }

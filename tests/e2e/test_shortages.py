@@ -143,6 +143,19 @@ def test_a_spot_shortage_names_the_way_back_to_on_demand(run, client, account):
     assert markets(account) == ["on-demand"] * 2
 
 
+def test_a_run_that_falls_back_waits_for_spot_capacity_and_then_launches_on_demand(run, client, account):
+    """An experiment sets that input."""
+    spot = (*ONE_VM, IN_ZONES, f"lambdafs_client_instance_type={SCARCE}", "lambdafs_spot=true")
+    falls_back = ('{"_aws_scaling_falls_back": true}', "aws_scaling_timeout=45", "lambdafs_client_count=1")
+    with fault(client, faults.SPOT_SHORTAGES, *(f"{SCARCE}:{zone}" for zone in ZONES)):
+        assert "no Spot capacity" in run(*spot, *falls_back, **PROVISION).succeeded().warnings
+    assert markets(account) == ["on-demand"]
+    run(*spot, "lambdafs_client_count=2", **PROVISION).succeeded()
+    assert sorted(markets(account)) == ["on-demand", "spot"]
+    groups = client("autoscaling").describe_auto_scaling_groups()["AutoScalingGroups"]
+    assert {tuple(one["ProcessName"] for one in group["SuspendedProcesses"]) for group in groups} == {("AZRebalance",)}
+
+
 def test_spot_instances_keep_no_other_vm_running(run, policies, deadline, account):
     settings = (*ONE_VM, "lambdafs_driver_lambdafs_count=1", "lambdafs_spot=true", SET)
     run(*settings, "lambdafs_client_count=2", **PROVISION).succeeded()

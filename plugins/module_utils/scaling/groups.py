@@ -18,6 +18,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._consistency impo
 from ansible_collections.lambdafs.cluster.plugins.module_utils._launch_failures import (
     FAILED,
     MAX_ACTIVITIES,
+    can_pass,
     lasting_failure,
     launch_problem,
     status_message,
@@ -129,13 +130,15 @@ def _activities(clients: Clients, name: str) -> list[dict[str, Any]]:
     return list(read_first_page(clients["autoscaling"], "describe_scaling_activities", arguments)["Activities"])
 
 
-def _check_launches(clients: Clients, group: Resource, started: datetime) -> None:
-    """Raise AnsibleAWSError if a group lacks instances that EC2 keeps refusing."""
+def _check_launches(clients: Clients, group: Resource, started: datetime, awaits_spot: bool) -> None:
+    """Raise AnsibleAWSError if a group lacks instances that EC2 keeps refusing, unless Spot capacity is awaited."""
     if len(group.get("instances", [])) >= group["desired_capacity"]:
         return
     if text := lasting_failure(_activities(clients, group["name"]), started, datetime.now(UTC)):
         template, _version = launched_by(group)
         is_spot = bool(template) and MARKET in with_latest(clients, {"id": template})["latest"]
+        if is_spot and awaits_spot and can_pass(text):
+            return
         # A group that was just switched to On-Demand may not have tried again yet
         if is_spot or "spot" not in text.lower():
             problem = launch_problem(text, group["tags"], is_spot)
@@ -198,7 +201,7 @@ def wait(module: AnsibleAWSModule) -> dict[str, Any]:
     def read() -> dict[str, dict[str, Any]]:
         found = {name: state_of(clients, owner, name) for name in params["groups"]}
         for state in found.values():
-            _check_launches(clients, state["group"], started)
+            _check_launches(clients, state["group"], started, params["await_spot"])
         return found
 
     states = poll(
@@ -208,6 +211,9 @@ def wait(module: AnsibleAWSModule) -> dict[str, Any]:
         interval=POLL_INTERVAL,
     )
     late = {name: state["lacks"] for name, state in states.items() if state["lacks"]}
+    if late and params["await_spot"] and not module.check_mode:
+        shortages = [f"{name}: {last_failure(clients, name) or lacks}" for name, lacks in late.items()]
+        return {"states": states, "spot_shortages": shortages}
     if late and not module.check_mode:
         lines = [
             f"Found {lacks} in {name} after {params['timeout']} s, expected its VMs to be in service; last failure "

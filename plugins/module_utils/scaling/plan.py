@@ -28,6 +28,9 @@ REFRESHING_STATES = frozenset({"Pending", "InProgress", "Cancelling", "RollbackI
 STOPPED_TAG = "SizeBeforeStop"
 """Tag of a group that stop.yml scaled to zero, with its previous minimum and desired capacity."""
 
+REBALANCING = "AZRebalance"
+"""The process of Auto Scaling that replaces a healthy VM to even out the Availability Zones. It is suspended."""
+
 KEPT = ("health_check_type", "default_cooldown", "termination_policies")
 """Settings that an update must send but that are not managed here, so a group keeps its current values."""
 
@@ -217,13 +220,17 @@ def subnets_of(group: Resource) -> list[str]:
 
 def group_settings(tier: Tier, group: Resource | None, subnets: Sequence[str]) -> dict[str, Any]:
     """The arguments for the autoscaling_group module: sizes, subnets, and the settings that the group keeps."""
+    kept = kept_settings(group) if group else {}
+    suspended = {*kept.get("suspend_processes", ()), REBALANCING}
+    if group and group.get("instances") and not set(subnets_of(group)) <= set(subnets):
+        suspended.remove(REBALANCING)  # it moves the VMs out of the zone that the user has removed
     wanted: dict[str, Any] = {
         "name": tier["group"],
         "template": tier["template"],
         "min_size": group["min_size"] if group else 0,
         "max_size": tier["max_count"],
         "subnets": list(subnets),
-        "kept": kept_settings(group) if group else {},
+        "kept": kept | {"suspend_processes": sorted(suspended)},
     }
     before = size_before_stop(group) if group else None
     if tier["count"] or group is None:
@@ -260,6 +267,8 @@ def group_lines(
     if current is None or launched_by(group) != current:
         version = "a new version" if current is None else f"version {current[1]}"
         lines.append(f"{name}: use {version} of {wanted['template']}")
+    if REBALANCING in {*wanted["kept"]["suspend_processes"]} - {*kept_settings(group)["suspend_processes"]}:
+        lines.append(f"{name}: suspend {REBALANCING}, which would replace healthy VMs")
     missing = missing_tags(group, tags)
     return lines + [f"{name}: set the tags {missing}"] * bool(missing)
 

@@ -95,5 +95,6 @@
     region: "{{ lambdafs_region }}"
     groups: "{{ _aws_scaling_steps.wait }}"
     timeout: "{{ aws_scaling_timeout }}"
+    await_spot: "{{ __aws_scaling_spot and _aws_scaling_falls_back | default(false) }}"
   register: _aws_scaling_settled
   when: _aws_scaling_steps.wait | length > 0 and not ansible_check_mode

@@ -15,6 +15,14 @@
   when: _aws_scaling_steps.values() is any
   tags: [configure]
 
+- name: Launch On-Demand Instances if Spot capacity has not returned
+  ansible.builtin.include_tasks:
+    file: on_demand.yml
+    apply:
+      tags: [scaling, configure]
+  when: _aws_scaling_steps.wait | length > 0 and _aws_scaling_settled.spot_shortages is defined
+  tags: [configure]
+
 - name: Replace the VMs with an outdated launch template
   ansible.builtin.include_tasks:
     file: refresh.yml

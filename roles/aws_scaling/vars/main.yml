@@ -1,6 +1,7 @@
 ---
 # A deployment with the default name uses the same names as upstream
 __aws_scaling_prefix: "{{ '' if lambdafs_cluster_name == 'lambdafs' else lambdafs_cluster_name ~ '-' }}"
+__aws_scaling_spot: "{{ lambdafs_spot | bool }}"
 __aws_scaling_tiers:
   - name: client_lambdafs
     component: LambdaFSClientVM
@@ -12,7 +13,7 @@ __aws_scaling_tiers:
     instance_type: "{{ lambdafs_client_instance_type }}"
     image: "{{ preflight_images.client_lambdafs }}"
     refresh: "{{ 'client_lambdafs' in aws_scaling_refresh }}"
-    spot: "{{ lambdafs_spot | bool }}"
+    spot: "{{ __aws_scaling_spot }}"
     root_volume_gib: "{{ lambdafs_client_root_volume_gib | int }}"
   - name: client_hopsfs
     component: HopsFSClientVM
@@ -24,7 +25,7 @@ __aws_scaling_tiers:
     instance_type: "{{ lambdafs_hopsfs_client_instance_type }}"
     image: "{{ preflight_images.client_hopsfs }}"
     refresh: "{{ 'client_hopsfs' in aws_scaling_refresh }}"
-    spot: "{{ lambdafs_spot | bool }}"
+    spot: "{{ __aws_scaling_spot }}"
     root_volume_gib: "{{ lambdafs_hopsfs_client_root_volume_gib | int }}"
   - name: namenode_hopsfs
     component: HopsFSNameNodeVM
@@ -36,7 +37,7 @@ __aws_scaling_tiers:
     instance_type: "{{ lambdafs_hopsfs_namenode_instance_type }}"
     image: "{{ preflight_images.namenode_hopsfs }}"
     refresh: "{{ 'namenode_hopsfs' in aws_scaling_refresh }}"
-    spot: "{{ lambdafs_spot | bool }}"
+    spot: "{{ __aws_scaling_spot }}"
     root_volume_gib: "{{ lambdafs_hopsfs_namenode_root_volume_gib | int }}"
 
 # In check mode, the ID of a resource that does not exist yet

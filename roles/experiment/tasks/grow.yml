@@ -16,14 +16,26 @@
       experiment_file: "{{ experiment_file | lambdafs.cluster._or_empty }}"
       groups: "{{ __experiment_groups | to_json }}"
 
-- name: Scale the groups for the largest point
-  ansible.builtin.include_tasks: scale.yml
-  vars:
-    __experiment_size: "{{ __experiment_part.sizes[0] }}"
-    __experiment_sizes: "{{ __experiment_sizes_wanted if __experiment_part.sizes else __experiment_groups }}"
+- name: Add the VMs of the series, or none of them
+  block:
+    - name: Scale the groups for the largest point
+      ansible.builtin.include_tasks: scale.yml
+      vars:
+        __experiment_size: "{{ __experiment_part.sizes[0] }}"
+        __experiment_sizes: "{{ __experiment_sizes_wanted if __experiment_part.sizes else __experiment_groups }}"
+  rescue:
+    - name: Save why the VMs cannot be added
+      ansible.builtin.set_fact:
+        __experiment_obstacle: "{{ ansible_failed_result | lambdafs.cluster._failure_text }}"
+    - name: Restore the Auto Scaling groups and OpenWhisk
+      ansible.builtin.import_tasks: restore.yml
+    - name: Report that the series lacks its VMs
+      ansible.builtin.fail:
+        msg: >-
+          The series of {{ _experiment_system }} could not get its VMs: {{ __experiment_obstacle }}. The added VMs have been
+          removed, and the same command resumes the experiment
 
-# They may have warm or stale caches, older properties than the results will record, or those of an interrupted experiment.
-# This follows the scaling, so that a lack of capacity does not leave the caches on
+# They may have warm or stale caches, older properties than the results will record, or those of an interrupted experiment
 - name: Restart λFS's NameNodes with the deployment's settings and empty caches
   ansible.builtin.include_tasks: restore_openwhisk.yml
   when: _experiment_system == 'lambdafs' and lambdafs_eks | bool

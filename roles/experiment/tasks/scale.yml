@@ -6,6 +6,7 @@
     lambdafs_client_count: "{{ __experiment_sizes.client_lambdafs }}"
     lambdafs_hopsfs_client_count: "{{ __experiment_sizes.client_hopsfs }}"
     lambdafs_hopsfs_namenode_count: "{{ __experiment_sizes.namenode_hopsfs }}"
+    _aws_scaling_falls_back: true
     preflight_images: "{{ hostvars['localhost'].preflight_images }}"
   block:
     - name: Record the new sizes for the cost so far

@@ -230,6 +230,17 @@ def test_an_update_keeps_manual_settings() -> None:
     }
 
 
+def test_auto_scaling_never_moves_a_vm_to_another_zone() -> None:
+    assert plan()["groups"][0]["kept"] == {"suspend_processes": ["AZRebalance"]}
+    existing = plan(tier(), [template()], [group(suspended_processes=[{"process_name": "HealthCheck"}])])
+    assert existing["groups"][0]["kept"]["suspend_processes"] == ["AZRebalance", "HealthCheck"]
+
+
+def test_vms_leave_a_zone_that_the_user_removes() -> None:
+    moving = plan(tier(), [template()], [group(1, vpc_zone_identifier="subnet-a,subnet-b,subnet-c")])
+    assert moving["groups"][0]["kept"]["suspend_processes"] == []
+
+
 def test_other_subnets_and_a_smaller_maximum_change_the_group() -> None:
     created = plan(tier(max_count=4), [template()], [group(vpc_zone_identifier="subnet-a")])
     assert created["changes"] == [
