@@ -2,7 +2,6 @@
 # The scale of the λFS paper's evaluation; see docs/paper.md. To print its vCPU quota and cost, and create nothing:
 #   ansible-playbook site.yml --check -e @examples/paper_scale.yml
 lambdafs_size: paper
-lambdafs_single_zone: true
 
 # At most 76 NameNodes, two on each r5.4xlarge. Figure 8a has 5000 millicores and 6000 MB
 lambdafs_eks_invoker_count: 38

@@ -140,9 +140,9 @@
 # lambdafs_availability_zones: []
 
 ## Whether clients, HopsFS NameNodes and invoker nodes run in the Availability Zone of NDB, that of the first
-## subnet. Set it before the first run if you measure latency, because existing invoker nodes do not move. Only
-## for AWS.
-# lambdafs_single_zone: false
+## subnet. In two zones, chance affects the latencies. Unless it is set, an existing deployment keeps its zones.
+## Existing invoker nodes do not move. Only for AWS.
+# lambdafs_single_zone: true
 
 ## CIDR blocks of the public subnets, one per Availability Zone. Only for AWS.
 # lambdafs_public_subnet_cidrs:

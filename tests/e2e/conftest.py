@@ -99,7 +99,7 @@ def measured(tmp_path_factory):
     """Both systems in one zone. They have 26 vCPUs, so the quota leaves room for four clients or NameNodes."""
     with running_site("measured", tmp_path_factory.mktemp("measured"), *COMPLETE, VCPU_QUOTA="34") as site:
         site.shell(
-            "ansible-playbook site.yml -e lambdafs_single_zone=true -e lambdafs_software=~/baseline",
+            "ansible-playbook site.yml -e lambdafs_software=~/baseline",
             *("-e", f"lambdafs_software={write_bundle(site.state_root / 'baseline')}"),
         ).succeeded()
         yield site

@@ -7,7 +7,8 @@ __experiment_path: >-
   {{ __experiment_included if __experiment_given is not file and __experiment_included is file else __experiment_given }}
 
 # Results of another deployment are not mixed with those of this one
-__experiment_deployment: "{{ __experiment_sizing | combine({'single_zone': true} if lambdafs_single_zone | bool else {}) }}"
+__experiment_deployment: >-
+  {{ __experiment_sizing | combine({'single_zone': true} if __lambdafs_on_aws and lambdafs_single_zone | bool else {}) }}
 __experiment_sizing:
   namenodes: "{{ lambdafs_namenode_deployments | int }}"
   zookeeper: "{{ lambdafs_zookeeper_count }} {{ lambdafs_zookeeper_instance_type }}"

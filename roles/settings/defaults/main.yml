@@ -47,7 +47,7 @@ lambdafs_vpc_id: ""
 lambdafs_vpc_name: "{{ vpc_name | default('LambdaFS_VPC') }}"
 lambdafs_vpc_cidr: 10.0.0.0/16
 lambdafs_availability_zones: []
-lambdafs_single_zone: false
+lambdafs_single_zone: true
 lambdafs_public_subnet_cidrs:
   - "{{ lambdafs_vpc_cidr | ansible.utils.ipsubnet(20, 0) }}"
   - "{{ lambdafs_vpc_cidr | ansible.utils.ipsubnet(20, 1) }}"

@@ -196,10 +196,11 @@ argument_specs:
           - If empty, the first two that support EKS and offer all instance types of the deployment. Only for AWS.
       lambdafs_single_zone:
         type: bool
-        default: false
+        default: true
         description:
           - Whether clients, HopsFS NameNodes and invoker nodes run in the Availability Zone of NDB, that of the first subnet.
-            Set it before the first run if you measure latency, because existing invoker nodes do not move.
+            In two zones, chance affects the latencies.
+          - Unless it is set, an existing deployment keeps its zones. Existing invoker nodes do not move.
           - Only for AWS.
       lambdafs_public_subnet_cidrs:
         type: list

@@ -52,7 +52,8 @@ def live_sizing(
     found = {f"lambdafs_{part}_{field}": value for part, fields in parts.items() for field, value in fields.items()}
     found = {name: value for name, value in found.items() if value is not None}
     size = max(_SIZES, key=lambda size: sum(str(value) == str(default(name, size)) for name, value in found.items()))
-    return found | spot | {SIZE: size, "lambdafs_eks": bool(resources["eks_clusters"])}
+    # Deployments without sizing tags are older than the choice of one zone
+    return found | spot | {SIZE: size, "lambdafs_eks": bool(resources["eks_clusters"]), "lambdafs_single_zone": False}
 
 
 def _tier(tier: Tier, instances: Sequence[Resource], volumes: Sequence[Resource]) -> dict[str, Any]:

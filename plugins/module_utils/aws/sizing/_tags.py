@@ -63,7 +63,8 @@ def decode(tags: Mapping[str, str]) -> Sizing:
     Raises:
         ValueError: a tag was edited into something else than pairs of names and values.
     """
-    found: Sizing = {}
+    # It is stored only if it is true
+    found: Sizing = {_SINGLE_ZONE: False} if f"{_PREFIX}deployment" in tags else {}
     for part, fields in _FIELDS.items():
         for pair in tags.get(_PREFIX + part, "").split():
             field, _equals, value = pair.partition("=")

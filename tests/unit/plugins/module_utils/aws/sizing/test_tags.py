@@ -37,6 +37,7 @@ def test_the_first_record_has_every_part_with_typed_values():
     assert decode(TAGS) == {
         "lambdafs_size": "trial",
         "lambdafs_eks": True,
+        "lambdafs_single_zone": False,
         "lambdafs_namenode_deployments": 4,
         "lambdafs_ndb_replicas": 2,
         "lambdafs_zookeeper_count": 5,
@@ -142,6 +143,11 @@ def test_a_stopped_deployment_that_lost_a_server_is_adopted():
     }
     assert {name: found.get(f"lambdafs_{name}") for name in expected} == expected
     assert live_sizing(resources | {"instances": []}, dict, default) == {}
+
+
+def test_only_a_new_deployment_gets_the_default_of_one_zone():
+    assert "lambdafs_single_zone" not in decode({})
+    assert decode(TAGS)["lambdafs_single_zone"] is False
 
 
 def test_a_single_zone_is_remembered_until_it_is_turned_off():
