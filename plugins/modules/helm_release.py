@@ -18,6 +18,7 @@ description:
   - It watches the objects whose label C(release) is the name of the release. A lasting crash loop, an image that the
     registry refuses, a failed Job, or a load balancer, volume or pod that is refused ends the wait early. An outdated
     pod that is not ready is deleted, because it would block the rolling update of its StatefulSet.
+  - In OpenWhisk's chart, nginx answers 404 on the routes of the API gateway, which check no key.
   - Values are passed to Helm on standard input, never in a file or an argument.
   - Helm's environment variables are ignored, except those that locate its repositories, registry logins, caches and
     plugins. The release is always recorded in Secrets.
@@ -252,6 +253,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.client import Helm, HelmError, Target
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.cluster import KubernetesCluster
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.gateway_routes import close_gateway_routes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import Replacement
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.release import (
@@ -341,6 +343,7 @@ def run(module: AnsibleModule) -> Outcome:
                 "no Service of the chart has the port nginx.httpPort, expected one to remove it from; check that your "
                 "eks_openwhisk_chart publishes no plain HTTP port"
             )
+        close_gateway_routes(chart)
         add_objects(chart, given["objects"])
         values = with_chart(merged(plain, given["secret_values"]), digest(chart), given["origin"])
         services = [Replacement("Service", name, keep_pods=False) for name in given["recreate_services"]]

@@ -68,6 +68,10 @@ db:
     password: ""
   persistence: {size: 2Gi}
 
+apigw:
+  apiPort: 9000
+  mgmtPort: 8080
+
 nginx:
   imageName: nginx
   imageTag: 1.21.1

@@ -67,6 +67,18 @@
           certificates.stdout | from_json
           == [service.resources[0].metadata.annotations['service.beta.kubernetes.io/aws-load-balancer-ssl-cert']]
 
+    - name: Read the configuration of nginx
+      kubernetes.core.k8s_info:
+        kubeconfig: "{{ kubeconfig }}"
+        kind: ConfigMap
+        namespace: openwhisk
+        name: owdev-nginx
+      register: nginx
+
+    - name: Check that nginx does not serve the API gateway
+      ansible.builtin.assert:
+        that: nginx.resources[0].data['nginx.conf'] is search('location /v2 [^}]*return 404;')
+
     - name: Read pods and claims
       kubernetes.core.k8s_info:
         kubeconfig: "{{ kubeconfig }}"

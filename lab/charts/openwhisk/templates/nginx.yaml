@@ -64,6 +64,16 @@ data:
           proxy_pass http://controllers;
           proxy_read_timeout 75s;
         }
+        set $apigw {{ .Release.Name }}-apigateway.{{ .Release.Namespace }}.svc;
+        location /api/v1 {
+          proxy_pass http://controllers;
+          proxy_read_timeout 75s;
+        }
+        {{- range $path, $port := dict "/api" .Values.apigw.mgmtPort "/v1/health-check" .Values.apigw.apiPort "/v2" .Values.apigw.apiPort }}
+        location {{ $path }} {
+          proxy_pass http://$apigw:{{ $port }};
+        }
+        {{- end }}
         location / {
           proxy_pass http://controllers;
           proxy_read_timeout 75s;

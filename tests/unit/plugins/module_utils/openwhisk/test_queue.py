@@ -8,6 +8,7 @@ import subprocess
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._sidecar import add_queue
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.chart import with_images
+from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.gateway_routes import close_gateway_routes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import Source, images_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.manifest import by_key, parse
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._scaling import live_queue
@@ -27,6 +28,7 @@ def values_of(own=None, **changes):
 def render(directory, values, source=None):
     chart = shutil.copytree(CHART, directory / "chart")
     assert add_queue(chart, values)
+    close_gateway_routes(chart)
     values = with_images(
         chart, [], values | {"whisk": values["whisk"] | {"runtimes": "runtimes.json"}}, source or Source()
     )

@@ -9,6 +9,7 @@ import subprocess
 import threading
 from contextlib import contextmanager
 from http.client import HTTPConnection
+from pathlib import Path
 
 import pytest
 import yaml
@@ -188,6 +189,20 @@ def test_no_request_runs_whose_client_left_just_before_a_slot_became_free(runnin
     assert len(controller.invocations) == 2 * SLOTS
 
 
+def test_abandoned_requests_do_not_pile_up_behind_full_slots(running, controller):
+    def descriptors():
+        return len(list(Path(f"/proc/{running.queue.pid}/fd").iterdir()))
+
+    controller.listen()
+    admitted = send(running.port, count=SLOTS)
+    settle(running.port, controller, "namenode1", 2)
+    before = descriptors()
+    waiting = send(running.port, count=100)
+    assert poll(lambda: descriptors() >= before + len(waiting), bool, 30, 0.01)
+    leave(waiting + admitted)
+    assert poll(lambda: descriptors() <= before, bool, 30, 0.01)
+
+
 @pytest.mark.parametrize("refusal", [0, 503])
 def test_no_request_runs_whose_client_left_while_the_node_was_busy(running, controller, refusal):
     """The slots are full, or the controller refuses. HAProxy forgets a close that coincides with a retry."""
@@ -279,6 +294,17 @@ def test_other_actions_and_the_collections_own_client_get_openwhisks_status(runn
     controller.refusal = 404
     assert statuses(send(running.port, method="OPTIONS")) == {404}
     assert queue_outcome(before, counters(running))["problems"] == []
+
+
+def test_nginx_serves_the_controller_but_not_the_api_gateway(running, controller):
+    def status(path):
+        connection = HTTPConnection("127.0.0.1", running.port, timeout=30)
+        connection.request("OPTIONS", path)
+        return status_of(connection)
+
+    controller.listen()
+    assert set(map(status, ("/v2/tenant/apis", "/v1/health-check", "/api/tenant/path"))) == {404}
+    assert set(map(status, ("/", "/api/v1/namespaces", "/api/v1/web/guest/default/mine"))) == {200}
 
 
 def test_only_failed_or_slow_requests_are_logged_with_openwhisks_status(tmp_path, running, controller):
