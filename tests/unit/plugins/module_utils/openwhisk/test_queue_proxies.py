@@ -89,6 +89,12 @@ def stays_unanswered(connection, seconds):
     connection.sock.settimeout(30)
 
 
+def await_refusals(running, count):
+    """Wait until OpenWhisk has refused so many further attempts."""
+    expected = counters(running)["queues"]["nginx"]["refused"] + count
+    assert poll(lambda: counters(running)["queues"]["nginx"]["refused"] >= expected, bool, 30, 0.02)
+
+
 @contextmanager
 def paused(process):
     """As on a node whose CPUs are busy."""
@@ -232,10 +238,10 @@ def test_a_request_that_did_not_run_is_held_for_as_long_as_its_client_waits(runn
     if refusal:
         controller.listen()
     leaving, waiting = send(running.port, count=4), send(running.port, count=36)
-    stays_unanswered(waiting[0], 0.2)
-    for connection in leaving:
-        connection.close()
-    stays_unanswered(waiting[0], 0.3)
+    await_refusals(running, 2)
+    leave(leaving)
+    await_refusals(running, SLOTS + 1)
+    stays_unanswered(waiting[0], 0.01)
     controller.refusal = 0
     if not refusal:
         controller.listen()
