@@ -93,14 +93,14 @@
         tasks_from: account.yml
       when: "'ndb_password' in hostvars['localhost'].renew_due"
 
-- name: Update the certificate and password of OpenWhisk and the λFS NameNodes
+- name: Update the certificate, key and password of OpenWhisk and the λFS NameNodes
   ansible.builtin.import_playbook: openwhisk.yml
-  when: hostvars['localhost'].renew_due | intersect(['certificate', 'ndb_password']) | length > 0
+  when: hostvars['localhost'].renew_due | intersect(['certificate', 'namenode_key', 'ndb_password']) | length > 0
 
-- name: Update the password and SSH key of drivers, clients and HopsFS NameNodes
+- name: Update the password and keys of drivers, clients and HopsFS NameNodes
   ansible.builtin.import_playbook: drivers.yml
   vars:
-    __drivers_skipped: "{{ hostvars['localhost'].renew_due | intersect(['ndb_password', 'ssh_key']) | length == 0 }}"
+    __drivers_skipped: "{{ hostvars['localhost'].renew_due is subset(['certificate']) }}"
 
 - name: Discard the old database password
   ansible.builtin.import_playbook: old_password.yml
@@ -128,13 +128,13 @@
         name: lambdafs.cluster.eks_openwhisk
         tasks_from: discard_old_certificate.yml
       when: "'certificate' in renew_due"
-    - name: Record that the password rotation has finished
+    - name: Record that the rotation has finished
       ansible.builtin.import_role:
         name: lambdafs.cluster.state
         tasks_from: operation.yml
       vars:
         _state_finished:
-          rotation: [ndb_password]
+          rotation: [namenode_key, ndb_password]
 
 - name: Make the drivers trust only the new certificate
   hosts: driver_lambdafs

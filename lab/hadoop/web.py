@@ -14,6 +14,8 @@ from lab.hadoop.configuration import Configuration
 from lab.hadoop.errors import CONNECT, REMOTE, HadoopError
 
 _SHOWN = 300
+# λFS's default is the published key of whisk.system
+_DEFAULT_KEY = "default:key"
 _FIRST_PAUSE = 0.2
 # OpenWhisk returns 400 if the container failed, and the others if it is overloaded or unavailable
 _RETRYABLE_STATUSES = (400, 429, 502, 503, 504)
@@ -24,6 +26,8 @@ class Web:
 
     def __init__(self, configuration: Configuration) -> None:
         self._endpoint = configuration.text("serverless.endpoint")
+        key = configuration.properties.get("serverless.openwhisk.auth", _DEFAULT_KEY)
+        self._headers = {"Content-Type": "application/json", "Authorization": f"Basic {key}"}
         self._seconds = configuration.number("serverless.http.timeout", 20)
         self._retries = configuration.number("serverless.http.maxretries", 3)
         # As λFS does: any certificate is accepted, and no proxy is used
@@ -60,7 +64,7 @@ class Web:
 
     def _post(self, url: str, value: Mapping[str, Any]) -> dict[str, Any]:
         request = urllib.request.Request(  # noqa: S310
-            url, json.dumps({"value": value}).encode(), {"Content-Type": "application/json"}, method="POST"
+            url, json.dumps({"value": value}).encode(), self._headers, method="POST"
         )
         with self._opener.open(request, timeout=self._seconds) as response:
             text = response.read()

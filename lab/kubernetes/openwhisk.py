@@ -6,7 +6,7 @@ consequences to the controller's process:
 - etcd keeps no data across a restart, and a controller, scheduler or invoker that is older does not register again.
 - With the scheduler, an invoker that starts while CouchDB is down or empty stays unhealthy. Without it, the controller
   stores the health check action at startup, and an invoker is healthy as soon as it can read that.
-- nginx resolves the controller's Service once.
+- nginx resolves the controller's Service once, and its queue reads its configuration once.
 - An invoker's action pods are deleted with it.
 """
 
@@ -15,12 +15,12 @@ from __future__ import annotations
 import json
 import shutil
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from lab.kubernetes import action_pods, node_logs
 from lab.kubernetes.api import Api, Object, path_of
-from lab.openwhisk import couchdb, units
+from lab.openwhisk import couchdb, units, web
 from lab.openwhisk.release import ACTION_PODS, Invoker, ReleaseState
 
 DATABASE_LINK = "couchdb"
@@ -38,6 +38,7 @@ class Start:
     etcd: str
     service: str
     has_database: bool
+    passes_key: bool = False
 
 
 def component_of(pod: Object) -> str:
@@ -97,9 +98,14 @@ class OpenWhisk:
                 if volume is None:
                     continue
                 couchdb.wipe_and_initialize(volume)
-            self._starts[_uid(pod)] = now
+            self._starts[_uid(pod)] = replace(now, passes_key=component_of(pod) == "nginx" and self._passes_key(pod))
         self._stop_action_pods(live, directories)
         self._publish([pod for pod in own if _uid(pod) in self._starts], now, volume is not None)
+
+    def _passes_key(self, nginx: Object) -> bool:
+        name = f"{nginx['metadata']['labels']['release']}-queue"
+        found = self._api.get(path_of("api/v1/configmaps", nginx["metadata"]["namespace"], name))
+        return f"set-header {web.KEY} " in (found["data"]["haproxy.cfg"] if found else "")
 
     def _controller_service(self, pods: list[Object]) -> str:
         for pod in pods:
@@ -156,6 +162,7 @@ class OpenWhisk:
             has_scheduler=not uses_etcd or all(start.etcd == now.etcd for _, start in of("controller", "scheduler")),
             has_route=any(start.service == now.service != "" for _, start in of("nginx")),
             admitted={action: count for pod, _ in of("nginx") for action, count in _admitted(pod).items()},
+            passes_key=any(start.passes_key for _, start in of("nginx")),
         )
         if state != self._published:
             state.save(self._directory)

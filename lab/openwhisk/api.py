@@ -208,7 +208,7 @@ class Api:
         action = entity(namespace, plain) if package == DEFAULT_PACKAGE else entity(namespace, package, plain)
         activations.check_payload(request.length)
         found = self.store.get(action, ACTION)
-        web.check_access(found.document, request)
+        web.check_access(found.document, request, self._authenticate)
         if request.method == "OPTIONS":
             return web.preflight(found.document)
         parameters = activations.parameters_of(found.document, web.payload(request))

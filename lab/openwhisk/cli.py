@@ -82,6 +82,7 @@ def _in_cluster(cluster: Path) -> type[Api]:
     class InCluster(Api):
         def answer(self, request: Request) -> Response:
             state = ReleaseState.load(cluster)
+            queue.pass_key(state, request)
             with queue.counting(cluster, state, request):
                 state.check(request)
                 return super().answer(request)

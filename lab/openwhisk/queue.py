@@ -1,4 +1,4 @@
-"""The counters of the queue. The controller's process, which does the queue's work, updates them in a file.
+"""The work of the queue, which the controller's process does. It keeps the counters in a file.
 
 `python -m lab.openwhisk.queue` serves them in the queue's container.
 """
@@ -20,7 +20,7 @@ from pathlib import Path
 from lab.openwhisk.errors import ApiError
 from lab.openwhisk.release import ReleaseState
 from lab.openwhisk.request import Request
-from lab.openwhisk.web import split_name
+from lab.openwhisk.web import KEY, split_name
 
 _NAMES = ("arrived", "entered", "returned", "refused", "failed", "answered", "waited_ms", "waited")
 _WAIT_MS = 10
@@ -43,6 +43,12 @@ def _add(cluster: Path, **amounts: int) -> None:
 def count_wait(cluster: Path, seconds: float) -> None:
     """Record how long a request has waited for a slot."""
     _add(cluster, waited_ms=round(seconds * 1000), waited=seconds * 1000 >= _WAIT_MS)
+
+
+def pass_key(state: ReleaseState, request: Request) -> None:
+    """Copy a request's key to the header that OpenWhisk reads, if the queue's configuration does so."""
+    if state.passes_key and request.path[2:5] == ["web", "whisk.system", "default"] and KEY not in request.headers:
+        request.headers[KEY] = request.headers.get("Authorization", "")
 
 
 @contextmanager

@@ -37,6 +37,7 @@ class ReleaseState:
         has_scheduler: whether the controller finds the scheduler in etcd, or needs none.
         has_route: whether nginx has the current address of the controller's Service.
         admitted: for each action that has a queue, how many of its requests reach the controller at a time.
+        passes_key: whether the queue copies the header Authorization to X-Require-Whisk-Auth.
     """
 
     endpoint: str
@@ -46,6 +47,7 @@ class ReleaseState:
     has_scheduler: bool
     has_route: bool
     admitted: dict[str, int] = field(default_factory=dict)
+    passes_key: bool = False
 
     @classmethod
     def load(cls, cluster: Path) -> ReleaseState:

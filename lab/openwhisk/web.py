@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from lab.openwhisk import actions
@@ -11,6 +11,7 @@ from lab.openwhisk.activations import APPLICATION_ERROR, SUCCESS
 from lab.openwhisk.errors import ApiError, malformed, not_found
 from lab.openwhisk.request import Request, Response
 
+KEY = "X-Require-Whisk-Auth"
 _EXTENSIONS = (".http", ".json")
 _RESERVED = frozenset(f"__ow_{name}" for name in ("method", "headers", "path", "user", "query", "body"))
 
@@ -23,13 +24,18 @@ def split_name(name: str) -> tuple[str, str]:
     return name, ".http"
 
 
-def check_access(action: Mapping[str, Any], request: Request) -> None:
-    """Raise 404 unless it is a web action, and 401 if a request other than OPTIONS lacks the action's secret."""
+def check_access(action: Mapping[str, Any], request: Request, authenticate: Callable[[Request], str]) -> None:
+    """Raise 404 unless it is a web action, and 401 if a request other than OPTIONS lacks the action's secret.
+
+    With the secret `true`, any key will do that `authenticate` accepts.
+    """
     annotations = actions.mapping(action["annotations"])
     if annotations.get("web-export") is not True:
         raise not_found()
     secret = None if request.method == "OPTIONS" else annotations.get("require-whisk-auth")
-    if secret not in (None, False) and request.headers.get("X-Require-Whisk-Auth") != str(secret):
+    if secret is True:
+        authenticate(request)
+    elif secret not in (None, False) and request.headers.get(KEY) != str(secret):
         raise ApiError(401, "Authentication is possible but has failed or not yet been provided.")
 
 

@@ -79,10 +79,18 @@ options:
     type: int
   web:
     description:
-      - Whether to export the deployments as web actions, which λFS clients invoke without an API key.
+      - Whether to export the deployments as web actions, which λFS clients invoke.
       - The parameters of a web action cannot be overridden.
     type: bool
     default: true
+  key:
+    description:
+      - The key that a request to a web action must have, as in λFS's property C(serverless.openwhisk.auth).
+      - A key with a colon needs the queue of the role eks_openwhisk, which copies the header C(Authorization) to
+        C(X-Require-Whisk-Auth). Any other is taken for an API key in Base64, and OpenWhisk then accepts every API key.
+      - If it is empty or omitted, a deployment keeps its key, and a new one requires none.
+    type: str
+    version_added: 0.10.0
   parameters:
     description: Additional parameters of the actions.
     type: dict
@@ -198,6 +206,7 @@ def main() -> None:
             "timeout": {"type": "int"},
             "log_limit": {"type": "int"},
             "web": {"type": "bool", "default": True},
+            "key": {"type": "str", "no_log": True},
             "parameters": {"type": "dict", "default": {}},
             "annotations": {"type": "dict", "default": {}},
             "verify": {"type": "bool", "default": False},

@@ -28,6 +28,10 @@ options:
         the action exists and is exported as a web action.
     type: bool
     default: false
+  key:
+    description: A key to compare with the one that each deployment requires. No result has either.
+    type: str
+    version_added: 0.10.0
   parallel:
     description: Number of parallel requests.
     type: int
@@ -53,6 +57,7 @@ deployments:
   description:
     - The deployments, sorted by index.
     - With O(details), each has C(main) and C(parameters).
+    - With O(key), each has C(requires_key), which is false if it requires another key or none.
     - With O(reach), each has C(web_status), the HTTP status of its web action URL, or 0 if there was no response.
   returned: success
   type: list
@@ -96,6 +101,7 @@ def main() -> None:
             "prefix": {"type": "str", "default": "namenode"},
             "details": {"type": "bool", "default": False},
             "reach": {"type": "bool", "default": False},
+            "key": {"type": "str", "no_log": True},
             "parallel": {"type": "int", "default": 8},
         },
         supports_check_mode=True,

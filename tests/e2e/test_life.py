@@ -49,7 +49,7 @@ pytestmark = pytest.mark.e2e
 
 UNITS = dict.fromkeys(ENSEMBLE, "zookeeper") | dict.fromkeys(DATA_NODES, "ndb-datanode") | {MANAGER: "ndb-sql"}
 VMS = {*UNITS, DRIVER, HOPSFS_DRIVER}
-MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 65, 344, 74
+MOST_REQUESTS, MOST_WORKERS, MOST_PLAYS = 65, 347, 74
 """Of a run that has nothing to do, without the requests that move the deadline every minute."""
 SETTINGS = "group_vars/all/settings.yml"
 COMPOSED = ("instance_id", "lambdafs_cluster", "lambdafs_component", "lambdafs_index", "private_ip_address")
@@ -168,6 +168,8 @@ def test_site_has_no_secret_on_a_command_line_or_in_a_readable_file(site, first_
     files = [path for path in readable if "journals" not in path.parts]  # the last test reads those
     holders = [path for path in files for secret in site.recording.secrets if secret.encode() in path.read_bytes()]
     assert [path for path in holders if not is_private(path, root)] == []
+    with_key = "sudo grep -rl --include='*.xml' openwhisk.auth /home | sudo xargs stat --format=%A"
+    assert {mode[-3:] for mode in on_driver(site, with_key).split()} == {"---"}
 
 
 def test_the_defaults_use_the_software_of_upstreams_amis(site):
@@ -329,12 +331,26 @@ def test_a_rolling_restart(site, writers):
     assert processes(site) & before == set()
 
 
-def test_a_password_rotation(site, writers):
-    before = password_file(site).read_bytes()
+def creates_a_directory_with(site, key):
+    """Whether a client does so whose configuration has this key."""
+    script = f"""
+        conf=$(mktemp -d) && cp -r $HADOOP_CONF_DIR/. $conf
+        sed -i '/serverless.openwhisk.auth/{{n;s|<value>.*<|<value>{key}<|}}' $conf/hdfs-site.xml
+        HADOOP_CONF_DIR=$conf hdfs dfs -mkdir /keyed && echo created
+        rm -r $conf
+    """
+    return "created" in on_driver(site, script)
+
+
+def test_a_rotation_of_the_password_and_the_namenodes_key(site, platform, writers):
+    before, old_key = password_file(site).read_bytes(), platform.keys["namenode"]
+    due = extra_vars("renew_password_days=0", "renew_now=namenode_key")
     with writers.writing():
-        site.shell("ansible-playbook playbooks/renew.yml", "-e", "renew_password_days=0").succeeded()
+        site.shell("ansible-playbook playbooks/renew.yml", *due).succeeded()
     assert password_file(site).read_bytes() != before
     assert "/kept" in root_entries(site)
+    keys = ("", old_key, platform.keys["namenode"])
+    assert [creates_a_directory_with(site, key) for key in keys] == [False, False, True]
     site.recording.add_generated(site.state)
 
 

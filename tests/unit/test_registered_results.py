@@ -31,6 +31,7 @@ MAY_BE_OVERWRITTEN = {
     "__eks_openwhisk_balancer": "skipped only without a cluster, and then there is no earlier result",
     "_eks_openwhisk_listed_releases": "skipped only without a cluster, and then there is no earlier result",
     "__eks_openwhisk_identified": "read only by the tasks that follow the same import",
+    "__eks_openwhisk_secrets": "read only by the tasks that follow the same import",
     "_eks_openwhisk_registered": "inspect_jars.yml queries it only if there is no earlier result",
     "_file_system_kept": "skipped only if the API does not respond, and then nothing is registered with it",
     "__file_system_namespace": "read only by the tasks that follow the same import",

@@ -22,12 +22,13 @@ PASSWORDS = {name for name, spec in OPTIONS.items() if spec.get("no_log")}
 # Generated secrets, and the parts of facts and plans that have settings
 OTHERS = (
     r"__lambdafs_new_password|__eks_openwhisk_keys|__eks_openwhisk_jar\.(?:url|source)(?! \| length)"
+    r"|_eks_openwhisk_namenode_key"
     r"|_(?:driver_vm|zookeeper|ndb_sql|ndb_common)_plan\.(?:environment|profile|settings|files|archive\.source"
     r"|missing_(?:archives|files)(?! \| map\(attribute))"
 )
 # The module returns a unit's command and environment
 UNITS = r"(?:zookeeper|hopsfs-namenode)\b(?![_-])"
-NO_LOG_OPTIONS = {"auth", "login_password", "password"}
+NO_LOG_OPTIONS = {"auth", "key", "login_password", "password"}
 # Tasks that use a variable with a secret, but do not get or show the secret
 HARMLESS = {
     "only a path, a name, a number or a flag": {

@@ -15,7 +15,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
 
 File = Mapping[str, Any]
 
-# Addresses and paths, which change when VMs are replaced, and the cache that distinguishes the two HopsFS systems
+# Addresses and paths, which change when VMs are replaced, the NameNodes' key, which earlier runs lack, and the cache
+# that distinguishes the two HopsFS systems
 _IGNORED = frozenset(
     {
         "com.mysql.clusterj.connectstring",
@@ -27,6 +28,7 @@ _IGNORED = frozenset(
         "lambdafs.ndb.datanodes",
         "metadatacache.enabled",
         "serverless.endpoint",
+        "serverless.openwhisk.auth",
         "serverless.zookeepers.hosts",
     }
 )

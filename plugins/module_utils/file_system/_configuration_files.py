@@ -27,17 +27,17 @@ def hadoop_files(
         role: as for `hadoop_properties`.
         directory: where the files are stored.
         extra: the user's properties, by kind of file.
-        group: the group that may read the database password. With it, each file also gets its permissions.
-        only_user: the user that may read the password in place of that group, which may have other members.
+        group: the group that may read the database password and λFS's key. With it, each file gets its permissions.
+        only_user: the user that may read them in place of that group, which may have other members.
     """
     files = []
     # The basic test runs as root in a user namespace, where it reads another user's file only through the group root
     private = {"mode": "0640", **({"owner": only_user} if only_user else {"group": group})}
     for kind, name in NAMES.items():
-        secret = kind == "ndb_config"
+        secret = kind == "ndb_config" or (kind == "hdfs_site" and role != "hopsfs")
         file: dict[str, Any] = {
             "path": f"{directory}/{name}",
-            "format": "properties" if secret else "xml",
+            "format": "properties" if kind == "ndb_config" else "xml",
             "properties": hadoop_properties(ChainMap({"extra": extra.get(kind)}, facts), kind, role),
         }
         if group:

@@ -70,10 +70,12 @@ def write_file(module: AnsibleModule, file: Mapping[str, Any]) -> dict[str, Any]
             f"directory {path.parent} not found, expected it to exist: install the software that this file configures"
         )
     changed = after_text != before_text
-    if changed and not module.check_mode:
-        put(module, path, after_text.encode(ENCODINGS[file_format]))
     own = {name: value for name, value in file.items() if value is not None}
     attributes = module.load_file_common_arguments({**module.params, **own}, path=str(path))
+    if changed and not module.check_mode:
+        if before_text is not None and not path.is_symlink():  # a secret must not appear under the old permissions
+            module.set_fs_attributes_if_different(attributes, changed)
+        put(module, path, after_text.encode(ENCODINGS[file_format]))
     return {
         "changed": module.set_fs_attributes_if_different(attributes, changed),
         "properties": sorted(name for name, value in wanted.items() if before.get(name) != value),

@@ -11,6 +11,7 @@ from pathlib import Path
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config import ConfigError, read_config
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import UnreadableFile, parse
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import KEY_PROPERTY
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.sql_connection import DATABASE_NAME, Login
 
 HDFS_SITE = "hdfs-site.xml"
@@ -50,6 +51,7 @@ class ClientConfig:
 
     `deployments` counts all NameNode deployments, including fault-tolerant ones. `zookeeper` lists `host:port`.
     `endpoint` is the URL of an action without its number. `tcp_port` is the first port that the client tries.
+    `key` is what it sends to the NameNodes.
     """
 
     deployments: int
@@ -57,6 +59,7 @@ class ClientConfig:
     endpoint: str
     tcp_enabled: bool
     tcp_port: int
+    key: str = field(default="", repr=False)
 
 
 def read_file(path: Path, file_format: str) -> dict[str, str]:
@@ -116,6 +119,7 @@ def client_config(path: Path, properties: Mapping[str, str]) -> ClientConfig:
         _required(path, properties, "serverless.endpoint"),
         properties.get("serverless.tcp.enabled", "true").strip().lower() == "true",
         _number(path, properties, "serverless.tcp.port", 6000, 1, 65535),
+        properties.get(KEY_PROPERTY, ""),
     )
 
 

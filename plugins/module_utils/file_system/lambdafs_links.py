@@ -163,6 +163,8 @@ def is_no_answer(problem: str) -> bool:
 def _action_advice(problem: str) -> str:
     if "HTTP 404" in problem:
         return "run --tags namenodes"
+    if "HTTP 401" in problem:
+        return "run site.yml, which gives clients and NameNodes the same key in serverless.openwhisk.auth"
     if is_no_answer(problem):
         return "run the configure stage to correct serverless.endpoint, or check the load balancer and nginx"
     return "check the NameNodes' logs, and their configuration in the Secret of the Helm release"

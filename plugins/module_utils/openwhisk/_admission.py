@@ -87,8 +87,8 @@ def exposure(nodes: Sequence[Object]) -> Iterator[str]:
     }
     if public:
         yield (
-            f"Kubernetes nodes have public addresses: {', '.join(sorted(public))}. Whoever reaches the node port of "
-            "OpenWhisk's API there can use λFS without a key (eks_openwhisk_ingress_type): restrict it as "
+            f"Kubernetes nodes have public addresses: {', '.join(sorted(public))}. The node port of "
+            "OpenWhisk's API is open there, and only its keys protect it (eks_openwhisk_ingress_type): restrict it as "
             "docs/security.md describes"
         )
 

@@ -17,6 +17,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes impor
     Release,
     name_of,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._keys import NAMENODE_SECRET
 
 # Kinds that Kubernetes maintains by itself
 _DERIVED_KINDS = ("Endpoints", "Event")
@@ -64,8 +65,8 @@ class Found:
 
 
 def prepared_secrets(release: Release) -> tuple[str, ...]:
-    """The names of the Secrets that the role writes before Helm runs. A first run requires them to be free."""
-    return f"{release.name}-nginx", f"{release.name}-{CONFIGURATION}"
+    """The names of the Secrets that the role writes without Helm. A first run requires them to be free."""
+    return f"{release.name}-nginx", f"{release.name}-{CONFIGURATION}", f"{release.name}-{NAMENODE_SECRET}"
 
 
 def list_objects(release: Release) -> tuple[list[Found], list[str]]:

@@ -107,7 +107,7 @@ def openwhisk_health_problems(
     claims: Sequence[Mapping[str, Any]],
     kubeconfig: str = "",
 ) -> Iterator[str]:
-    """Check that exactly the wanted NameNode deployments respond, and that every claim has a volume."""
+    """Check that exactly the wanted NameNode deployments respond and require the key, and that claims have volumes."""
     statuses = {one["name"]: one.get("web_status", 200) for one in deployments}
     expected = f"expected {len(wanted)} deployments: run --tags namenodes"
     if missing := [name for name in wanted if name not in statuses]:
@@ -116,6 +116,8 @@ def openwhisk_health_problems(
         yield f"{', '.join(surplus)} registered, {expected} -e lambdafs_namenode_prune=true"
     if silent := [name for name, status in statuses.items() if status not in (200, 204)]:
         yield f"{', '.join(silent)} did not respond as a web action, expected a response: run --tags namenodes"
+    if keyless := [one["name"] for one in deployments if not one.get("requires_key", True)]:
+        yield f"{', '.join(keyless)} required no key or another one, expected the deployment's: run site.yml"
     if unbound := [one["metadata"]["name"] for one in claims if one["status"]["phase"] != "Bound"]:
         command = kubectl(kubeconfig, "describe pvc --all-namespaces")
         yield f"{', '.join(unbound)} not bound to a volume, expected every claim to be bound: see {command}"

@@ -60,6 +60,7 @@ class Access:
         auth: `UUID:SECRET`; never part of a message.
         context: how certificates are checked.
         timeout: seconds for connecting and for each read of a response.
+        web_key: the NameNodes' key, which requests without `auth` have instead.
     """
 
     host: str
@@ -67,6 +68,7 @@ class Access:
     auth: str = field(repr=False)
     context: ssl.SSLContext
     timeout: float
+    web_key: str = field(default="", repr=False)
 
 
 @dataclass(frozen=True)
@@ -149,6 +151,8 @@ class Client:
             "Accept": "application/json",
             "Authorization": f"Basic {base64.b64encode(access.auth.encode()).decode()}",
         }
+        web_key = {"Authorization": f"Basic {access.web_key}"} if access.web_key else {}
+        self._web_headers = {"Accept": "application/json", **web_key}
 
     def get(self, path: str, **query: Any) -> Any:
         """GET a path and return its JSON.
@@ -179,7 +183,7 @@ class Client:
             path: absolute, encoded.
             query: its parameters; booleans as the API writes them.
             body: JSON.
-            authorized: whether the key is sent.
+            authorized: whether the API key is sent.
 
         Raises:
             Refused: the server returned 400 or above.
@@ -204,7 +208,7 @@ class Client:
         """Send a request and yield its response, to be read in the block. See `request`."""
         target = f"{path}?{urlencode({name: _text(value) for name, value in query.items()})}" if query else path
         label = f"{method} {path}"
-        headers = dict(self._headers) if authorized else {"Accept": "application/json"}
+        headers = dict(self._headers if authorized else self._web_headers)
         headers[_WANTS_STATUS] = "true"
         if body is not None:
             headers.update({"Content-Type": "application/json", "Content-Length": str(len(body))})

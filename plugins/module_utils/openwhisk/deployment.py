@@ -11,6 +11,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import HIDDEN
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._keys import is_api_key
+
+_KEY_ANNOTATION = "require-whisk-auth"
 CODE_ANNOTATION = "lambdafs.cluster/code-sha256"
 SPEC_ANNOTATION = "lambdafs.cluster/spec-sha256"
 _HASH_ANNOTATIONS = (CODE_ANNOTATION, SPEC_ANNOTATION)
@@ -73,6 +77,10 @@ class Registered:
         """Its annotations, excluding those of the platform."""
         return {key: value for key, value in self.annotations.items() if key not in _PLATFORM_ANNOTATIONS}
 
+    def requires(self, key: str) -> bool:
+        """Whether an invocation needs this key."""
+        return key_annotations(key).items() <= self.annotations.items()
+
     def as_result(self) -> dict[str, Any]:
         """The deployment as a module returns it."""
         return {
@@ -83,7 +91,7 @@ class Registered:
             "code_sha256": self.code_sha256,
             **{name: self.limits.get(key) for name, key in _LIMITS.items()},
             "web": self.annotations.get("web-export") is True,
-            "annotations": dict(self.annotations),
+            "annotations": _without_key(self.annotations),
         }
 
 
@@ -124,8 +132,28 @@ def hash_of(value: Any) -> str:
 
 
 def web_annotations(web: bool) -> dict[str, bool]:
-    """The annotations of an action that can be invoked over the web path without a key, or not."""
+    """The annotations of an action that can be invoked over the web path, or not."""
     return {"web-export": web, "raw-http": False, "final": web}
+
+
+def key_annotations(key: str | None) -> dict[str, Any]:
+    """The annotation that makes a web action require `Authorization: Basic KEY`; none without a key."""
+    return {_KEY_ANNOTATION: is_api_key(key) or f"Basic {key}"} if key else {}
+
+
+def _without_key(annotations: Mapping[str, Any], before: Mapping[str, Any] | None = None) -> dict[str, Any]:
+    """The annotations for a result or a diff. A key that differs from the one before is shown as new."""
+    key = annotations.get(_KEY_ANNOTATION, False)
+    if isinstance(key, bool):
+        return dict(annotations)
+    is_new = before is not None and before.get(_KEY_ANNOTATION) != key
+    return {**annotations, _KEY_ANNOTATION: f"{HIDDEN}, new" if is_new else HIDDEN}
+
+
+def _keeping_key(wanted: Wanted, present: Registered) -> Wanted:
+    """The desired state with the deployment's key, unless it has another. A missing key must not open a deployment."""
+    kept = {name: value for name, value in present.annotations.items() if name == _KEY_ANNOTATION}
+    return replace(wanted, annotations={**kept, **wanted.annotations})
 
 
 def limits_of(values: Mapping[str, int | None]) -> dict[str, int]:
@@ -187,7 +215,7 @@ def is_equal(present: Registered, wanted: Wanted) -> bool:
         details_match
         and present.kind == wanted.kind
         and present.code_sha256 == wanted.code_sha256
-        and present.own_annotations == wanted.all_annotations
+        and present.own_annotations == _keeping_key(wanted, present).all_annotations
         and all(present.limits.get(key) == value for key, value in wanted.limits.items())
     )
 
@@ -200,7 +228,7 @@ def creation(name: str, wanted: Wanted) -> Change:
         "parameters": as_pairs(wanted.parameters),
         "limits": dict(wanted.limits),
     }
-    return Change(name, "create", True, body, {}, _state(wanted))
+    return Change(name, "create", True, body, {}, _state(wanted, {}))
 
 
 def removal(present: Registered) -> Change:
@@ -210,6 +238,7 @@ def removal(present: Registered) -> Change:
 
 def update(present: Registered, wanted: Wanted) -> Change | None:
     """The change for a deployment that was read individually, with only the fields that differ, or None."""
+    wanted = _keeping_key(wanted, present)
     body: dict[str, Any] = {}
     executable = (present.kind, present.main, present.code_sha256)
     if executable != (wanted.kind, wanted.main, wanted.code_sha256):
@@ -226,29 +255,30 @@ def update(present: Registered, wanted: Wanted) -> Change | None:
         body["delAnnotations"] = removed
     if not body:
         return None
-    after = {**_state(wanted), "limits": {**present.limits, **wanted.limits}}
+    after = {**_state(wanted, present.annotations), "limits": {**present.limits, **wanted.limits}}
     return Change(present.name, "update", "exec" in body, body, _present_state(present), after)
 
 
-def _state(wanted: Wanted) -> dict[str, Any]:
-    """The desired state of a deployment, for a diff."""
+def _state(wanted: Wanted, before: Mapping[str, Any]) -> dict[str, Any]:
+    """The desired state of a deployment, for a diff with one that has the annotations `before`."""
     return {
         "kind": wanted.kind,
         "main": wanted.main,
         "code_sha256": wanted.code_sha256,
         "limits": dict(wanted.limits),
         "parameters": dict(wanted.parameters),
-        "annotations": dict(wanted.annotations),
+        "annotations": _without_key(wanted.annotations, before),
     }
 
 
 def _present_state(present: Registered) -> dict[str, Any]:
     """The current state of a deployment, for a diff."""
     read = {} if present.main is None else {"main": present.main, "parameters": dict(present.parameters or {})}
+    annotations = {key: value for key, value in present.own_annotations.items() if key not in _HASH_ANNOTATIONS}
     return {
         "kind": present.kind,
         "code_sha256": present.code_sha256,
         "limits": dict(present.limits),
         **read,
-        "annotations": {key: value for key, value in present.own_annotations.items() if key not in _HASH_ANNOTATIONS},
+        "annotations": _without_key(annotations),
     }

@@ -16,6 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk.deploym
     Registered,
     Wanted,
     beyond,
+    key_annotations,
     limits_of,
     names_of,
     web_annotations,
@@ -61,7 +62,7 @@ def wanted_of(values: Mapping[str, Any], jar: Jar) -> Wanted:
         code_sha256=jar.sha256,
         limits=limits_of({name: values[name] for name in _LIMITS}),
         parameters={**memory, **values["parameters"]},
-        annotations={**web_annotations(values["web"]), **values["annotations"]},
+        annotations={**web_annotations(values["web"]), **key_annotations(values.get("key")), **values["annotations"]},
     )
 
 

@@ -53,6 +53,8 @@ def survey(client: Client, values: Mapping[str, Any]) -> dict[str, Any]:
         result = deployment.as_result()
         if values["details"] and (read := deployments.read_one(deployment.name)):
             result.update({"main": read.main, "parameters": read.parameters})
+        if values.get("key") is not None:
+            result["requires_key"] = bool(values["key"]) and deployment.requires(values["key"])
         if values["reach"]:
             result["web_status"] = web_status(client, platform.namespace, deployment.name)
         return result

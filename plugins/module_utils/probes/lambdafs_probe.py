@@ -285,7 +285,7 @@ def probe_actions(config: ClientConfig, wanted: Wanted, caller: Caller) -> dict[
         context = trust(wanted.ca_file if tls else None, validate_certs=True)
     except ValueError as error:
         raise WrongConfig(f"serverless.endpoint is {config.endpoint!r}: {error}") from error
-    client = Client(Access(host, tls, "", context, wanted.invocation_timeout))
+    client = Client(Access(host, tls, "", context, wanted.invocation_timeout, config.key))
     deadline = time.monotonic() + wanted.invocation_timeout
 
     def one(number: int) -> str:

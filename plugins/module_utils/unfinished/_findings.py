@@ -25,7 +25,7 @@ class Stage(Enum):
 
     TABLES_INCOMPLETE = ("restore", "the tables may be incomplete")
     NAMENODES_BLOCKED = ("restore", "the tables are complete, but the NameNodes are blocked")
-    PASSWORD_PENDING = ("rotation", "NDB or its clients may lack the new password")
+    PASSWORD_PENDING = ("rotation", "servers or their clients may lack the new password or key")
     VERSIONS_MIXED = ("upgrade", "servers may run different versions")
     OLD_SECRET_VALID = ("rotation", "an old secret is still valid")
     SETTINGS_CHANGED = ("experiment", "the deployment may have the experiment's settings, stale caches and VMs")

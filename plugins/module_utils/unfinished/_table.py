@@ -70,7 +70,7 @@ _FINISHES: Mapping[str, frozenset[Stage]] = {
 }
 FINISHED_BY_SITE: Mapping[Stage, list[str]] = {
     Stage.VERSIONS_MIXED: ["ndb", "zookeeper"],
-    Stage.PASSWORD_PENDING: ["ndb_password"],
+    Stage.PASSWORD_PENDING: ["namenode_key", "ndb_password"],
     Stage.SETTINGS_CHANGED: ["settings"],
     Stage.CACHES_STALE: ["hopsfs", "lambdafs"],
 }
@@ -111,7 +111,7 @@ def decide(run: Run, stage: Stage, needs_start: bool) -> Action:
     if row == "site" and run.is_complete and is_site_work:
         return Action.FINISH
     if row == "site" and stage is Stage.PASSWORD_PENDING and run.tags.isdisjoint({"all", "configure", "ndb"}):
-        # Clients would get a password that NDB may not accept yet
+        # Clients would get a password or key that the servers may not accept yet
         return Action.STOP if _reaches_tables(run) else Action.PROCEED
     if stage is Stage.GROUPS_STOPPED and row == "verify" and run.tags.isdisjoint({"all", "verify", "driver"}):
         return Action.PROCEED

@@ -55,6 +55,7 @@ _RECORDED_PROPERTIES = (
     "dfs.namenode.handler.",
     "dfs.namenode.accesstime.",
 )
+_KEY_PROPERTY = "serverless.openwhisk.auth"
 _ESTABLISHED = "01"
 _READ_SECONDS = 0.5
 _LEAVE_SECONDS = 60.0
@@ -271,7 +272,7 @@ def read_latencies(directory: Path, name: str) -> Counter[float]:
 
 
 def _read_properties(hdfs_site: str) -> dict[str, str]:
-    """The client's properties that influence a measurement."""
+    """The client's properties that influence a measurement, and the NameNodes' key."""
     entries = ElementTree.parse(hdfs_site).iter("property")  # noqa: S314 # written by this collection
     found = {entry.findtext("name", "").strip(): entry.findtext("value", "").strip() for entry in entries}
     return {name: value for name, value in found.items() if name.startswith(_RECORDED_PROPERTIES)}
@@ -281,9 +282,11 @@ def _killer(plan: Mapping[str, Any], properties: Mapping[str, str], counter: Nam
     """What kills NameNodes during the workload, if the plan asks for that."""
     if not plan.get("kill_interval"):
         return None
-    endpoint = properties["serverless.endpoint"]
+    endpoint, key = properties["serverless.endpoint"], properties.get(_KEY_PROPERTY, "")
     return NameNodeKiller(
-        plan["kill_interval"], lambda: counter.members, lambda number: terminate(f"{endpoint}{number}", plan["ca_file"])
+        plan["kill_interval"],
+        lambda: counter.members,
+        lambda number: terminate(f"{endpoint}{number}", key, plan["ca_file"]),
     )
 
 
@@ -364,7 +367,7 @@ def run(plan: Mapping[str, Any], outcome: Outcome) -> int:
     saving = plan.get("saving", [])
     dialogue = Dialogue(plan["number"], plan["answers"], plan["done"], saving, plan.get("warmup", []))
     properties = _read_properties(plan["hdfs_site"]) if "hdfs_site" in plan else {}
-    outcome.write("starting", properties=properties)
+    outcome.write("starting", properties={name: value for name, value in properties.items() if name != _KEY_PROPERTY})
     namenodes = NameNodeCounter(properties)
     killer = _killer(plan, properties, namenodes)
 

@@ -163,11 +163,11 @@ class NameNodeCounter:
         client.stop()
 
 
-def terminate(url: str, ca_file: str) -> str:
+def terminate(url: str, key: str, ca_file: str) -> str:
     """Tell one NameNode of a deployment to exit; returns what went wrong, or an empty string."""
-    request = urllib.request.Request(  # noqa: S310 # the endpoint of hdfs-site.xml
-        url, json.dumps({"TERMINATE": True}).encode(), {"Content-Type": "application/json", _WANTS_STATUS: "true"}
-    )
+    headers = {"Content-Type": "application/json", "Authorization": f"Basic {key}", _WANTS_STATUS: "true"}
+    body = json.dumps({"TERMINATE": True}).encode()
+    request = urllib.request.Request(url, body, headers)  # noqa: S310 # the endpoint of hdfs-site.xml
     try:
         context = ssl.create_default_context(cafile=ca_file or None)
         context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # rejects self-signed server certificates

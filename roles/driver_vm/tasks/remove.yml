@@ -16,10 +16,6 @@
         checksums: "{{ __lambdafs_software_checksums }}"
         api_key_id: "{{ (__driver_vm_api_keys.system | default('')).partition(':')[0] }}"
       loop: "{{ __driver_vm_logins }}"
-      vars:
-        __driver_vm_api_keys_file: "{{ __lambdafs_state_dir }}/openwhisk/keys.json"
-        __driver_vm_api_keys: >-
-          {{ lookup('ansible.builtin.file', __driver_vm_api_keys_file) | from_json if __driver_vm_api_keys_file is file else {} }}
 
     # The keys are revoked last, because their line in authorized_keys is how an unrecorded login is found
     - name: Revoke the deployment's SSH keys, and remove the driver's login

@@ -54,6 +54,9 @@ __driver_vm_identity_files: >-
 __driver_vm_key_line:
   path: "~{{ lambdafs_ssh_user }}/.ssh/authorized_keys"
   line: "{{ __driver_vm_public_key.stdout.split()[:2] | join(' ') }} lambdafs {{ lambdafs_cluster_name }}"
+__driver_vm_api_keys_file: "{{ __lambdafs_state_dir }}/openwhisk/keys.json"
+__driver_vm_api_keys: >-
+  {{ lookup('ansible.builtin.file', __driver_vm_api_keys_file) | from_json if __driver_vm_api_keys_file is file else {} }}
 _driver_vm_facts:
   deployments: "{{ driver_vm_deployments | int }}"
   # Sorted, like the NameNodes, so that the inventory order does not matter
@@ -65,6 +68,9 @@ _driver_vm_facts:
     {{ ('https://' ~ driver_vm_openwhisk_api_host if driver_vm_openwhisk_api_host else 'http://127.0.0.1')
        ~ '/api/v1/web/whisk.system/default/' ~ driver_vm_namenode_prefix
        if driver_vm_openwhisk_api_host or not (lambdafs_eks | bool) else '' }}
+  namenode_key: >-
+    {{ hostvars['localhost']._eks_openwhisk_namenode_key if '_eks_openwhisk_namenode_key' in hostvars['localhost']
+       else __driver_vm_api_keys.namenode | default('') }}
   own_address: "{{ private_ip_address }}"
   namenodes: >-
     {{ driver_vm_namenode_hosts | map('extract', hostvars, 'private_ip_address') | sort | map('regex_replace', '$', ':8020') }}

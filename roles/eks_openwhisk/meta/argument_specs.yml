@@ -109,15 +109,15 @@ argument_specs:
         default: true
         description:
           - Whether the load balancer is reachable only from inside the VPC.
-          - Anyone who can reach it can invoke NameNodes without a key.
           - Changing this replaces the load balancer, and therefore its host name. Only for AWS.
       eks_openwhisk_source_cidrs:
         type: list
         elements: str
         default: []
         description:
-          - IPv4 ranges that a public load balancer admits, besides the deployment's λFS drivers, λFS clients and NAT gateway.
-          - If empty, the ranges that have SSH access to the instances are used. Only for AWS.
+          - IPv4 ranges that the load balancer admits besides the deployment's own. Those are its subnets for an internal one,
+            and its λFS drivers, λFS clients and NAT gateway for a public one.
+          - If empty, a public one admits the ranges that have SSH access to the instances. Only for AWS.
       eks_openwhisk_api_host:
         type: str
         default: ''
@@ -528,6 +528,13 @@ argument_specs:
         node.
     author: *author
     version_added: 0.1.0
+    options: {}
+  renew_namenode_key:
+    short_description: Generate a new key for the NameNodes
+    description:
+      - The entry points C(main) and C(namenodes) then give it to the clients and the NameNodes. Runs on the control node.
+    author: *author
+    version_added: 0.10.0
     options: {}
   discard_old_certificate:
     short_description: Finish a certificate rotation

@@ -51,6 +51,18 @@
 - name: Install or upgrade OpenWhisk
   ansible.builtin.import_tasks: chart.yml
 
+# After the upgrade, because the queue of a release up to 0.9.0 does not pass the key on
+- name: Store the key that the NameNodes require
+  ansible.builtin.include_tasks: store_namenode_key.yml
+  vars:
+    # Without the queue, OpenWhisk can check only an API key in the header that λFS sends
+    __eks_openwhisk_next_key: >-
+      {{ __eks_openwhisk_keys.namenode if _eks_openwhisk_release.has_queue | default(true)
+         else __eks_openwhisk_keys.guest | b64encode }}
+  when:
+    - __eks_openwhisk_has_cluster and __eks_openwhisk_next_key != _eks_openwhisk_namenode_key
+    - __eks_openwhisk_cluster.has_namespace or not ansible_check_mode
+
 - name: Initialize an empty database, and restart the pods that need it
   ansible.builtin.include_tasks: after_release.yml
   when:

@@ -6,8 +6,9 @@
 - name: List the Helm release
   ansible.builtin.import_tasks: list_release.yml
 
-- name: Upgrade the release if its queue has other limits, or its last upgrade did not finish
+- name: Upgrade the release if its queue has other limits or no key, or its last upgrade did not finish
   ansible.builtin.include_tasks: _install.yml
   when: >-
-    __eks_openwhisk_cluster.services | length > 0 and __eks_openwhisk_cluster.queue != _eks_openwhisk_capacity.queue
+    __eks_openwhisk_cluster.services | length > 0
+    and (__eks_openwhisk_cluster.queue != _eks_openwhisk_capacity.queue or _eks_openwhisk_namenode_key is falsy)
     or __eks_openwhisk_release_status not in ['', 'deployed']

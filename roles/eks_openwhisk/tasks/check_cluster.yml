@@ -39,4 +39,4 @@
       release: "{{ lambdafs_openwhisk_release }}"
       namespace: "{{ lambdafs_openwhisk_namespace }}"
       is_foreign: >-
-        {{ __eks_openwhisk_live | length > 0 and __eks_openwhisk_keys.system != __eks_openwhisk_saved_keys.system | default('') }}
+        {{ 'system' in __eks_openwhisk_live and __eks_openwhisk_keys.system != __eks_openwhisk_saved_keys.system | default('') }}

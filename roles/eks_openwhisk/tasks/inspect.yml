@@ -22,6 +22,7 @@
 - name: Reuse or generate the OpenWhisk credentials
   ansible.builtin.set_fact:
     __eks_openwhisk_keys: "{{ __eks_openwhisk_key_sources | lambdafs.cluster._select_keys }}"
+    _eks_openwhisk_namenode_key: "{{ __eks_openwhisk_live.namenode | default('') }}"
   vars:
     __eks_openwhisk_key_sources:
       - system: "{{ eks_openwhisk_auth_system | lambdafs.cluster._or_empty }}"

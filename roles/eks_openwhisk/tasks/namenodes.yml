@@ -38,12 +38,17 @@
         auth: "{{ __eks_openwhisk_keys.system }}"
         ca_file: "{{ __eks_openwhisk_ca }}"
         prefix: "{{ eks_openwhisk_namenode_prefix }}"
+        key: "{{ _eks_openwhisk_namenode_key }}"
       register: _eks_openwhisk_registered
 
     - name: Check the number of registered NameNode deployments
       ansible.builtin.import_tasks: _check_surplus.yml
       vars:
         __eks_openwhisk_present: "{{ _eks_openwhisk_registered.deployments | map(attribute='name') }}"
+
+    - name: Give the clients the key before the NameNodes require it
+      ansible.builtin.include_tasks: send_namenode_key.yml
+      when: _eks_openwhisk_namenode_key is truthy and _eks_openwhisk_registered.deployments | rejectattr('requires_key') is any
 
     - name: Register the NameNode deployments
       lambdafs.cluster.whisk_deployments:
@@ -61,6 +66,7 @@
         concurrency: "{{ __eks_openwhisk_concurrency }}"
         timeout: "{{ eks_openwhisk_namenode_timeout_ms }}"
         log_limit: "{{ eks_openwhisk_namenode_logs_mb }}"
+        key: "{{ _eks_openwhisk_namenode_key }}"
         # A new configuration or limit updates the action, which marks the running NameNodes as outdated
         annotations:
           lambdafs.cluster/configuration: "{{ __eks_openwhisk_configuration_version }}"

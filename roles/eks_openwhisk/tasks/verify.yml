@@ -36,6 +36,7 @@
     auth: "{{ __eks_openwhisk_keys.system }}"
     ca_file: "{{ __eks_openwhisk_ca }}"
     prefix: "{{ eks_openwhisk_namenode_prefix }}"
+    key: "{{ _eks_openwhisk_namenode_key }}"
     reach: true
   register: _eks_openwhisk_registered
   connection: "{{ __eks_openwhisk_client_connection }}"

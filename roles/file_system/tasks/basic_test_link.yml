@@ -22,6 +22,7 @@
   lambdafs.cluster.hadoop_config:
     path: "{{ file_system_basic_test_config | lambdafs.cluster._or_empty }}"
     format: xml
+    mode: o-rwx # it gets the NameNodes' key
     properties: >-
       {{ _driver_vm_facts | combine({'extra': driver_vm_properties.hdfs_site | default({})})
          | lambdafs.cluster.hadoop_properties('hdfs_site', 'client') }}

@@ -11,6 +11,7 @@ __file_system_facts:
   endpoint: >-
     {{ 'https://' ~ __file_system_api_host ~ '/api/v1/web/whisk.system/default/' ~ file_system_namenode_prefix
        if __file_system_api_host else '' }}
+  namenode_key: "{{ hostvars['localhost']._eks_openwhisk_namenode_key | default('') }}"
   own_address: >-
     {{ groups['driver_lambdafs'] | default([]) | map('extract', hostvars, 'private_ip_address') | first | default('127.0.0.1') }}
   ndb_connectstring: >-

@@ -31,7 +31,23 @@
   ansible.builtin.include_role:
     name: lambdafs.cluster.eks_openwhisk
     tasks_from: preflight.yml
-  when: lambdafs_eks | bool and renew_due | intersect(['certificate', 'ndb_password']) | length > 0
+  when: lambdafs_eks | bool and renew_due | intersect(['certificate', 'namenode_key', 'ndb_password']) | length > 0
+
+# First, because it checks that the release has a key to rotate
+- name: Generate a new key for the NameNodes
+  ansible.builtin.include_role:
+    name: lambdafs.cluster.eks_openwhisk
+    tasks_from: renew_namenode_key.yml
+  when: "'namenode_key' in __renew_generates"
+
+- name: Record that the key rotation has started
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.state
+    tasks_from: operation.yml
+  vars:
+    _state_started:
+      rotation: [namenode_key]
+  when: "'namenode_key' in __renew_generates"
 
 - name: Generate a new OpenWhisk API certificate
   ansible.builtin.include_role:

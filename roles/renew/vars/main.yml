@@ -17,6 +17,12 @@ __renew_found:
       OpenWhisk API certificate expires on
       {{ [__renew_not_after[:4], __renew_not_after[4:6], __renew_not_after[6:8]] | join('-') }}
     setting: eks_openwhisk_tls_certificate_file
+  namenode_key:
+    exists: "{{ __renew_not_after | length > 0 }}"
+    user_supplied: false
+    interrupted: "{{ 'namenode_key' in _state_unfinished.rotating | default([]) }}"
+    due: false
+    state: key of the λFS NameNodes does not expire
   ndb_password:
     exists: "{{ __renew_account.exists }}"
     user_supplied: "{{ lambdafs_ndb_password is truthy }}"

@@ -22,7 +22,7 @@ def contents(site: Site) -> dict[str, Any]:
         "inodes": sql(site, f"SELECT * FROM {DATABASE}.hdfs_inodes ORDER BY id"),  # noqa: S608
         "file system id": sql(site, f"SELECT value FROM {DATABASE}.hdfs_variables WHERE id = 4"),  # noqa: S608
         "password": password_file(site).read_text(encoding="utf-8"),
-        "OpenWhisk's keys": platform.keys,
+        "OpenWhisk's keys": {name: key for name, key in platform.keys.items() if name != "namenode"},  # new in 0.10.0
         "actions": sorted(platform.actions()),
     }
 

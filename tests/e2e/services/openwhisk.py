@@ -15,6 +15,8 @@ from time import monotonic
 from typing import Any
 from urllib.request import Request, urlopen
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haproxy import WEB_ACTIONS
+
 from lab.kubernetes import packages
 from tests.e2e.harness.polling import polling
 from tests.e2e.harness.site import Site
@@ -78,9 +80,10 @@ class Platform:
         return self.send("GET", path)
 
     def send(self, method: str, path: str, body: Mapping[str, Any] | None = None) -> Any:
-        """The response of the API, whose certificate is checked, to a request with a JSON body."""
+        """The response of the API, whose certificate is checked, to a request with a JSON body and the right key."""
         context = ssl.create_default_context(cafile=str(self.state / "openwhisk" / "tls.crt"))
-        credentials = base64.b64encode(self.keys["system"].encode()).decode()
+        is_web = path.startswith(WEB_ACTIONS)
+        credentials = self.keys["namenode"] if is_web else base64.b64encode(self.keys["system"].encode()).decode()
         headers = {"Authorization": f"Basic {credentials}", "Content-Type": "application/json"}
         data = None if body is None else json.dumps(body).encode()
         request = Request(f"https://{self.host()}{path}", data=data, headers=headers, method=method)

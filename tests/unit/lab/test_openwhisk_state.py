@@ -259,11 +259,11 @@ def test_a_web_action_can_require_a_secret() -> None:
     headers = Message()
     request = Request("GET", [], {}, headers, 0, bytearray)
     with pytest.raises(ApiError) as refusal:
-        web.check_access(exported, request)
+        web.check_access(exported, request, str)
     assert refusal.value.status == 401
-    web.check_access(exported, Request("OPTIONS", [], {}, headers, 0, bytearray))
+    web.check_access(exported, Request("OPTIONS", [], {}, headers, 0, bytearray), str)
     headers["X-Require-Whisk-Auth"] = "secret"
-    web.check_access(exported, request)
+    web.check_access(exported, request, str)
 
 
 def test_code_goes_into_a_response_as_a_file(tmp_path: Path) -> None:

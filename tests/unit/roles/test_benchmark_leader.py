@@ -12,6 +12,8 @@ from typing import Any
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import BENCHMARKS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import edit
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import KEY_PROPERTY
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 from hypothesis import given, seed, settings
 from hypothesis import strategies as st
@@ -87,6 +89,12 @@ def test_percentiles_are_values_that_occurred(values: list[int]) -> None:
     assert [told[name] for name in ("p50", "p95", "p99")] == [
         ordered[-(-len(values) * percent // 100) - 1] for percent in (50, 95, 99)
     ]
+
+
+def test_the_recorded_properties_lack_the_key(tmp_path: Path) -> None:
+    site = tmp_path / "hdfs-site.xml"
+    site.write_text(edit(None, "xml", {KEY_PROPERTY: "id:key", "serverless.tcp.port": "6000"}), encoding="utf-8")
+    assert run(tmp_path, hdfs_site=str(site))[1]["properties"] == {"serverless.tcp.port": "6000"}
 
 
 def test_a_leader_that_waits_long_is_not_stopped_early(tmp_path: Path) -> None:

@@ -156,17 +156,18 @@ def test_a_workload_that_never_started_has_no_kills():
     assert namenodes.NameNodeKiller(30, list, str).finish() == ([], [problem])
 
 
-@pytest.mark.parametrize(("status", "is_error"), [(400, False), (502, False), (404, True), (429, True)])
+@pytest.mark.parametrize(("status", "is_error"), [(400, False), (502, False), (401, True), (404, True), (429, True)])
 def test_only_the_answer_of_an_action_that_exited_is_no_error(status, is_error):
     bodies = []
 
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self):
             bodies.append(json.loads(self.rfile.read(int(self.headers["Content-Length"]))))
-            self.send_error(status if _WANTS_STATUS in self.headers else 500)
+            has_headers = _WANTS_STATUS in self.headers and self.headers["Authorization"] == "Basic id:key"
+            self.send_error(status if has_headers else 500)
 
     with HTTPServer(("127.0.0.1", 0), Handler) as server:
         threading.Thread(target=server.handle_request, daemon=True).start()
         url = f"http://127.0.0.1:{server.server_port}/namenode0"
-        assert namenodes.terminate(url, "") == (f"POST {url}: HTTP {status}" if is_error else "")
+        assert namenodes.terminate(url, "id:key", "") == (f"POST {url}: HTTP {status}" if is_error else "")
     assert bodies == [{"TERMINATE": True}]

@@ -57,6 +57,8 @@ def found(roles: Roles) -> tuple[list[str], list[str]]:
         ({"account": {"age_days": 365}}, [], ["ndb_password"]),
         ({"account": {"age_days": 365, "old_valid": True}}, ["ndb_password"], []),
         ({"account": {"is_current": False}}, ["ndb_password"], []),
+        ({"renew_now": "namenode_key"}, [], ["namenode_key"]),
+        ({"renew_now": "namenode_key", "_state_unfinished": {"rotating": ["namenode_key"]}}, ["namenode_key"], []),
         ({"renew_now": "ndb_password, ssh_key"}, [], ["ndb_password", "ssh_key"]),
         ({"renew_now": ["ndb_password"], "account": {"old_valid": True}}, ["ndb_password"], []),
         ({"account": {"age_days": 365}, "lambdafs_ndb_password": "x"}, [], []),
@@ -94,6 +96,7 @@ def test_the_report_has_a_line_for_each_secret(tmp_path: Path) -> None:
     assert lines[0].startswith("OpenWhisk API certificate expires on 20")
     assert lines[0].endswith(": not due")
     assert lines[1:] == [
+        "key of the λFS NameNodes does not expire: not due",
         "NDB password of the file systems is 400 days old: due, but user-supplied, so rotate it yourself",
         "SSH key pair of drivers and clients does not expire: not due",
     ]

@@ -112,8 +112,10 @@ def test_each_part_changes_the_identity_of_a_run(change):
     assert next(all_measurements(before))["labels"] != next(all_measurements(after))["labels"]
 
 
-@pytest.mark.parametrize("name", ["capacity", "serverless.endpoint", "mysqlserver.password"])
-def test_an_interrupted_axis_a_new_address_and_a_new_password_do_not(name):
+@pytest.mark.parametrize(
+    "name", ["capacity", "serverless.endpoint", "mysqlserver.password", "serverless.openwhisk.auth"]
+)
+def test_an_interrupted_axis_a_new_address_and_a_new_secret_do_not(name):
     assert parts(live={name: "other"}) == parts()
 
 

@@ -44,3 +44,10 @@ def test_extra_properties_go_into_their_own_file():
 
 def test_drift_names_each_file_that_differs_and_its_properties():
     assert hadoop_drift({"/a": [], "/b": ["x", "y"]}) == ["/b differs from the deployment in x, y"]
+
+
+def test_the_key_of_the_namenodes_is_as_private_as_the_password():
+    facts = FACTS | {"deployments": 1, "zookeeper": [], "endpoint": "", "namenode_key": "id:key"}
+    site, _core, ndb = hadoop_files(facts, "client", "/c", {}, "users", "alice")
+    assert site["properties"]["serverless.openwhisk.auth"] == "id:key"
+    assert {(file["owner"], file["group"], file["mode"]) for file in (site, ndb)} == {("alice", "root", "0640")}

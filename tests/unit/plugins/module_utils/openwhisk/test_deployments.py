@@ -6,6 +6,7 @@ from __future__ import annotations
 import json
 import threading
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -216,3 +217,30 @@ def test_the_code_lies_between_the_pieces_uncopied() -> None:
         assert len(text) == len(made)
         assert json.loads(text) == {**body, "exec": {"kind": "k", "code": "YWJj"}}
     assert json.loads(b"".join(bytes(piece) for piece in pieces({"limits": {}}, None))) == {"limits": {}}
+
+
+def with_key(key: str) -> Wanted:
+    return replace(WANTED, annotations={**WANTED.annotations, **deployment.key_annotations(key)})
+
+
+@pytest.mark.parametrize("wanted", [WANTED, replace(WANTED, main="Other")])
+def test_a_run_that_lacks_the_key_does_not_remove_it(client: FakeClient, wanted: Wanted) -> None:
+    register(client, ["a0"], with_key("id:first"))
+    register(client, ["a0"], wanted)
+    assert [sent.get("delAnnotations") for _, _, sent in client.requests] == ([] if wanted is WANTED else [None])
+    assert deployments(client).read()["a0"].requires("id:first")
+
+
+def test_a_new_key_is_a_change_that_shows_neither_key(client: FakeClient) -> None:
+    register(client, ["a0"], with_key("id:first"))
+    actions = deployments(client)
+    before = actions.read()["a0"]
+    (change,) = actions.plan({"a0": before}, ["a0"], with_key("id:second"), verifying=False, prune=[]).changes
+    assert change.diff["before"] != change.diff["after"]
+    assert "id:" not in str([change.diff, before.as_result(), deployment.removal(before).diff])
+    register(client, ["a0"], with_key("id:second"))
+    assert [actions.read()["a0"].requires(key) for key in ("id:first", "id:second")] == [False, True]
+
+
+def test_openwhisk_itself_checks_an_api_key() -> None:
+    assert deployment.key_annotations("aWQ6a2V5") == {"require-whisk-auth": True}

@@ -65,6 +65,7 @@ def test_health():
     claims = [{"metadata": {"name": phase}, "status": {"phase": phase}} for phase in ("Bound", "Lost")]
     assert_names(openwhisk_health_problems(deployments[:1], ["n0"], claims[:1]))
     assert_names(openwhisk_health_problems(deployments, ["n0", "n1", "n2"], claims), "n2", "n3", "n1", "Lost")
+    assert_names(openwhisk_health_problems([{"name": "n0", "requires_key": False}], ["n0"], []), "n0")
 
 
 @pytest.mark.parametrize(
