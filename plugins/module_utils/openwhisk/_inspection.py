@@ -19,6 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import NAMENODE_CACHE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm.images import runtime_images
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._components import (
+    CONTROLLER,
     COUCHDB,
     INVOKER,
     NGINX,
@@ -53,7 +54,7 @@ def inspect(release: Release, node_group: str | None, timeout: float) -> dict[st
         "unlabeled_nodes": [name_of(node) for node in unlabeled],
         "has_scheduler": SCHEDULER in components.workloads,
         "queue": live_queue(components.workloads.get(NGINX, {})),
-        "runtime_images": runtime_images(components.workloads.get(INVOKER, {})),
+        "runtime_images": runtime_images(components.workloads.get(INVOKER) or components.workloads.get(CONTROLLER, {})),
         "invokers_created": [pod["metadata"]["creationTimestamp"] for pod in components.of(INVOKER)],
         "database": read_state(release, components.of(COUCHDB))[0],
         "needs_recovery": needs_recovery(release, components),

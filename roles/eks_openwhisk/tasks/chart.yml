@@ -18,5 +18,13 @@
   register: __eks_openwhisk_callers
   when: __lambdafs_on_aws and eks_openwhisk_ingress_type == 'LoadBalancer'
 
+- name: Report images whose tag has moved
+  ansible.builtin.debug:
+    msg: >-
+      The registry has another image than the deployment for {{ __eks_openwhisk_moved_images | join(', ') }}.
+      {{ 'This upgrade switches to it, which replaces the NameNodes' if __eks_openwhisk_follows_tags
+         else 'The deployment keeps its own; playbooks/upgrade.yml --tags openwhisk switches to the new one' }}
+  when: __eks_openwhisk_moved_images | length > 0
+
 - name: Install or upgrade the release
   ansible.builtin.import_tasks: helm.yml

@@ -126,15 +126,25 @@ __eks_openwhisk_settings:
 __eks_openwhisk_docker_registry: "{{ eks_openwhisk_values.docker.registry | default({}) }}"
 # The registry's password is passed in secret_values, because modules log the ordinary values
 __eks_openwhisk_registry_password: "{{ __eks_openwhisk_docker_registry.password | default('', true) | string }}"
-# The configured digests, and those that the preflight checks resolved for the NameNodes' images
-__eks_openwhisk_image_digests: >-
-  {{ (eks_openwhisk_runtimes
-      | lambdafs.cluster._image_digests(eks_openwhisk_image_registry | lambdafs.cluster._or_empty,
-                                                  __eks_openwhisk_images.images | default([]),
-                                                  __eks_openwhisk_cluster.runtime_images | default([]),
-                                                  __eks_openwhisk_docker_registry)
+# The digests of the runtimes' images. Whoever owns a tag can move it, so only upgrade.yml follows it
+__eks_openwhisk_follows_tags: "{{ __lambdafs_scope.playbook | default('') == 'upgrade' }}"
+__eks_openwhisk_digest_sources:
+  registry: "{{ eks_openwhisk_image_registry | lambdafs.cluster._or_empty }}"
+  findings: "{{ __eks_openwhisk_images.images | default([]) }}"
+  installed: "{{ __eks_openwhisk_cluster.runtime_images | default([]) }}"
+  docker_registry: "{{ __eks_openwhisk_docker_registry }}"
+__eks_openwhisk_kept_digests: >-
+  {{ eks_openwhisk_runtimes | lambdafs.cluster._image_digests(**__eks_openwhisk_digest_sources)
+     | combine(eks_openwhisk_image_digests) }}
+__eks_openwhisk_newest_digests: >-
+  {{ (eks_openwhisk_runtimes | lambdafs.cluster._image_digests(follows_tags=true, **__eks_openwhisk_digest_sources)
       if eks_openwhisk_image_check | bool else {})
      | combine(eks_openwhisk_image_digests) }}
+__eks_openwhisk_image_digests: >-
+  {{ __eks_openwhisk_newest_digests if __eks_openwhisk_follows_tags else __eks_openwhisk_kept_digests }}
+__eks_openwhisk_moved_images: >-
+  {{ __eks_openwhisk_newest_digests | dict2items | reject('in', __eks_openwhisk_kept_digests | dict2items)
+     | map(attribute='key') }}
 __eks_openwhisk_values: >-
   {{ __eks_openwhisk_settings | lambdafs.cluster.openwhisk_values(eks_openwhisk_values)
      | lambdafs.cluster._plain_values }}

@@ -109,17 +109,24 @@ def test_the_images_of_the_runtimes_are_kept_on_the_invoker_nodes() -> None:
 
 
 IMAGE = "scusemua/java8action:latest"
+UPGRADE = {"__lambdafs_scope": {"playbook": "upgrade"}}
 
 
 @pytest.mark.parametrize(
     ("given", "resolved", "installed", "expected"),
     [
-        ({}, "sha256:new", f"{IMAGE}@sha256:old", "sha256:new"),
+        ({}, "sha256:new", f"{IMAGE}@sha256:old", "sha256:old"),
+        ({"__lambdafs_scope": {"playbook": "site"}}, "sha256:new", f"{IMAGE}@sha256:old", "sha256:old"),
+        (UPGRADE, "sha256:new", f"{IMAGE}@sha256:old", "sha256:new"),
+        (UPGRADE, "", f"{IMAGE}@sha256:old", "sha256:old"),
+        ({}, "sha256:new", IMAGE, "sha256:new"),
+        ({}, "sha256:new", "scusemua/java8action:other@sha256:old", "sha256:new"),
         ({}, "", f"{IMAGE}@sha256:old", "sha256:old"),
         ({}, "", "scusemua/java8action:other@sha256:old", None),
         ({}, "", IMAGE, None),
         ({"eks_openwhisk_image_digests": {IMAGE: "sha256:own"}}, "sha256:new", IMAGE, "sha256:own"),
-        ({"eks_openwhisk_image_check": False}, "", f"{IMAGE}@sha256:old", None),
+        ({"eks_openwhisk_image_check": False}, "", f"{IMAGE}@sha256:old", "sha256:old"),
+        (UPGRADE | {"eks_openwhisk_image_check": False}, "", f"{IMAGE}@sha256:old", None),
         ({"eks_openwhisk_image_registry": "mirror.example"}, "", f"mirror.example/{IMAGE}@sha256:old", "sha256:old"),
     ],
 )
@@ -133,6 +140,19 @@ def test_the_namenode_image_is_pinned_to_its_digest(given, resolved, installed, 
     assert container["image"].endswith(f"@{expected}" if expected else IMAGE)
     assert container.get("imagePullPolicy") == ("IfNotPresent" if expected else None)
     assert ("IfNotPresent" if expected else "Always") in found.value("__eks_openwhisk_values.invoker.options")
+
+
+@pytest.mark.parametrize(
+    ("given", "resolved", "expected"),
+    [({}, "sha256:new", [IMAGE]), ({}, "sha256:old", []), ({"eks_openwhisk_image_digests": {IMAGE: "own"}}, "new", [])],
+)
+def test_a_tag_that_has_moved_is_reported(given, resolved, expected) -> None:
+    found = role(
+        __eks_openwhisk_images={"images": [{"image": IMAGE, "digest": resolved}]},
+        __eks_openwhisk_cluster={"runtime_images": [f"{IMAGE}@sha256:old"]},
+        **given,
+    )
+    assert found.value("__eks_openwhisk_moved_images") == expected
 
 
 @pytest.mark.parametrize("mirror", ["", "mirror.example/"])
