@@ -74,12 +74,16 @@ def test_nodes_that_join_after_a_resize_are_awaited(site: Site) -> None:
     site.play("site.yml", "--tags", "eks", "-e", f"lambdafs_eks_invoker_count={count}").succeeded()
 
 
+def admitted_ranges(site: Site) -> set[str]:
+    (group,) = site.client("ec2").describe_security_groups(GroupIds=balancer(site)["SecurityGroups"])["SecurityGroups"]
+    return {source["CidrIp"] for rule in group["IpPermissions"] for source in rule["IpRanges"]}
+
+
 def test_a_public_load_balancer_admits_only_named_ranges_and_the_deployment(site: Site) -> None:
     site.play(*OPENWHISK, *PUBLIC).succeeded()
     found = balancer(site)
     assert found["Scheme"] == "internet-facing"
-    (group,) = site.client("ec2").describe_security_groups(GroupIds=found["SecurityGroups"])["SecurityGroups"]
-    sources = {source["CidrIp"] for rule in group["IpPermissions"] for source in rule["IpRanges"]}
+    sources = admitted_ranges(site)
     assert {source for source in sources if not source.endswith(("/32", "/31"))} == {"203.0.113.0/24"}
     assert len(sources) > 1
     assert {port: one["Protocol"] for port, one in listeners(site).items()} == {80: "SSL", 443: "SSL"}
@@ -90,6 +94,7 @@ def test_a_load_balancer_that_stayed_public_fails_verify_and_is_replaced(site: S
     site.play("playbooks/verify.yml", "--tags", "openwhisk").failed("internet-facing", "eks_openwhisk_internal")
     site.play(*OPENWHISK).succeeded()
     assert balancer(site)["Scheme"] == "internal"
+    assert admitted_ranges(site) == {site.address("0.0/19"), site.address("128.0/19")}, "the deployment's subnets"
 
 
 def versions(site: Site) -> set[str]:

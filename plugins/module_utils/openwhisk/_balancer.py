@@ -1,6 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Checks the scheme of OpenWhisk's load balancer, and computes the source ranges of a public one."""
+"""Checks the scheme of OpenWhisk's load balancer, and computes its source ranges."""
 
 from __future__ import annotations
 
@@ -37,17 +37,25 @@ def scheme_problem(services: Sequence[Mapping[str, Any]], ingress: Mapping[str, 
     return ""
 
 
-def source_ranges(resources: Mapping[str, Sequence[Mapping[str, Any]]], named: Iterable[str]) -> list[str]:
-    """The source ranges of a public load balancer. Never empty, because Kubernetes would then allow all addresses.
+def source_ranges(
+    resources: Mapping[str, Sequence[Mapping[str, Any]]], named: Iterable[str], internal: bool = False
+) -> list[str]:
+    """The source ranges of a load balancer. Without any, Kubernetes allows all addresses.
+
+    A public one always has some. An internal one has none if no subnet is known, as in a cluster of the user's.
 
     Args:
-        resources: the deployment's instances, Elastic IPs and security groups. The deployment's own requests come
-            from their public addresses.
-        named: additional ranges. If empty, the ranges that have SSH access to the VMs are used.
+        resources: the deployment's subnets, from which its requests reach an internal load balancer; or its instances,
+            Elastic IPs and security groups, from whose public addresses they reach a public one.
+        named: additional ranges. If empty, a public one admits the ranges that have SSH access to the VMs.
+        internal: whether it is internal to the VPC.
 
     Raises:
         ValueError: one of the named ranges is not an IPv4 range.
     """
+    if internal:
+        subnets = [subnet["cidr_block"] for subnet in resources.get("subnets", [])]
+        return _collapsed(map(_network, [*subnets, *named])) if subnets else []
     operators = [
         source["cidr_ip"]
         for group in resources.get("security_groups", [])
@@ -59,7 +67,11 @@ def source_ranges(resources: Mapping[str, Sequence[Mapping[str, Any]]], named: I
     own = [vm["public_ip_address"] for vm in callers if vm.get("public_ip_address")]
     own += [address["public_ip"] for address in resources.get("elastic_ips", [])]
     networks = [*map(_network, list(named) or operators), *map(ipaddress.IPv4Network, own)]
-    return [str(network) for network in ipaddress.collapse_addresses(networks)] or ["127.0.0.1/32"]
+    return _collapsed(networks) or ["127.0.0.1/32"]
+
+
+def _collapsed(networks: Iterable[ipaddress.IPv4Network]) -> list[str]:
+    return [str(network) for network in ipaddress.collapse_addresses(networks)]
 
 
 def _network(text: str) -> ipaddress.IPv4Network:

@@ -94,7 +94,7 @@ def _annotations(settings: Settings) -> dict[str, str | None]:
         }
     if settings["internal"]:
         found[f"{CLASSIC_LOAD_BALANCER}-internal"] = "true"
-    elif settings.get("source_cidrs"):
+    if settings.get("source_cidrs"):
         found[_SOURCE_RANGES] = ",".join(settings["source_cidrs"])
     if settings["certificate_arn"] and not settings["internal"]:
         # Port 80 of a public load balancer requires TLS too. It cannot be removed, because the chart's own pods use it

@@ -79,7 +79,7 @@ __eks_openwhisk_settings:
   api_host_name: "{{ eks_openwhisk_api_host | lambdafs.cluster._or_empty }}"
   ingress_type: "{{ eks_openwhisk_ingress_type }}"
   internal: "{{ eks_openwhisk_internal | bool }}"
-  source_cidrs: "{{ [] if eks_openwhisk_internal | bool else __eks_openwhisk_sources }}"
+  source_cidrs: "{{ __eks_openwhisk_sources }}"
   subnets: "{{ __eks_openwhisk_callers.resources.subnets | default([]) }}"
   certificate_arn: "{{ __eks_openwhisk_iam.certificate.arn | default('') }}"
   tags: "{{ __lambdafs_tags }}"
@@ -150,7 +150,7 @@ __eks_openwhisk_values: >-
      | lambdafs.cluster._plain_values }}
 __eks_openwhisk_sources: >-
   {{ __eks_openwhisk_callers.resources | default({})
-     | lambdafs.cluster._source_ranges(eks_openwhisk_source_cidrs | lambdafs.cluster.as_list) }}
+     | lambdafs.cluster._source_ranges(eks_openwhisk_source_cidrs | lambdafs.cluster.as_list, eks_openwhisk_internal | bool) }}
 __eks_openwhisk_puller: >-
   {{ eks_openwhisk_runtimes | lambdafs.cluster.openwhisk_image_puller(__eks_openwhisk_settings) }}
 __eks_openwhisk_log_keeper: >-

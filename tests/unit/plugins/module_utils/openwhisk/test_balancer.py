@@ -58,6 +58,13 @@ def test_named_ranges_take_the_place_of_the_operators() -> None:
     assert source_ranges(RESOURCES, ["203.0.113.5"]) == ["192.0.2.1/32", "192.0.2.9/32", "203.0.113.5/32"]
 
 
+def test_an_internal_load_balancer_admits_the_deployments_subnets_and_named_ranges() -> None:
+    resources = {**RESOURCES, "subnets": [{"cidr_block": f"10.0.{third}.0/20"} for third in (0, 16, 128)]}
+    assert source_ranges(resources, [], internal=True) == ["10.0.0.0/19", "10.0.128.0/20"]
+    assert source_ranges(resources, ["10.1.0.5"], internal=True)[2:] == ["10.1.0.5/32"]
+    assert source_ranges({}, ["10.1.0.5"], internal=True) == [], "the unknown nodes would be locked out"
+
+
 def test_no_ranges_admit_nobody() -> None:
     assert source_ranges({}, []) == ["127.0.0.1/32"]
 
