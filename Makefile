@@ -165,12 +165,13 @@ e2e-all: test-setup ## all end-to-end shards
 	@$(SHARDS_TOOL) run e2e-all
 
 .PHONY: bench
-bench: venv system-test ## time site.yml (first run, reruns, many clients), the metadata schema, backup and restore, an experiment's reset, and the registration of NameNodes
+bench: venv system-test ## time site.yml (first run, reruns, many clients), the metadata schema, backup and restore, an experiment's reset and results, and the registration of NameNodes
 	$(call heading,bench)
 	@bench/run.sh $(RERUNS)
 	@PYTHONPATH=collections python -m bench.schema
 	@PYTHONPATH=collections python -m bench.backup
 	@PYTHONPATH=collections python -m bench.reset
+	@PYTHONPATH=collections python -m bench.results
 	@python bench/whisk.py
 
 ##@ Set up

@@ -73,7 +73,7 @@ def main(arguments: Sequence[str]) -> str | None:
     output = options.output or options.directories[0]
     try:
         report = draw_report(options.directories, output, names=dict(options.rename))
-        report.write()
+        unstored = report.write()
     except ExperimentError as error:
         return "\n".join(error.problems)
     except OSError as error:
@@ -85,9 +85,14 @@ def main(arguments: Sequence[str]) -> str | None:
     print(report.ratios)
     for run in report.invalid_runs:
         print(f"Invalid: {run}")
-    if report.notice:
-        print(report.notice)
+    for notice in filter(None, (report.notice, unstored)):
+        print(notice)
     print(f"{report.runs} runs are in {output}: {', '.join(str(file.relative_to(output)) for file in report.files)}")
+    if report.is_incomplete:
+        return (
+            f"Runs of the Spotify workload lack the files that {output / 'ratios.txt'} names, expected all logs and "
+            "samples of a run without a summary: restore them, and draw again"
+        )
     return figure_problem() or None
 
 

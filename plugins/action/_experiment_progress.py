@@ -11,8 +11,8 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._progress import cost_so_far, progress
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import read_definition
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import read_definition
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
 
 

@@ -14,7 +14,14 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import fi
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import UNTHROTTLED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import build_warnings, register_builds
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import peak_inodes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._matching import check_throughputs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._notices import moved_notices, stored_notices
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import DEFINITION, read_definition
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.earlier_formats import (
+    earlier_folder,
+    has_earlier_format,
+    has_earlier_mix,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import (
     COMMON,
@@ -25,14 +32,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file i
     setting_defaults,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import estimate, paths_of, plan_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import read_definition
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import (
-    DEFINITION,
-    earlier_folder,
-    has_earlier_format,
-    has_earlier_mix,
-    read_results,
-)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import (
     WRITE_ONLY_DEPLOYMENTS,
 )
@@ -69,8 +69,9 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             directory = Path(given["folder"]) / definition["name"]
             stored = read_definition(directory) if (directory / DEFINITION).exists() else {}
             definition |= register_builds(stored.get("builds", {}), given["builds"], given["build_label"].strip())
-            earlier = has_earlier_format(directory) or has_earlier_mix(stored, definition)
+            earlier = has_earlier_format(stored) or has_earlier_mix(stored, definition)
             results = [] if earlier else read_results(directory)
+            check_throughputs(definition, results)
             notices, earlier_tables = stored_notices(definition, stored, results, directory)
             if earlier:
                 notices += moved_notices(read_results(directory), earlier_folder(directory))

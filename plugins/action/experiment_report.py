@@ -37,12 +37,11 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             report = draw_report(directories, Path(given["path"]), given["prices"])
         except ExperimentError as error:
             return result | {"failed": True, "msg": "\n".join(error.problems)}
-        if not self._task.check_mode:
-            report.write()
-        if report.notice:
-            Display().warning(report.notice)
+        unstored = "" if self._task.check_mode else report.write()
+        for notice in filter(None, (report.notice, unstored)):
+            Display().warning(notice)
         result |= {
-            "changed": bool(report.before or report.outdated),
+            "changed": bool(report.before or report.outdated or (report.summaries and not unstored)),
             "files": [str(file) for file in report.files],
             "runs": report.runs,
             "ratios": report.ratios,

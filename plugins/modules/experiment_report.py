@@ -16,7 +16,8 @@ description:
   - C(panels/) has each panel of the figures as a PDF of one column's width, and C(*-caption.txt) their captions.
   - Without O(prices), an experiment has those of its last report.
   - The same results produce identical files. It replaces only the files of an earlier report.
-  - If that report has runs that the new one lacks, it is first copied to a numbered directory in C(earlier/).
+  - If that report has numbers that the new one lacks, it is first copied to a numbered directory in C(earlier/).
+  - A run without a C(summary.json) gets one, if its directory is writable.
   - Without matplotlib, it writes the table and the manifest, and reports what to install.
 author:
   - lambdafs.cluster developers (@lambdafs)

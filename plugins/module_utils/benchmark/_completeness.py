@@ -53,6 +53,13 @@ def completeness_problems(directory: Path, manifest: Mapping[str, Any]) -> list[
     return problems
 
 
+def has_workload_end(file: Path) -> bool:
+    """Whether a VM's log reaches the end of the Spotify workload."""
+    return any(
+        match and match.lastgroup in ("lambdafs_ms", "hopsfs_ms") for match in map(_EVENT.search, lines_of(file))
+    )
+
+
 def pending_problems(query: Mapping[str, Any]) -> list[str]:
     """Why a run is invalid, given the result of `_openwhisk_namenodes_info`. Requests to a pending pod stall."""
     if query.get("skipped"):

@@ -7,16 +7,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.output import Trial
-
 Pods = Mapping[str, Mapping[str, Any]]
 
 TIERS = {"clients": "clients", "namenodes": "NameNodes", "ndb": "NDB", "zookeeper": "ZooKeeper"}
 SATURATED_PERCENT = 85
 _MIN_SAMPLED_SECONDS = 1
-# Release 0.6.0 sampled at most this many VMs of a tier, in whole seconds that also covered the pauses between trials
-_STORED_VMS, _STORED_MIN_TRIAL_SECONDS = 3, 10
 
 
 def cpu_facts(
@@ -93,21 +88,3 @@ def _shared_hosts(
             by_host.setdefault(host, {"namenodes"} if hostvars[host].get("private_ip_address") in nodes else set())
             by_host[host].add(tier)
     return [list(own) for own in sorted({tuple(sorted(own)) for own in by_host.values() if len(own) > 1})]
-
-
-def stored_cpu_percent(manifest: Mapping[str, Any], trials: Sequence[Trial]) -> Mapping[str, int]:
-    """A run's `cpu_percent`. Of a run of release 0.6.0, only the values that its coarser samples support."""
-    percents: Mapping[str, int] = manifest.get("cpu_percent", {})
-    if "cpu_sampled_seconds" in manifest:
-        return percents
-    if min(trial.seconds or 0 for trial in trials) < _STORED_MIN_TRIAL_SECONDS:
-        return {}
-    groups = {"namenodes": "namenode_hopsfs", "ndb": "ndb_datanode", "zookeeper": "zookeeper"}
-    sizes = {tier: manifest.get("tiers", {}).get(group, {}).get("count", 0) for tier, group in groups.items()}
-    sizes["clients"] = manifest["labels"]["clients"] + 1
-    return {
-        tier: percent
-        for tier, percent in percents.items()
-        if (sizes[tier] <= _STORED_VMS or percent >= SATURATED_PERCENT)
-        and (tier, manifest["labels"]["system"]) != ("namenodes", LAMBDAFS)
-    }

@@ -17,7 +17,7 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.output import Trial, read_number, read_trials
 
 DEFAULT_MAX_FAILED_PERCENT = 1.0
-_LEADER_LOG = "leader.log"
+LEADER_LOG = "leader.log"
 # The branch for HopsFS prints the failures as a Java double: 65536.0, or 1.2E7
 _COUNT = re.compile(r"Number of (successful|failed) operations: ([0-9.E]+)")
 # λFS's client logs this, and then returns an empty result, which the utility can count as a success
@@ -26,7 +26,7 @@ _ERROR_STATUS = re.compile(r"Received HTTP response code (\d+) for batched HTTP 
 
 def log_files(directory: Path) -> list[Path]:
     """The logs of a run, one for each VM."""
-    return [*directory.glob(_LEADER_LOG), *sorted(directory.glob("follower-*.log"))]
+    return [*directory.glob(LEADER_LOG), *sorted(directory.glob("follower-*.log"))]
 
 
 def lines_of(file: Path) -> Iterator[str]:
@@ -37,7 +37,7 @@ def lines_of(file: Path) -> Iterator[str]:
 
 def measured_trials(directory: Path, warmup_trials: int) -> list[Trial]:
     """The trials in the leader's log that follow the warm-up."""
-    file = directory / _LEADER_LOG
+    file = directory / LEADER_LOG
     return read_trials(lines_of(file))[warmup_trials:] if file.is_file() else []
 
 

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.latency import corrected_latencies
 
 SECRET = re.compile(
     r"(?i)password|passphrase|secret|token|credential|private_key$|access_key|(?:^|[._])auth(?:_system|_guest)?$"
@@ -45,6 +46,10 @@ def benchmark_manifest(facts: Mapping[str, Any], hostvars: Mapping[str, Mapping[
     for tier, hosts in facts["tiers"].items():
         if spot := sum(hostvars[host].get("ec2_instance_lifecycle") == "spot" for host in hosts):
             tiers[tier]["spot"] = spot
+    if (outcome := facts.get("outcome", {})).get("latency_ms"):
+        operations = outcome.get("operations", {}).get("successful", 0)
+        corrected = corrected_latencies(outcome, facts["system"], facts["benchmark"], operations)
+        facts = {**facts, "outcome": {**outcome, **corrected}}
     return {
         "format": 1,
         **without_secrets({key: value for key, value in facts.items() if key not in ("tiers", "instances")}),

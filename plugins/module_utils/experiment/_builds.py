@@ -12,10 +12,10 @@ import hashlib
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.earlier_formats import unlabeled_build
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import key_of
 
-UNKNOWN = "unknown"
 # The label of the build that others are compared with
 BASELINE = "baseline"
 _ID_LENGTH = 12
@@ -92,8 +92,7 @@ def build_warnings(definition: Mapping[str, Any]) -> Iterator[str]:
 
 
 def build_of(definition: Mapping[str, Any], manifest: Mapping[str, Any]) -> tuple[str, str]:
-    """Return the ID and the label of a run's build. Older runs recorded at most the checksum of Hadoop's archive."""
+    """Return the ID and the label of a run's build."""
     if build := manifest["labels"].get("build"):
         return build, definition.get("builds", {}).get(build, {}).get("label", "")
-    checksum = manifest.get("versions", {}).get("hadoop_archive_checksum", "").rpartition(":")[2]
-    return f"{UNKNOWN}-{checksum[:_ID_LENGTH]}" if checksum else UNKNOWN, ""
+    return unlabeled_build(manifest), ""

@@ -21,7 +21,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
     NAMENODE_MEMORY,
     TOTAL_LIMIT,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import (
     NOT_SATURATED,
     QUEUE_LIMIT,
@@ -33,6 +32,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._satur
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup import NAMENODE_VCPUS, PLACEMENT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import UNLABELED
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.earlier_formats import UNKNOWN
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import (
     CREATING_FILES,
     MEASURED,
@@ -50,7 +50,7 @@ def plain_series_name(row: Row, *, with_experiment: bool, among: Sequence[Row]) 
     if row.name:
         return row.name
     parts = (SYSTEM_NAMES[row.system], row.experiment if with_experiment else "", build_name(row, among))
-    return ", ".join(filter(None, (*parts, mode_name(row, among), *_setting_names(row, among))))
+    return ", ".join(filter(None, (*parts, mode_name(row, among), *_setting_names(row, among), row.testbed)))
 
 
 def renamed(rows: Sequence[Row], names: Mapping[str, str]) -> list[Row]:
@@ -143,6 +143,12 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
         yield f"The mixed workload differed between runs: {mixes[0]:g}% to {mixes[-1]:g}% writes."
     if unthrottled := sorted({row.distribution for row in rows}.intersection(UNTHROTTLED)):
         yield f"With {' and '.join(unthrottled)}, the mixed workload runs unthrottled."
+
+
+def missing_notes(rows: Sequence[Row]) -> Iterator[str]:
+    """For a caption: a note if runs of the Spotify workload have lost their timeline or their latencies."""
+    if count := sum(bool(row.missing) for row in rows if row.operation == "random_workload"):
+        yield f"The logs or samples of {count} run{'s' * (count > 1)} are incomplete, so what needs them is omitted."
 
 
 def throughput_notes(rows: Sequence[Row]) -> Iterator[str]:

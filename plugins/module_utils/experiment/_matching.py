@@ -10,13 +10,15 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import DEPLOYMENT_AXES, SCHEDULER
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import TUNING
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import DEFINITION
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import Definition, Run, all_measurements
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import (
-    DEFINITION,
+    RESTORE_RUN,
     Result,
     key_of,
-    successes,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.summary import SUMMARY
 
 # The labels that separate the series of one system
 SERIES_LABELS = ("build", SCHEDULER, TUNING)
@@ -58,7 +60,9 @@ def matches_of(definition: Definition, results: Sequence[Result]) -> Iterator[Ma
     """The stored runs for each run of an experiment, in its order. Repetitions beyond the file's number count too."""
     valid: dict[str, list[Result]] = {}
     invalid: dict[str, list[Result]] = {}
-    for result in successes(results).values():
+    # Of the runs with the same labels on the same machines, the latest counts
+    latest = {(result.key, *result.testbed.values()): result for result in results if not result.problems}
+    for result in latest.values():
         if has_known_build(definition, result):
             valid.setdefault(key_across_series(result.manifest.get("labels") or {}), []).append(result)
     for result in results:
@@ -68,6 +72,23 @@ def matches_of(definition: Definition, results: Sequence[Result]) -> Iterator[Ma
     for run in all_measurements({**definition, "repetitions": max([definition["repetitions"], *stored])}):
         key = key_across_series(run["labels"])
         yield Match(run, valid.get(key, []), invalid.get(key, []))
+
+
+def check_throughputs(definition: Definition, results: Sequence[Result]) -> None:
+    """Check that no run of the tables has lost its throughput, so that no mean is that of the other repetitions.
+
+    Raises:
+        ExperimentError: one has.
+    """
+    valid = (result for match in matches_of(definition, results) for result in match.valid)
+    if lost := [result for result in valid if result.manifest.get("plan", {}).get("done") and not result.trials]:
+        raise ExperimentError(
+            [
+                f"The valid run {result.folder} has no throughput, expected it in {SUMMARY} or its log"
+                f" ({'; '.join(result.summary.missing())}): {RESTORE_RUN}"
+                for result in lost
+            ]
+        )
 
 
 def left_out(definition: Definition, results: Sequence[Result]) -> dict[str, str]:

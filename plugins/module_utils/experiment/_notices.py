@@ -20,8 +20,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._match
     valid_measurements,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._stored_report import directory_for_definition
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import EARLIER
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import Definition
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import EARLIER, Result, key_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import Result, key_of
 
 _SHOWN_REASONS = 8
 

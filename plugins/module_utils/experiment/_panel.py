@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any
 with suppress(ImportError):  # figure_problem reports it
     import matplotlib as mpl
     from matplotlib.figure import Figure
+    from matplotlib.layout_engine import ConstrainedLayoutEngine
     from matplotlib.lines import Line2D
 
 if TYPE_CHECKING:
@@ -65,10 +66,10 @@ def style_handles(columns: Columns, marker: str) -> list[Line2D]:
     ]
 
 
-def panel_files(panels: Sequence[Panel], style: Mapping[Any, Any]) -> dict[str, bytes]:
+def panel_files(panels: Sequence[Panel]) -> dict[str, bytes]:
     """Each panel as a PDF, by its path in the results directory."""
     files = {}
-    with mpl.rc_context({**style, **_PDF_STYLE}):
+    with mpl.rc_context(_PDF_STYLE):
         for panel in panels:
             buffer = io.BytesIO()
             panel_figure(panel).savefig(buffer, format="pdf", metadata={"CreationDate": None})
@@ -96,16 +97,27 @@ def panel_figure(panel: Panel) -> Figure:
     for line in legend.get_lines():
         line.set(markersize=mpl.rcParams["lines.markersize"], linewidth=mpl.rcParams["lines.linewidth"])
     figure.set_figheight(_PLOT_INCHES + box.height / figure.dpi)
-    rotate_crowded_labels(figure)
+    lay_out(figure)
     return figure
 
 
-def rotate_crowded_labels(figure: Figure) -> None:
-    """Rotate the labels of the horizontal axes if some touch, and skip those that are too close even then."""
-    figure.draw_without_rendering()
+def lay_out(figure: Figure) -> None:
+    """Arrange a finished figure once. Otherwise each savefig would arrange it again, and draw it twice."""
+    engine = ConstrainedLayoutEngine()
+    engine.execute(figure)
+    if _has_crowded_labels(figure):
+        _rotate_labels(figure)
+        engine.execute(figure)
+    figure.set_layout_engine(None)
+
+
+def _has_crowded_labels(figure: Figure) -> bool:
     boxes = ([label.get_window_extent() for label in axes.get_xticklabels()] for axes in figure.axes)
-    if not any(right.x0 - left.x1 < _LABEL_GAP for own in boxes for left, right in pairwise(own)):
-        return
+    return any(right.x0 - left.x1 < _LABEL_GAP for own in boxes for left, right in pairwise(own))
+
+
+def _rotate_labels(figure: Figure) -> None:
+    """Rotate the labels of the horizontal axes, and skip those that are too close even then."""
     for axes in figure.axes:
         axes.tick_params(axis="x", labelrotation=90)
         end = 0.0

@@ -48,7 +48,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._satur
     saturated_tiers,
     saturation_notes,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, grouped, size_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, grouped, size_of, values_of
 
 _WIDTH = 110
 _MISSING = "-"
@@ -199,7 +199,7 @@ def _point_table(points: Sequence[Runs], rows: Sequence[Row], size: str) -> Iter
         ["runs", *(str(len(runs)) for runs in points)],
     ]
     for column, title in {THROUGHPUT: "operations/s", LATENCY: "mean latency (ms)"}.items():
-        values = ([getattr(row, column) for row in runs if getattr(row, column) is not None] for runs in points)
+        values = (values_of(runs, column) for runs in points)
         columns.append([title, *(_number(fmean(own) if own else None) for own in values)])
     return _aligned([*columns, *_limit_columns([(runs,) for runs in points])])
 

@@ -6,9 +6,11 @@ from __future__ import annotations
 
 import math
 import warnings
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from statistics import fmean
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.testbeds import shared_parts
 
 try:
     from scipy import stats
@@ -25,16 +27,18 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper
     THROUGHPUT,
     paper_figure,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, grouped, size_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, grouped, size_of, values_of
 
 CONFIDENCE = 0.95
 # Why a ratio has no interval
 NOT_MEASURED, ONE_RUN, NO_VARIATION, NO_SCIPY = "not measured", "one run", "no variation", "needs scipy"
+MISSING_FILES = "missing files"
 # A system's baseline is the first of these that was measured
 _BASELINES = {LAMBDAFS: (HOPSFS, HOPSFS_CACHE), HOPSFS_CACHE: (HOPSFS,)}
 
 # The repetitions of one series at one point
 Runs = Sequence[Row]
+Series = tuple[str, ...]
 
 
 @dataclass(frozen=True)
@@ -68,7 +72,15 @@ def comparisons_of(rows: Sequence[Row]) -> list[Comparison]:
     """Compare the series wherever they had the same load. One without a baseline is compared along its axis."""
     size = size_of(rows)
     points = grouped(rows, lambda row: (row.operation, row.clients, getattr(row, size), *row.setup.load.items()))
-    pairs = [pair for point in points for pair in _pairs(grouped(point, Row.series))]
+    by_series = [{runs[0].series(): runs for runs in grouped(point, Row.series)} for point in points]
+    baselines = _baselines(rows, by_series)
+    pairs = [
+        (runs, point[baseline])
+        for point in by_series
+        for series, runs in point.items()
+        for baseline in baselines[series]
+        if baseline in point
+    ]
     compared = {runs[0].series() for pair in pairs for runs in pair}
     found = [_compare(runs, baseline, has_paper=runs[0].system != baseline[0].system) for runs, baseline in pairs]
     alone = (row for row in rows if row.series() not in compared)
@@ -80,20 +92,28 @@ def comparisons_of(rows: Sequence[Row]) -> list[Comparison]:
     return found
 
 
-def _pairs(series: Sequence[Runs]) -> Iterator[tuple[Runs, Runs]]:
-    """Each series of one point with the baseline system, and with the baseline build of its own system."""
-    for runs in series:
-        own = runs[0]
-        other = next(
-            (name for name in _BASELINES.get(own.system, ()) if any(one[0].system == name for one in series)), ""
-        )
-        for system in (other, own.system):
-            candidates = [one for one in series if one[0].system == system]
-            if system == other:
-                candidates = [one for one in candidates if one[0].experiment == own.experiment] or candidates
-            baseline = min(candidates, key=lambda one: one[0].build_label != BASELINE, default=runs)
-            if baseline is not runs:
-                yield runs, baseline
+def _baselines(rows: Sequence[Row], points: Sequence[Collection[Series]]) -> dict[Series, list[Series]]:
+    """For each series, the baseline system and the baseline build of its own system. They hold for all its points."""
+    experiments = list(dict.fromkeys(row.experiment for row in rows))
+    # A run's name begins with its time
+    ranked = sorted(rows, key=lambda row: (row.build_label != BASELINE, experiments.index(row.experiment), row.run))
+    leaders = [own[0] for own in grouped(ranked, lambda row: (row.experiment, row.system, row.testbed))]
+    found = {}
+    for own, *_others in grouped(rows, Row.series):
+        met = {series for point in points if own.series() in point for series in point}
+        candidates = [leader for leader in leaders if leader.series() in met]
+        found[own.series()] = [one.series() for one in _baselines_of(own, candidates) if one.series() != own.series()]
+    return found
+
+
+def _baselines_of(own: Row, candidates: Sequence[Row]) -> Iterator[Row]:
+    """The first candidate of the baseline system, if possible of the same experiment, and of the row's own system."""
+    nearest = sorted(candidates, key=lambda one: -shared_parts(one.testbed, own.testbed))
+    for system in _BASELINES.get(own.system, ()):
+        if others := [one for one in nearest if one.system == system]:
+            yield min(others, key=lambda one: one.experiment != own.experiment)
+            break
+    yield from [one for one in nearest if one.system == own.system][:1]
 
 
 def _compare(runs: Runs, baseline: Runs, *, has_paper: bool) -> Comparison:
@@ -113,7 +133,9 @@ def ratio_of(runs: Runs, baseline: Runs, column: str) -> Ratio:
     Runs of the Spotify workload that had the same seed, and so the same bursts, are paired instead.
     """
     # A latency of 0 is below the resolution of the samples
-    sides = [[row for row in side if getattr(row, column)] for side in (runs, baseline)]
+    sides = [
+        [row for row in side if getattr(row, column)] if values_of(side, column) else [] for side in (runs, baseline)
+    ]
     by_seed = [{row.seed: row for row in side if row.seed} for side in sides]
     shared = sorted(by_seed[0].keys() & by_seed[1].keys())
     is_paired = bool(shared) and all(len(seeds) == len(side) for seeds, side in zip(by_seed, sides, strict=True))
@@ -122,7 +144,7 @@ def ratio_of(runs: Runs, baseline: Runs, column: str) -> Ratio:
     ours, theirs = ([math.log(getattr(row, column)) for row in side] for side in sides)
     counts = (len(ours), len(theirs))
     if not min(counts):
-        return Ratio(counts, note=NOT_MEASURED)
+        return Ratio(counts, note=MISSING_FILES if any(row.missing for row in (*runs, *baseline)) else NOT_MEASURED)
     value = math.exp(fmean(ours) - fmean(theirs))
     if min(counts) == 1:
         return Ratio(counts, value, note=ONE_RUN)

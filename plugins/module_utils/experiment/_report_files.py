@@ -8,6 +8,7 @@ import json
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -16,17 +17,31 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import renamed
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._notices import left_out_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio_table import ratio_tables
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratios import NO_SCIPY
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._stored_report import (
+    FIGURES,
+    keep_report,
+    stored_panels,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import (
+    EARLIER,
+    LATENCY_TABLE,
     MANIFEST,
     TABLE,
-    keep_report,
+    TIMELINE_TABLE,
+    replace_file,
     stored_manifest,
-    stored_panels,
+    stored_rows,
+    table_rows,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_problem, files_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of, table_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import EARLIER
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import (
+    new_summaries,
+    read_results,
+    store_summaries,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.workload import workload_runs, workload_tables
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.workload_figure import workload_images
 
@@ -38,9 +53,11 @@ class Report:
     Attributes:
         files: the content of each file.
         before: the previous content of those that change.
-        outdated: the panels of the previous report that no longer have data.
-        kept: the files that preserve the previous report, if it has runs that this one lacks.
-        notice: says where those runs remain; empty if there are none.
+        outdated: the files of the previous report that no longer have data.
+        kept: the files that preserve the previous report, if it has numbers that this one lacks.
+        notice: says where those numbers remain; empty if there are none.
+        summaries: the summaries that runs lacked.
+        is_incomplete: whether a run of the Spotify workload has lost its timeline or its latencies.
         runs: the number of runs in the tables.
         ratios: the table of ratios as text.
         invalid_runs: each invalid run with its first problem.
@@ -51,18 +68,21 @@ class Report:
     outdated: Sequence[Path]
     kept: Mapping[Path, bytes]
     notice: str
+    summaries: Mapping[Path, bytes]
+    is_incomplete: bool
     runs: int
     ratios: str
     invalid_runs: list[str]
 
-    def write(self) -> None:
-        """Bring the directory up to date."""
+    def write(self) -> str:
+        """Bring the directory up to date. Returns a notice if summaries could not be stored."""
         for file, content in self.kept.items():
-            _replace(file, content)
+            replace_file(file, content)
         for file in self.outdated:
             file.unlink()
         for file in reversed(list(self.before)):  # the manifest first, which shows whose the others are
-            _replace(file, self.files[file])
+            replace_file(file, self.files[file])
+        return store_summaries(self.summaries)
 
 
 def draw_report(
@@ -87,12 +107,13 @@ def draw_report(
 
 
 def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names: Mapping[str, str]) -> Report:
-    rows, manifest = report_of(directories, prices)
+    read = cache(read_results)
+    rows, manifest = report_of(directories, prices, read)
     rows = renamed(rows, names)
     discarded = sum((Counter(one["discarded"]) for one in manifest["experiments"]), Counter())
-    ratios = ratio_tables(rows, discarded, list(_left_out_notes(manifest)))
+    ratios = ratio_tables(rows, discarded, [*_left_out_notes(manifest), *_missing_notes(manifest)])
     figures = files_of(rows)
-    if runs := workload_runs(directories, rows):
+    if runs := workload_runs(rows):
         figures |= {f"{name}.csv": table.encode() for name, table in workload_tables(runs).items()}
         figures |= workload_images(runs)
     previous = stored_manifest(path)
@@ -112,9 +133,48 @@ def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names:
         raise ExperimentError([f"{problem}: move these files away, and run again"])
     # A panel that no longer has data must not be mistaken for a current one
     outdated = [file for file in stored_panels(path) if f"panels/{file.name}" not in panels]
-    earlier, kept = keep_report(path, contents[TABLE])
-    notice = f"The previous tables in {path} had runs that the new ones lack: they stay in {earlier}" if earlier else ""
-    return Report(files, before, outdated, kept, notice, len(rows), ratios["txt"], _invalid_runs(manifest))
+    # The figures may be all that is left of the files that are now missing
+    has_lost = bool(_missing(manifest) - _missing(previous)) or _loses_intervals(path, contents)
+    earlier, kept = keep_report(path, contents, has_lost=has_lost)
+    if kept:
+        replaced = (LATENCY_TABLE, TIMELINE_TABLE, *(() if figure_problem() else FIGURES))
+        outdated += [path / name for name in replaced if previous and name not in contents and (path / name).is_file()]
+    notice = f"The previous report in {path} had numbers that the new one lacks: they stay in {earlier}"
+    return Report(
+        files,
+        before,
+        outdated,
+        kept,
+        notice if earlier else "",
+        new_summaries(result for directory in directories for result in read(directory)),
+        any(run.row.missing for run in runs),
+        len(rows),
+        ratios["txt"],
+        _invalid_runs(manifest),
+    )
+
+
+def _missing(manifest: Mapping[str, Any]) -> set[tuple[str, str]]:
+    """Each run of a report that lacks files, with those files."""
+    return {item for experiment in manifest.get("experiments", []) for item in experiment.get("missing", {}).items()}
+
+
+def _loses_intervals(path: Path, contents: Mapping[str, bytes]) -> bool:
+    lacks_scipy = any(row["note"] == NO_SCIPY for row in table_rows(contents["ratios.csv"]))
+    return lacks_scipy and any(row.get("ci_low") for row in stored_rows(path / "ratios.csv"))
+
+
+def _missing_notes(manifest: Mapping[str, Any]) -> Iterator[str]:
+    for experiment in manifest["experiments"]:
+        runs: dict[str, list[str]] = {}
+        for run, files in experiment["missing"].items():
+            runs.setdefault(files, []).append(run)
+        if runs:
+            causes = " ".join(f"In {', '.join(names)}, {files}." for files, names in runs.items())
+            yield (
+                f"Runs of {experiment['definition']['name']} lack files that no summary replaces, so the values that"
+                f" need them are empty. {causes}"
+            )
 
 
 def _left_out_notes(manifest: Mapping[str, Any]) -> Iterator[str]:
@@ -132,11 +192,3 @@ def _invalid_runs(manifest: Mapping[str, Any]) -> list[str]:
         for experiment in manifest["experiments"]
         for run, problems in experiment["problems"].items()
     ]
-
-
-def _replace(file: Path, content: bytes) -> None:
-    """Write a file atomically."""
-    file.parent.mkdir(parents=True, exist_ok=True)
-    draft = file.with_name(f".{file.name}.new")
-    draft.write_bytes(content)
-    draft.replace(file)

@@ -11,7 +11,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_us
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import TOTAL_LIMIT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import CREATING_FILES
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, values_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._haproxy import WAIT_MS
 
 NOT_SATURATED = "none"
@@ -28,7 +28,7 @@ def saturated_tiers(runs: Sequence[Row]) -> str:
 
 
 def _percents(runs: Sequence[Row], tier: str) -> list[int]:
-    return [value for row in runs if (value := getattr(row, f"cpu_{tier}_percent")) is not None]
+    return values_of(runs, f"cpu_{tier}_percent")
 
 
 def _is_fully_sampled(runs: Sequence[Row]) -> bool:

@@ -4,48 +4,57 @@
 
 from __future__ import annotations
 
-import csv
-import io
-import json
-from collections.abc import Mapping
-from contextlib import suppress
+import re
+from collections.abc import Mapping, Sequence
 from itertools import count
 from pathlib import Path
-from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import DEFINITION, EARLIER
-
-MANIFEST, TABLE = "manifest.json", "results.csv"
-# The files of a report, except its panels. The table is last, so a copy that has it is complete
-_FILES = (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import (
+    DEFINITION,
+    EARLIER,
+    LATENCY_TABLE,
     MANIFEST,
-    "ratios.txt",
-    "ratios.csv",
-    "latency.csv",
-    "timeline.csv",
-    *(f"{figure}{end}" for figure in ("figure", "latency", "timeline") for end in (".svg", ".png", "-caption.txt")),
     TABLE,
+    TIMELINE_TABLE,
+    stored_manifest,
+    stored_rows,
+    table_rows,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.earlier_formats import reported_prices
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
 
-
-def stored_manifest(directory: Path) -> dict[str, Any]:
-    """The manifest of the report in a directory; empty if there is none."""
-    with suppress(OSError, ValueError):
-        found = json.loads((directory / MANIFEST).read_text(encoding="utf-8-sig"))
-        if isinstance(found, dict) and "experiments" in found:
-            return found
-    return {}
+FIGURES = tuple(
+    f"{name}{end}" for name in ("figure", "latency", "timeline") for end in (".svg", ".png", "-caption.txt")
+)
+# The files of a report, except its panels. The table is last, so a copy that has it is complete
+_FILES = (MANIFEST, "ratios.txt", "ratios.csv", LATENCY_TABLE, TIMELINE_TABLE, *FIGURES, TABLE)
+_NUMBER = re.compile(r"-?[0-9]+(\.[0-9]+)?([eE][-+]?[0-9]{1,3})?")
+# The columns of text that tell the rows of a table apart
+_NAMES = ("experiment", "run", "operation")
+# The columns whose numbers are no measurement of their row's run
+_EDITABLE = ("build_label", "discarded_runs", "paper_figure")
 
 
 def stored_prices(name: str, *directories: Path) -> Prices:
-    """An experiment's prices in the first of these reports that has it; empty for the built-in list."""
+    """An experiment's prices in the first of these reports that has it; empty for the built-in list.
+
+    Raises:
+        ExperimentError: the last directory has tables, but their manifest is lost.
+    """
     for manifest in map(stored_manifest, directories):
         for experiment in manifest.get("experiments", []):
             if experiment["definition"]["name"] == name:
-                # Up to release 0.8.0, all experiments of a report had the same prices
-                prices = experiment.get("prices", manifest.get("prices"))
+                prices = reported_prices(manifest, experiment)
                 return prices if isinstance(prices, Mapping) else {}
+    own = directories[-1]
+    if not stored_manifest(own) and (found := [file for file in _FILES if (own / file).exists()]):
+        raise ExperimentError(
+            [
+                f"{own / MANIFEST} is missing or damaged, expected the prices of the last report: restore it, or move"
+                f" {', '.join(found)} away to use the prices that come with the collection"
+            ]
+        )
     return {}
 
 
@@ -62,20 +71,29 @@ def directory_for_definition(directory: Path) -> Path:
     return next(kept, None) or _unused_directory(directory)
 
 
-def keep_report(directory: Path, table: bytes) -> tuple[Path | None, dict[Path, bytes]]:
-    """Plan how to keep the report in a directory, if it has runs that a new table lacks.
+def keep_report(
+    directory: Path, contents: Mapping[str, bytes], *, has_lost: bool = False
+) -> tuple[Path | None, dict[Path, bytes]]:
+    """Plan how to keep the report in a directory, if its tables have a number that a new report lacks.
+
+    Args:
+        contents: the files of the new report.
+        has_lost: whether the new report lacks something that these tables would not show.
 
     Returns:
-        The directory that has those runs afterwards, or None if there are none; and the files to write for that.
+        The directory that has those numbers afterwards, or None if there are none; and the files to write for that.
     """
-    runs = _runs_of((directory / TABLE).read_bytes()) if (directory / TABLE).is_file() else set()
-    if runs <= _runs_of(table):
-        return None, {}
-    for file in sorted(directory.glob(f"{EARLIER}/*/{TABLE}")):
-        if runs <= _runs_of(file.read_bytes()):
-            return file.parent, {}
-    kept = _unused_directory(directory)
     files = [*stored_panels(directory), *(directory / name for name in _FILES if (directory / name).is_file())]
+    if not has_lost:
+        tables = {name: stored_rows(directory / name) for name in (TABLE, LATENCY_TABLE, TIMELINE_TABLE)}
+        if all(_is_within(rows, table_rows(contents.get(name, b""))) for name, rows in tables.items()):
+            return None, {}
+        for earlier in sorted(file.parent for file in directory.glob(f"{EARLIER}/*/{TABLE}")):
+            if all(_is_within(rows, stored_rows(earlier / name)) for name, rows in tables.items()):
+                return earlier, {}
+    if not set(files) - {directory / MANIFEST}:
+        return None, {}
+    kept = _unused_directory(directory)
     return kept, {kept / file.relative_to(directory): file.read_bytes() for file in files}
 
 
@@ -83,11 +101,21 @@ def _unused_directory(directory: Path) -> Path:
     return next(path for path in (directory / EARLIER / str(number) for number in count(1)) if not path.exists())
 
 
-def _runs_of(table: bytes) -> set[tuple[str | None, ...]]:
-    """The experiment and the name of each run in results.csv. A spreadsheet may have saved it in another form."""
-    text = table.decode("utf-8-sig", errors="replace")
-    try:
-        rows = list(csv.DictReader(io.StringIO(text, newline="")))
-    except csv.Error:
-        return {(text,)}
-    return {(row["experiment"], row["run"]) if {"experiment", "run"} <= row.keys() else (str(row),) for row in rows}
+def _is_within(rows: Sequence[Mapping[str, str]], others: Sequence[Mapping[str, str]]) -> bool:
+    """Whether each row's numbers are in one row of another table, which may have further rows, columns and values."""
+    if rows == others[: len(rows)]:
+        return True
+    if any("experiment" not in row or None in row for row in rows):  # a spreadsheet saved it in another form
+        return False
+    wanted: dict[tuple[str, ...], set[tuple[float | str, ...]]] = {}
+    for row in rows:
+        columns = tuple(
+            name for name, text in row.items() if name in _NAMES or (_NUMBER.fullmatch(text) and name not in _EDITABLE)
+        )
+        wanted.setdefault(columns, set()).add(_cells(row, columns))
+    return all(own <= {_cells(row, columns) for row in others} for columns, own in wanted.items())
+
+
+def _cells(row: Mapping[str, str], columns: Sequence[str]) -> tuple[float | str, ...]:
+    texts = (row.get(name, "") for name in columns)
+    return tuple(float(text) if _NUMBER.fullmatch(text) else text for text in texts)

@@ -19,19 +19,15 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
     CONCURRENCY,
     LIMIT,
-    NAMENODE_MEMORY,
     POOL_MEMORY,
     SCALE_OUT,
     TOTAL_LIMIT,
     WRITE_LIMIT,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._placement import MAX_CONCURRENCY
 
 # The key in a definition's `deployment` and in a run's labels
 TUNING = "tuning"
 IDLE_CONTAINER = "eks_openwhisk_idle_container"
-# In release 0.6.0, the default concurrency followed the size of a NameNode, and so changed along these axes
-_SIZE_AXES = ("eks_openwhisk_namenode_millicpus", NAMENODE_MEMORY)
 _PAUSE_GRACE = "eks_openwhisk_pause_grace"
 _ROLES = Path(__file__).resolve().parents[3] / "roles"
 _COMMON: Mapping[str, Any] = {
@@ -96,15 +92,6 @@ def tuning_label(values: Mapping[str, Any], platform: str, axis: str) -> dict[st
         for name, default in UNLABELED.get(platform, {}).items()
     )
     return {name: text for name, text, default in sorted(texts) if text != default and name not in controlled}
-
-
-def stored_tuning(manifest: Mapping[str, Any], platform: str, axis: str) -> dict[str, str]:
-    """The label for a run that was stored without it. Its manifest has the settings that the user had changed."""
-    values = dict(manifest.get("settings", {}))
-    concurrency = manifest.get("experiment", {}).get("namenode_concurrency")
-    if concurrency and (axis not in _SIZE_AXES or concurrency > MAX_CONCURRENCY):
-        values[CONCURRENCY] = concurrency
-    return tuning_label(values, platform, axis)
 
 
 def _text(value: Any, default: Any) -> str:

@@ -7,12 +7,16 @@ from __future__ import annotations
 import io
 import textwrap
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import AbstractContextManager
 from itertools import cycle, product
+from operator import attrgetter
 from statistics import fmean
 from typing import TYPE_CHECKING, Any
 
 try:
     import matplotlib as mpl
+    import matplotlib.style
+    from matplotlib.colors import to_hex
     from matplotlib.figure import Figure
     from matplotlib.lines import Line2D
     from matplotlib.ticker import LogLocator, MaxNLocator, NullLocator
@@ -29,23 +33,24 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capti
     caveats_of,
     condition_notes,
     latency_notes,
+    missing_notes,
     plain_series_name,
     throughput_notes,
     warning_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._panel import (
     Panel,
+    lay_out,
     panel_files,
-    rotate_crowded_labels,
     style_handles,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import paper_notes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, size_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, grouped, size_of, values_of
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-# Experiment, system, build, OpenWhisk's mode and settings; without the last three, it stands for all
+# Experiment, system, build, OpenWhisk's mode, settings and testbed; without the last four, it stands for all
 Series = tuple[str, ...]
 Columns = Mapping[str, tuple[Any, Any, str]]
 
@@ -77,6 +82,8 @@ _MAX_TICKS = 10
 _CAPTION_COLUMNS_PER_INCH = 13.5
 _LEGEND_COLUMNS_PER_INCH = 11
 _CAPTION_LINE_INCHES = 0.135
+# A taller legend enlarges its figure
+_LEGEND_INCHES = 0.8
 STYLE: dict[Any, Any] = {
     "font.size": 9,
     "axes.grid": True,
@@ -95,6 +102,18 @@ def figure_problem() -> str:
     return f"matplotlib is not installed, expected it for figures: {pip_install('requirements-figures.txt')}"
 
 
+def own_style() -> AbstractContextManager[None]:
+    """Apply STYLE to matplotlib's defaults, not to the user's settings. An artist reads them when it is created."""
+    return mpl.style.context(STYLE, after_reset=True)
+
+
+def colours_for(count: int) -> list[str]:
+    """A different colour for each series."""
+    if count <= len(COLOURS):
+        return list(COLOURS[:count])
+    return [to_hex(mpl.colormaps["turbo"](number / (count - 1))) for number in range(count)]
+
+
 def images_of(rows: Sequence[Row]) -> dict[str, bytes]:
     """The figure by its format, svg and png; none if `figure_problem` reports a problem."""
     return render(lambda: figure_of(rows))
@@ -104,7 +123,7 @@ def render(build: Callable[[], Figure]) -> dict[str, bytes]:
     """The figure that a function builds, by its format; none without matplotlib."""
     if not HAS_MATPLOTLIB:
         return {}
-    with mpl.rc_context(STYLE):
+    with own_style():
         figure = build()
         images = {}
         for kind, metadata in (("svg", {"Date": None}), ("png", {"Software": None})):
@@ -118,10 +137,12 @@ def files_of(rows: Sequence[Row]) -> dict[str, bytes]:
     """The figure, its caption and each of its panels, by path; none if `figure_problem` reports a problem."""
     if not HAS_MATPLOTLIB:
         return {}
+    with own_style():
+        panels = panel_files([panel for line in _panels(rows) for panel in line if panel])
     return {
         **{f"figure.{kind}": image for kind, image in images_of(rows).items()},
         "figure-caption.txt": caption_text(rows, _summary(rows), _notes(rows)),
-        **panel_files([panel for line in _panels(rows) for panel in line if panel], STYLE),
+        **panels,
     }
 
 
@@ -136,7 +157,7 @@ def figure_of(rows: Sequence[Row]) -> Figure:
             add_panel(figure.add_subplot(grid[top, left]), panel)
     add_heading(figure, list(_handles(rows).values()), rows)
     add_caption(figure, rows, _summary(rows), _notes(rows))
-    rotate_crowded_labels(figure)
+    lay_out(figure)
     return figure
 
 
@@ -156,7 +177,7 @@ def _handles(rows: Sequence[Row]) -> dict[Series, Line2D]:
     several = len({row.experiment for row in rows}) > 1
     return {
         one: Line2D([], [], color=colour, marker=marker, label=series_name(own, with_experiment=several, among=rows))
-        for (one, own), colour, marker in zip(series.items(), cycle(COLOURS), cycle(MARKERS))
+        for (one, own), colour, marker in zip(series.items(), colours_for(len(series)), cycle(MARKERS))
     }
 
 
@@ -197,7 +218,7 @@ def _summary(rows: Sequence[Row]) -> str:
 
 
 def _notes(rows: Sequence[Row]) -> list[str]:
-    return [*throughput_notes(rows), *latency_notes(rows)]
+    return [*throughput_notes(rows), *latency_notes(rows), *missing_notes(rows)]
 
 
 def _caption(rows: Sequence[Row], summary: str, notes: Iterable[str]) -> list[str]:
@@ -222,7 +243,7 @@ def add_caption(figure: Figure, rows: Sequence[Row], summary: str, notes: Iterab
 
 
 def _label_sizes(axes: Axes, rows: Sequence[Row], size: str) -> None:
-    """Name the horizontal axis. That of a setting has a tick at each value, and is logarithmic over a wide range."""
+    """Name the horizontal axis. That of a setting has a tick at each of few values, and may be logarithmic."""
     names = {row.axis for row in rows}
     if len(names) > 1 or names == {""}:
         axes.set_xlabel(SIZES[size])
@@ -231,9 +252,12 @@ def _label_sizes(axes: Axes, rows: Sequence[Row], size: str) -> None:
     values = sorted({getattr(row, size) for row in rows})
     if values[0] > 0 and values[-1] / values[0] > FACTOR_OF_LOGARITHM:
         axes.set_xscale("log")
+        axes.xaxis.set_major_locator(LogLocator(subs=(1, 2, 5) if values[-1] / values[0] <= 1000 else (1,)))
         axes.xaxis.set_minor_locator(NullLocator())
+    # The default for a logarithmic axis writes formulas, which STYLE does not parse
+    axes.xaxis.set_major_formatter("{x:.10g}")
     if len(values) <= _MAX_TICKS:
-        axes.set_xticks(values, [f"{value:.10g}" for value in values])
+        axes.set_xticks(values)
 
 
 def series_name(rows: Sequence[Row], *, with_experiment: bool, among: Sequence[Row] = ()) -> str:
@@ -254,6 +278,8 @@ def add_heading(figure: Figure, handles: Sequence[Line2D], rows: Sequence[Row]) 
         title_fontproperties={"size": 14, "weight": "bold"},
     )
     legend.get_title().set_color("#B00020")
+    inches = legend.get_window_extent().height / figure.dpi
+    figure.set_figheight(figure.get_figheight() + max(inches - _LEGEND_INCHES, 0))
 
 
 def style_legend(axes: Axes, columns: Columns, marker: str = "") -> None:
@@ -292,12 +318,11 @@ def draw(
         own = [row for row in rows if row.series()[: len(series)] == series]
         shift = (number - (len(looks) - 1) / 2) * 0.6 / len(looks)
         for column, (style, fill, _name) in columns.items():
-            points: dict[float, list[float]] = {}
-            for row in own:
-                value: float | None = getattr(row, column)
-                if value is not None:
-                    place = operations.index(row.operation) + shift if operations else getattr(row, size)
-                    points.setdefault(place, []).append(value)
+            points = {
+                operations.index(runs[0].operation) + shift if operations else getattr(runs[0], size): values
+                for runs in grouped(own, attrgetter("operation" if operations else size))
+                if (values := values_of(runs, column))
+            }
             if not points:
                 continue
             places = sorted(points)

@@ -29,10 +29,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file i
     LIMITS,
     PLATFORMS,
     RESTARTS,
+    SEED,
     TREE,
     settings_of,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import SEED, Result, key_of, successes
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import Result, key_of, successes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._workspace import PREPARED, SCRATCH
 
 Definition = Mapping[str, Any]

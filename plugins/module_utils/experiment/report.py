@@ -14,28 +14,24 @@ from pathlib import Path
 from statistics import fmean, harmonic_mean
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
-from ansible_collections.lambdafs.cluster.plugins.module_utils._repeated_keys import repeated_key_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import NDB_GROUPS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.costs import aws_planned_costs
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.prices import Prices
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import TIERS, stored_cpu_percent
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import TIERS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._queue_use import QUEUE_VALUES
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import load_of_run
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import DISTRIBUTION, HOPSFS, LAMBDAFS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import measured_trials
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.output import Trial
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.plan import BENCHMARKS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
     DEPLOYMENTS,
-    HOPSFS_CACHE,
     HOPSFS_NAMENODES,
     SCHEDULER,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import UNKNOWN, build_caveat, build_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import build_caveat, build_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._deployments import loaded_columns
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._latency import latency_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._matching import (
+    check_throughputs,
     left_out,
     matches_of,
     valid_measurements,
@@ -52,24 +48,29 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._setup
     write_percent,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._stored_report import stored_prices
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import TUNING
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS, ExperimentError
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import (
     DEFINITION,
     EARLIER,
-    SEED,
-    Result,
-    has_earlier_format,
+    RUNS,
+    experiment_directory,
     is_kept_report,
-    key_of,
-    read_results,
+    read_definition,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.earlier_formats import (
+    UNKNOWN,
+    planned_labels,
+    stored_cpu_percent,
+    upgraded_definition,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import PLATFORMS, SEED, ExperimentError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import Result, key_of, read_results
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.testbeds import testbed_names
 
 # The inventory groups that serve each file system. Drivers and clients only generate load
 SERVERS: Mapping[str, Sequence[str]] = {LAMBDAFS: ("zookeeper", *NDB_GROUPS), HOPSFS: (*NDB_GROUPS, "namenode_hopsfs")}
-# The keys that every release has stored in a definition
-_DEFINITION_KEYS = ("name", "systems", "clients", "repetitions", "operations", "deployment")
+# λFS counts a miss by inode ID as a hit, and the utility does not record which NameNode served a request
+_UPPER_BOUNDS = ("use_usd_per_million_ops", "cache_hit_rate")
 
 
 @dataclass(frozen=True)
@@ -89,7 +90,9 @@ class Row:
     `loaded_deployments` are those of λFS that serve the operation. At their peaks they had `loaded_namenodes`, and
     `deployments_at_limit` of them had as many as their limit allows.
     The `queue` columns are about λFS's HTTP requests: their number, those that were dropped, and the others' waits.
-    `setup`, the run's `directory` and the `name` that the user gave its series are not columns.
+    `testbed` is what distinguishes the run's machines from others in its directory. `upper_bounds` names the columns
+    whose values are upper bounds, and `missing` the files without which some columns are empty.
+    `setup`, the run's `result` and the `name` that the user gave its series are not columns.
     """
 
     experiment: str
@@ -153,37 +156,23 @@ class Row:
     queue_dropped: int | None = None
     queue_wait_mean_ms: float | None = None
     queue_waited_percent: float | None = None
+    testbed: str = ""
+    upper_bounds: str = ""
+    missing: str = ""
     setup: Setup = field(default_factory=Setup, compare=False)
-    directory: Path = field(default_factory=Path, compare=False)
+    result: Result | None = field(default=None, compare=False, repr=False)
     name: str = field(default="", compare=False)
 
     def series(self) -> tuple[str, ...]:
-        """What the runs of one line in a figure share: experiment, system, build, OpenWhisk's mode and settings."""
-        return self.experiment, self.system, self.build, str(self.scheduler), self.settings
+        """What the runs of one line in a figure share."""
+        return self.experiment, self.system, self.build, str(self.scheduler), self.settings, self.testbed
 
 
-def read_definition(folder: Path) -> dict[str, Any]:
-    """What an experiment measures, as recorded in its directory.
-
-    Raises:
-        ExperimentError: there is none, or it has a mistake. Users edit it to rename and drop builds.
-    """
-    file = folder / DEFINITION
-    try:
-        text = file.read_text(encoding="utf-8-sig")
-        found: dict[str, Any] = json.loads(text)
-    except OSError as error:
-        advice = file_advice(error, "name the directory of an experiment, which has that file and runs/")
-        raise ExperimentError(
-            [f"{file} cannot be read ({error.strerror}), expected the definition of an experiment: {advice}"]
-        ) from error
-    except ValueError as error:
-        raise ExperimentError([f"{file} is not JSON in UTF-8: {error}: correct it"]) from error
-    if repeated := repeated_key_problems(text, str(file)):
-        raise ExperimentError(repeated)
-    if missing := [key for key in _DEFINITION_KEYS if not isinstance(found, dict) or key not in found]:
-        raise ExperimentError([f"{file} lacks {', '.join(missing)}, expected all keys of an experiment: restore them"])
-    return found
+def values_of(runs: Sequence[Row], column: str) -> list[Any]:
+    """The known values of a column among repetitions; none if one run may have lost its value with its files."""
+    if any(row.missing and getattr(row, column) is None for row in runs):
+        return []
+    return [value for row in runs if (value := getattr(row, column)) is not None]
 
 
 def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Prices | None = None) -> list[Row]:
@@ -195,22 +184,25 @@ def rows_of(definition: Mapping[str, Any], results: Iterable[Result], prices: Pr
         prices: as for aws_costs.
     """
     matches = list(matches_of(definition, list(results)))
-    discarded = Counter(_key_of_point(result.manifest["labels"]) for match in matches for result in match.invalid)
+    runs = [result for match in matches for result in (*match.valid, *match.invalid)]
+    names = testbed_names([(PLATFORMS[one.manifest["labels"]["system"]], one.testbed) for one in runs])
+    testbeds = {result.folder: name for result, name in zip(runs, names, strict=True)}
+
+    def point(result: Result) -> tuple[str, str]:
+        """What all repetitions of a series at one point share."""
+        return key_of({**result.manifest["labels"], "repetition": None}), testbeds[result.folder]
+
+    discarded = Counter(point(result) for match in matches for result in match.invalid)
     rows = []
     for match in matches:
         for result in match.valid:
             if row := row_of(match.run, result, prices):
                 build, label = build_of(definition, result.manifest)
                 caveat = build_caveat(definition.get("builds", {}), build)
-                row = replace(row, build=build, build_label=label, build_caveat=caveat)
-                invalid = discarded[_key_of_point(result.manifest["labels"])]
+                row = replace(row, build=build, build_label=label, build_caveat=caveat, testbed=testbeds[result.folder])
+                invalid = discarded[point(result)]
                 rows.append(replace(row, paper_figure=definition.get("paper_figure"), discarded_runs=invalid))
     return rows
-
-
-def _key_of_point(labels: Mapping[str, Any]) -> str:
-    """Return a key that all repetitions of a series at one point share."""
-    return key_of({**labels, "repetition": None})
 
 
 def _throughput(trials: Sequence[Trial]) -> tuple[float, float]:
@@ -225,8 +217,7 @@ def _throughput(trials: Sequence[Trial]) -> tuple[float, float]:
 def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row | None:
     """The row of a run; None if the utility's output has no throughput."""
     labels, outcome = run["labels"], result.outcome
-    trials = measured_trials(result.folder, result.warmup_trials)
-    trials = trials or [Trial(float(number)) for number in outcome.get("throughput") or []]
+    trials = result.trials
     throughput, operations = _throughput(trials) if trials else (0, 0)
     if not throughput:
         return None
@@ -244,7 +235,7 @@ def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row
     def per_million(usd_per_hour: float | None, count: float | None = 1) -> float | None:
         return round(usd_per_hour * count / (throughput * 3600) * 1e6, 6) if usd_per_hour and count else None
 
-    return Row(
+    row = Row(
         experiment=labels["experiment"],
         system=labels["system"],
         operation=labels["benchmark"],
@@ -261,7 +252,8 @@ def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row
         servers_usd_per_hour=hourly,
         usd_per_million_ops=per_million(hourly),
         run=result.folder.name,
-        directory=result.folder,
+        result=result,
+        missing="; ".join(result.summary.missing()),
         warmup_trials=result.warmup_trials,
         successful_ops=outcome["operations"].get("successful"),
         failed_ops=outcome["operations"].get("failed"),
@@ -280,6 +272,8 @@ def row_of(run: Mapping[str, Any], result: Result, prices: Prices | None) -> Row
         **queue_columns,
         **_conditions(PLATFORMS[labels["system"]], result),
     )
+    bounds = [name for name in _UPPER_BOUNDS if row.system == LAMBDAFS and getattr(row, name) is not None]
+    return replace(row, upper_bounds=" ".join(bounds))
 
 
 def _conditions(platform: str, result: Result) -> dict[str, Any]:
@@ -287,7 +281,7 @@ def _conditions(platform: str, result: Result) -> dict[str, Any]:
     workload, zones = result.manifest.get("workload") or {}, result.manifest.get("zones", {})
     tiers = [*SERVERS[platform], f"driver_{platform}", f"client_{platform}", *["invoker"] * (platform == LAMBDAFS)]
     write_only = result.outcome.get("properties", {}).get("num.write-only.deployments", "")
-    load = load_of_run(result.folder) if result.manifest["labels"]["benchmark"] == "random_workload" else []
+    load = result.summary.load()
     mix = result.manifest["labels"]["settings"].get("workload_percentages")
     concurrency = result.manifest.get("experiment", {}).get("namenode_concurrency")
     limits = result.manifest.get("experiment", {}).get("namenode_limits") if platform == LAMBDAFS else None
@@ -317,18 +311,14 @@ def _limit_columns(limits: Sequence[int], properties: Mapping[str, str]) -> dict
 
 
 def _peak(platform: str, result: Result, setup: Setup) -> dict[str, Any]:
-    """The columns about the largest number of NameNodes. Runs up to release 0.6.0 recorded only each second's total."""
+    """The columns about the largest number of NameNodes."""
     if platform != LAMBDAFS:
         count = result.manifest.get("tiers", {}).get("namenode_hopsfs", {}).get("count")
         return {"peak_namenodes": count, "namenode_vcpus": setup.scale[HOPSFS_VCPUS]}
-    outcome, vcpus = result.outcome, setup.scale[NAMENODE_VCPUS]
-    peak = outcome.get("peak_namenodes", max(filter(None, outcome.get("live_namenodes", [])), default=None))
-    deployments = outcome.get("properties", {}).get("serverless.deployments.max")
-    # The znode of a dead NameNode counts for a while beside that of its replacement
-    has_more = peak and deployments and peak > int(deployments) and outcome.get("evictions") == 0 and not result.kills
+    peak, vcpus = result.outcome["peak_namenodes"], setup.scale[NAMENODE_VCPUS]
     return {
         "peak_namenodes": peak,
-        "scaled_out": outcome.get("scaled_out", True if has_more else None),
+        "scaled_out": result.outcome["scaled_out"],
         "namenode_vcpus": round(peak * float(vcpus), 3) if peak and vcpus else None,
     }
 
@@ -423,13 +413,6 @@ def size_of(rows: Iterable[Row]) -> str:
     return "namenodes" if numbers["namenodes"] else "clients"
 
 
-def _earlier_systems(systems: Sequence[str], results: Iterable[Result]) -> list[str]:
-    """The systems that an experiment of the earlier format measured under the names `lambdafs` and `hopsfs`."""
-    measured = {result.manifest.get("labels", {}).get("system") for result in results}
-    hopsfs = [system for system in (HOPSFS, HOPSFS_CACHE) if system in measured] or [HOPSFS_CACHE]
-    return [*(system for system in systems if system != HOPSFS), *hopsfs]
-
-
 def _unused_name(directory: Path, used: Collection[str]) -> str:
     """The shortest end of a directory's path that is not the name of another experiment."""
     ends = (
@@ -438,21 +421,24 @@ def _unused_name(directory: Path, used: Collection[str]) -> str:
     return next((end for end in ends if end not in used), str(directory))
 
 
-def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[list[Row], dict[str, Any]]:
+def report_of(
+    folders: Sequence[Path], prices: Prices | None = None, read: Callable[[Path], list[Result]] = read_results
+) -> tuple[list[Row], dict[str, Any]]:
     """The rows of several experiments, and the manifest of their figure.
 
     Without `prices`, an experiment has those of its last report, so that the same results give the same table.
+    A caller that needs the results too passes a cached `read`, so that no run is reduced twice.
 
     Raises:
-        ExperimentError: an experiment has no result yet, or no stored definition; or see size_of.
+        ExperimentError: an experiment has no result yet, or a file that it needs is damaged; or see size_of.
     """
     rows: list[Row] = []
     experiments = []
     drawn: set[str] = set()
     for directory in dict.fromkeys(folders):
-        definition, results = read_definition(directory), read_results(directory)
-        if has_earlier_format(directory) and HOPSFS in definition["systems"]:
-            definition["systems"] = _earlier_systems(definition["systems"], results)
+        definition, results = read_definition(directory), read(directory)
+        definition = upgraded_definition(definition, (one.manifest["labels"].get("system") for one in results))
+        check_throughputs(definition, results)
         # The prices may be in the first directory's report, which can cover the others. A copy uses only its own
         reports = [directory] if definition["name"] in drawn else [folders[0], directory]
         own_prices = prices or stored_prices(definition["name"], *reports)
@@ -470,6 +456,9 @@ def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[li
                     f" the experiment first, or draw a directory in {directory / EARLIER}"
                 ]
             )
+        if is_kept_report(directory) and not results:
+            problem = f"{directory} is an earlier report, expected its runs in {experiment_directory(directory) / RUNS}"
+            raise ExperimentError([f"{problem}: copy the whole directory of its experiment"])
         if not own:
             problems = [problem for result in results for problem in result.problems]
             last = f" (last failure: {problems[-1]})" if problems else ""
@@ -478,9 +467,9 @@ def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[li
             )
         rows += own
         wanted = {row.run for row in own}
-        # A definition up to release 0.6.0 has no tuning, so its runs count with any
-        ignored: dict[str, Any] = {} if TUNING in definition["deployment"] else {TUNING: {}}
-        done = {key_of({**result.manifest["labels"], **ignored}) for result in results if result.folder.name in wanted}
+        done = {
+            key_of(planned_labels(one.manifest["labels"], definition)) for one in results if one.folder.name in wanted
+        }
         versions = {key_of(result.manifest.get("versions", {})) for result in results if result.folder.name in wanted}
         unused = (one.folder.name for one in valid_measurements(results) if one.folder.name not in wanted)
         invalid = (result for match in matches_of(definition, results) for result in match.invalid)
@@ -493,6 +482,7 @@ def report_of(folders: Sequence[Path], prices: Prices | None = None) -> tuple[li
                 "runs_without_result": sum(key_of(run["labels"]) not in done for run in all_measurements(definition)),
                 "runs_that_failed": [result.folder.name for result in results if result.problems],
                 "runs_left_out": dict.fromkeys(unused, "without a throughput") | reasons,
+                "missing": {row.run: row.missing for row in own if row.missing},
                 "discarded": dict(Counter(one.manifest["labels"]["system"] for one in invalid)),
                 "problems": {result.folder.name: result.problems for result in results if result.problems},
                 "versions": [json.loads(version) for version in sorted(versions)],

@@ -1,9 +1,6 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The Spotify workload in detail: latency histograms by operation, and throughput, NameNodes and cost over time.
-
-Files are read line by line, so memory depends on the duration and the number of distinct latencies only.
-"""
+"""The Spotify workload in detail: latency histograms by operation, and throughput, NameNodes and cost over time."""
 
 from __future__ import annotations
 
@@ -14,17 +11,16 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import astuple, dataclass, fields
 from itertools import accumulate
-from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import load_of_run, load_of_vm
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import load_of_vm
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._latency import workload_latencies
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import Result, read_results
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import Result
 
 _RUN_COLUMNS = ("experiment", "system", "clients", "namenodes", "repetition", "caveat", "axis", "axis_value")
 # After the first released columns, which keep their positions
 _BUILD_COLUMNS = ("build", "build_label")
+_SERIES_COLUMNS = ("settings", "testbed")
 
 
 @dataclass(frozen=True)
@@ -54,14 +50,13 @@ class WorkloadRun:
     timeline: list[Second]
 
 
-def workload_runs(folders: Iterable[Path], rows: Iterable[Row]) -> list[WorkloadRun]:
-    """The runs of the Spotify workload among the rows that report_of returned for these directories."""
-    wanted = [row for row in rows if row.operation == "random_workload"]
-    if not wanted:
-        return []
-    results = {result.folder: result for directory in folders for result in read_results(directory)}
-    found = ((row, results[row.directory]) for row in wanted)
-    return [WorkloadRun(row, workload_latencies(result.folder), _timeline(row, result)) for row, result in found]
+def workload_runs(rows: Iterable[Row]) -> list[WorkloadRun]:
+    """The runs of the Spotify workload among the rows that report_of returned."""
+    return [
+        WorkloadRun(row, row.result.summary.latencies() or {}, _timeline(row, row.result))
+        for row in rows
+        if row.result and row.operation == "random_workload"
+    ]
 
 
 def throughput_of(lines: Iterable[str]) -> list[float]:
@@ -70,7 +65,7 @@ def throughput_of(lines: Iterable[str]) -> list[float]:
 
 
 def _timeline(row: Row, result: Result) -> list[Second]:
-    load = load_of_run(result.folder)
+    load = result.summary.load() or []
     throughput = [second.completed for second in load]
     live: list[float | None] = [row.live_namenodes] * len(throughput)
     busy = live
@@ -120,20 +115,21 @@ def _cumulative(usd_per_hour: float | None, counts: Sequence[float | None]) -> l
 
 def workload_tables(runs: Sequence[WorkloadRun]) -> dict[str, str]:
     """The CSV files `latency` and `timeline`."""
-    latency: list[list[object]] = [[*_RUN_COLUMNS, "operation", "latency_ms", "count", *_BUILD_COLUMNS, "settings"]]
+    latency: list[list[object]] = [
+        [*_RUN_COLUMNS, "operation", "latency_ms", "count", *_BUILD_COLUMNS, *_SERIES_COLUMNS]
+    ]
     *columns, last = (field.name for field in fields(Second))
-    timeline: list[list[object]] = [[*_RUN_COLUMNS, *columns, *_BUILD_COLUMNS, last, "settings"]]
+    timeline: list[list[object]] = [[*_RUN_COLUMNS, *columns, *_BUILD_COLUMNS, last, *_SERIES_COLUMNS]]
     for run in runs:
         labels = [getattr(run.row, column) for column in _RUN_COLUMNS]
         build = [getattr(run.row, column) for column in _BUILD_COLUMNS]
+        series = [getattr(run.row, column) for column in _SERIES_COLUMNS]
         latency += [
-            [*labels, name, *item, *build, run.row.settings]
+            [*labels, name, *item, *build, *series]
             for name, own in run.latencies.items()
             for item in sorted(own.items())
         ]
-        timeline += [
-            [*labels, *values[:-1], *build, values[-1], run.row.settings] for values in map(astuple, run.timeline)
-        ]
+        timeline += [[*labels, *values[:-1], *build, values[-1], *series] for values in map(astuple, run.timeline)]
     tables = {"latency": io.StringIO(), "timeline": io.StringIO()}
     for text, lines in zip(tables.values(), (latency, timeline), strict=True):
         csv.writer(text, lineterminator="\n").writerows(lines)

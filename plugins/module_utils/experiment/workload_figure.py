@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
-from itertools import accumulate, compress, cycle
+from itertools import accumulate, compress
 from typing import TYPE_CHECKING, Any
 
 with suppress(ImportError):  # `render` builds no figure then
@@ -21,19 +21,20 @@ with suppress(ImportError):  # `render` builds no figure then
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import (
     latency_notes,
+    missing_notes,
     throughput_notes,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._panel import Panel, panel_files
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._panel import Panel, lay_out, panel_files
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import (
-    COLOURS,
     HAS_MATPLOTLIB,
     OFFERED,
-    STYLE,
     Columns,
     add_caption,
     add_heading,
     add_panel,
     caption_text,
+    colours_for,
+    own_style,
     render,
     series_name,
 )
@@ -88,17 +89,26 @@ class _Series:
 
 def workload_images(runs: Sequence[WorkloadRun]) -> dict[str, bytes]:
     """The figures, their captions and their panels, by path. A panel for which no run has data is skipped."""
-    files: dict[str, bytes] = {}
     if not HAS_MATPLOTLIB:
-        return files
-    timed = [one.runs[0] for one in _series_of([run for run in runs if run.timeline])]
-    for name, own, panels in (("latency", runs, _latency_panels(runs)), ("timeline", timed, _timeline_panels(timed))):
-        if panels:
-            rows = [run.row for run in own]
-            notes = list(latency_notes(rows) if name == "latency" else throughput_notes(rows))
-            images = render(partial(_figure, name, panels, own, notes))
-            files |= {f"{name}.{kind}": image for kind, image in images.items()}
-            files |= {f"{name}-caption.txt": caption_text(rows, _SUMMARIES[name], notes)} | panel_files(panels, STYLE)
+        return {}
+    series, missing = _series_of(runs), list(missing_notes([run.row for run in runs]))
+    # A series with a run that has lost its data is omitted, because its other runs would give another curve
+    complete = (one for one in series if all(run.latencies or not run.row.missing for run in one.runs))
+    pooled = [run for one in complete for run in one.runs]
+    firsts = (next((run for run in one.runs if run.timeline or run.row.missing), None) for one in series)
+    timed = [run for run in firsts if run and run.timeline]
+    files: dict[str, bytes] = {}
+    with own_style():
+        for name, own, panels in (
+            ("latency", pooled, _latency_panels(pooled)),
+            ("timeline", timed, _timeline_panels(timed)),
+        ):
+            if panels:
+                rows = [run.row for run in own]
+                notes = [*(latency_notes(rows) if name == "latency" else throughput_notes(rows)), *missing]
+                images = render(partial(_figure, name, panels, own, notes))
+                files |= {f"{name}.{kind}": image for kind, image in images.items()}
+                files |= {f"{name}-caption.txt": caption_text(rows, _SUMMARIES[name], notes)} | panel_files(panels)
     return files
 
 
@@ -120,7 +130,7 @@ def _series_of(runs: Sequence[WorkloadRun]) -> list[_Series]:
             own,
         )
         for ((_experiment, _system, clients, _namenodes, value, _series), own), colour in zip(
-            groups.items(), cycle(COLOURS)
+            groups.items(), colours_for(len(groups)), strict=True
         )
     ]
 
@@ -135,6 +145,7 @@ def _figure(name: str, panels: Sequence[Panel], runs: Sequence[WorkloadRun], not
     rows = [run.row for run in runs]
     add_heading(figure, list(handles.values()), rows)
     add_caption(figure, rows, _SUMMARIES[name], notes)
+    lay_out(figure)
     return figure
 
 

@@ -1,7 +1,8 @@
 """Records in released/ what each release stores for an experiment: `python tests/unit/scripts/record_results.py`.
 
 The release's own code, from Git, plans the runs and writes the definition, the manifests' frame and the report. What
-its roles and its leader program pass to that code is listed here, by the release that added it.
+its roles and its leader program pass to that code is listed here, by the release that added it. Release 0.9.0, the
+last one without summaries, also draws the results of all, for `drawn_by_0.9.0.json`.
 """
 
 from __future__ import annotations
@@ -25,6 +26,7 @@ COMMITS = {
     6: "755fcead",
     7: "8ae656e6",
     8: "1500f285",
+    9: "164135a8",
 }
 FILE = "clients: 0\nrepetitions: 1\nwarmups: 0\noperations: {write: , random_workload: {workload_duration_ms: 2000}}\n"
 PRICES = {"instances": {"r5.4xlarge": 2}, "eks_cluster": 0.5}
@@ -58,6 +60,9 @@ FACTS = {
     6: {"cpu_percent": {"clients": 40, "ndb": 90}},
     7: {"cpu_sampled_seconds": {"clients": 2, "ndb": 2}, "namenode_vcpus": None, "shared_hosts": []},
 }
+SAMPLES = {"lambdafs": {"getFileInfo": 1, "create": 5, "complete": 2}, "hopsfs": {"STAT FILE": 7, "CREATE FILE": 30}}
+RECORDS = Path(__file__).parent / "released"
+DRAWN = Path(__file__).with_name("drawn_by_0.9.0.json")
 TRIAL = "Number of successful operations: 100\nNumber of failed operations: 0\n"
 WORKLOAD = "".join(
     f"12:00:0{second}.000 [main] INFO limiter.DistributionRateLimiter - Completed: 50 Released: 50\n"
@@ -100,9 +105,13 @@ def store_run(directory: Path, run: dict[str, Any], defaults: dict[str, Any], re
     directory.mkdir(parents=True)
     manifest = released("module_utils.benchmark.manifest").benchmark_manifest(facts, hostvars)
     (directory / "manifest.json").write_text(json.dumps(manifest), encoding="utf-8")
-    table = f"throughput (ops/sec), cache hits\n{200 if system == 'lambdafs' else 50} 0 0 0 2 0 2 1\n\n"
+    table = f"throughput (ops/sec), cache hits\n{200 if system == 'lambdafs' else 50} 9 1 0.9 2 0 2 1\n\n"
     log = f"{WORKLOAD}Randomly-generated workload ended after 2000 ms.\n{table}" if is_workload else TRIAL + table
     (directory / "leader.log").write_text(log * (1 + plan.get("warmup_trials", 0)), encoding="utf-8")
+    if is_workload:
+        (samples := directory / "random_workload_data/id").mkdir(parents=True)
+        for name, latency in SAMPLES[system].items():
+            (samples / f"{name}.txt").write_text(f"17,0\n18,{latency}\n19,{latency}\n", encoding="utf-8")
 
 
 def store_experiment(file: Path, folder: Path, release: int) -> None:
@@ -143,8 +152,29 @@ def record(release: int, scratch: Path) -> None:
         for file in sorted(folder.rglob("*.*"))
         if (text := file.read_text(encoding="utf-8"))
     }
-    lines = ",\n".join(f"{json.dumps(name)}: {json.dumps(content)}" for name, content in stored.items())
-    (Path(__file__).parent / "released" / f"0.{release}.0.json").write_text(f"{{\n{lines}\n}}\n", encoding="utf-8")
+    save(RECORDS / f"0.{release}.0.json", stored)
+    if release == 9:
+        save(
+            DRAWN, {file.stem: drawn(unpack(file, scratch / file.stem) / "small") for file in sorted(RECORDS.iterdir())}
+        )
+
+
+def save(file: Path, entries: dict[str, Any]) -> None:
+    lines = ",\n".join(f"{json.dumps(name)}: {json.dumps(content)}" for name, content in entries.items())
+    file.write_text(f"{{\n{lines}\n}}\n", encoding="utf-8")
+
+
+def unpack(release: Path, folder: Path) -> Path:
+    """Write the experiments of a record."""
+    for name, content in json.loads(release.read_text(encoding="utf-8")).items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(content if isinstance(content, str) else json.dumps(content), encoding="utf-8")
+    return folder
+
+
+def drawn(directory: Path) -> dict[str, str]:
+    report = released("module_utils.experiment._report_files").draw_report([directory], directory)
+    return {file.name: content.decode() for file, content in report.files.items() if file.suffix == ".csv"}
 
 
 if __name__ == "__main__":

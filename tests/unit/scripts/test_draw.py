@@ -16,6 +16,8 @@ from ansible_collections.lambdafs.cluster.plugins.action import experiment_info,
 from tests.repository import ROOT, load_program
 from tests.unit.plugins.action.test_experiment import run
 from tests.unit.plugins.module_utils.experiment.test_report import ONE_RUN, PRICES, measured
+from tests.unit.raw_results import store_experiment
+from tests.unit.scripts.record_results import DRAWN, unpack
 from tests.unit.stored_experiments import column, measure, without_figures
 
 RELEASES = sorted(Path(__file__).parent.glob("released/*.json"))
@@ -89,6 +91,22 @@ def test_the_installed_collection_without_matplotlib_writes_the_tables_keeps_the
     assert column(directory, "loaded_deployments") == ["2", "20", "", ""]
 
 
+@pytest.mark.slow
+def test_a_copy_without_logs_and_samples_gives_the_same_files_with_any_matplotlibrc(tmp_path):
+    text = "clients: 1\nrepetitions: 2\noperations: {random_workload: {workload_duration_ms: 5000}, stat: }"
+    original = store_experiment(tmp_path / "original/one", text)
+    assert shell(f"python {ROOT}/scripts/draw.py .", original, tmp_path).returncode == 0
+    ignored = shutil.ignore_patterns("*.log", "random_workload_data")
+    copy = shutil.copytree(original, tmp_path / "copy/one", ignore=ignored)
+    settings = "text.usetex: True\nlines.linewidth: 9\nlines.marker: x\nsavefig.bbox: tight\nfont.family: serif\n"
+    (copy / "matplotlibrc").write_text(settings, encoding="utf-8")
+    done = shell(f"python {ROOT}/scripts/draw.py . --output ../drawn", copy, tmp_path)
+    assert done.returncode == 0, done.stderr
+    names = [file.relative_to(copy.with_name("drawn")) for file in copy.with_name("drawn").rglob("*.*")]
+    assert {"figure.png", "latency.svg", "timeline.csv", "distribution-read.pdf"} <= {name.name for name in names}
+    assert [name for name in names if (copy / "../drawn" / name).read_bytes() != (original / name).read_bytes()] == []
+
+
 def test_a_python_without_ansible_is_named(tmp_path):
     done = shell("python -S scripts/draw.py .", ROOT, tmp_path)
     assert (done.returncode, "pip install ansible" in done.stderr, "Traceback" in done.stderr) == (1, True, False)
@@ -130,6 +148,13 @@ def test_copies_with_the_same_name_are_not_averaged_and_a_directory_counts_once(
     assert column(monday, "experiment") == ["one", "friday/one"]
 
 
+def test_a_workload_without_its_samples_fails_every_time(tmp_path, main):
+    text = "clients: 0\nrepetitions: 1\noperations: {random_workload: {workload_duration_ms: 2000}}"
+    directory = store_experiment(tmp_path / "one", text)
+    shutil.rmtree(min(directory.glob("runs/*/random_workload_data")))
+    assert ["ratios.txt" in main(directory) for _again in range(2)] == [True, True]
+
+
 def test_a_series_is_renamed_by_its_name_as_typed(tmp_path, main):
     directory = measure(tmp_path / "one", ONE_RUN)
     assert main("--rename", "lambdafs", " $ours$ ", directory, "--rename", "HopsFS", "λFS") is None
@@ -160,14 +185,6 @@ def test_a_mistake_is_named_and_nothing_is_written(tmp_path, main, monkeypatch, 
     assert set(tmp_path.rglob("*")) == before
 
 
-def unpack(release: Path, folder: Path) -> Path:
-    """Write the experiments that record_results.py has recorded."""
-    for name, content in json.loads(release.read_text(encoding="utf-8")).items():
-        (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        (folder / name).write_text(content if isinstance(content, str) else json.dumps(content), encoding="utf-8")
-    return folder
-
-
 @pytest.mark.parametrize("release", RELEASES, ids=lambda file: file.stem)
 def test_the_results_of_each_release_keep_their_runs_and_numbers(tmp_path, main, release):
     directory = unpack(release, tmp_path) / "small"
@@ -180,7 +197,20 @@ def test_the_results_of_each_release_keep_their_runs_and_numbers(tmp_path, main,
     baseline = "hopsfs_cache" if release == RELEASES[0] else "hopsfs"
     assert column(directory, "system") == ["lambdafs"] * 2 + [baseline] * 2
     assert (directory / "ratios.txt").read_text(encoding="utf-8").count(" 4.00 ") == 2
-    assert ((directory / "timeline.csv").read_bytes().count(b"\n"), (directory / "earlier").exists()) == (5, False)
+
+
+@pytest.mark.parametrize("release", RELEASES, ids=lambda file: file.stem)
+def test_each_release_has_the_numbers_that_0_9_0_drew_also_after_its_raw_files_are_deleted(tmp_path, main, release):
+    directory = unpack(release, tmp_path) / "small"
+    expected = json.loads(DRAWN.read_text(encoding="utf-8"))[release.stem]
+    assert (len(expected), expected["latency.csv"].count("\n"), expected["timeline.csv"].count("\n")) == (4, 11, 5)
+    for _again in range(2):
+        assert main(directory) is None
+        for name, table in expected.items():
+            lines = zip(table.splitlines(), (directory / name).read_text(encoding="utf-8").splitlines(), strict=True)
+            assert [before for before, now in lines if not f"{now},".startswith(f"{before},")] == []
+        for file in (*directory.rglob("*.log"), *directory.glob("runs/*/*/*/*")):
+            file.unlink()
 
 
 @pytest.mark.slow
@@ -189,8 +219,8 @@ def test_the_results_of_all_releases_share_the_figures(tmp_path):
         unpack(release, tmp_path / release.stem)
     done = shell(f"python {ROOT}/scripts/draw.py */small --output all", tmp_path, tmp_path)
     assert done.returncode == 0, done.stderr
-    assert len(set(column(tmp_path / "all", "experiment"))) == len(RELEASES) >= 8
-    assert {file.name for file in tmp_path.glob("all/*.png")} == {"figure.png", "timeline.png"}
+    assert len(set(column(tmp_path / "all", "experiment"))) == len(RELEASES) >= 9
+    assert {file.name for file in tmp_path.glob("all/*.png")} == {"figure.png", "latency.png", "timeline.png"}
 
 
 def test_an_included_experiment_with_a_new_axis_names_the_rows_of_the_earlier_release(tmp_path, main):

@@ -180,12 +180,12 @@ experiment.report: >-
   results, prices) row_of(run, result, prices) hourly_cost(system, manifest, prices) table_of(rows) size_of(rows)
   report_of(folders, prices)
 experiment.results: >-
-  RUNS DEFINITION BEGIN_FORMAT END_FORMAT NEEDED Result(folder, manifest) Result.key Result.outcome Result.warmup_trials
-  Result.kills Result.problems Result.seconds key_of(labels) has_earlier_format(folder) read_results(folder)
+  RUNS DEFINITION BEGIN_FORMAT END_FORMAT NEEDED Result.key Result.outcome Result.warmup_trials
+  Result.kills Result.problems Result.seconds key_of(labels) read_results(folder)
   successes(results)
 experiment.workload: >-
   Second(second, throughput_ops_per_s, live_namenodes, servers_usd, lifetime_usd, use_usd, killed_namenodes)
-  WorkloadRun(row, latencies, timeline) workload_runs(folders, rows) throughput_of(lines) workload_tables(runs)
+  WorkloadRun(row, latencies, timeline) throughput_of(lines) workload_tables(runs)
 experiment.workload_figure: >-
   workload_images(runs)
 file_system.expected_files: >-

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from typing import Any
+
+import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark import manifest
 
 HOSTVARS = {
@@ -51,3 +54,36 @@ def test_spot_instances_are_counted_in_the_tiers_that_have_any():
     hostvars = {"a": {"ec2_instance_lifecycle": "spot"}, "b": {}, "c": {}}
     tiers = manifest.benchmark_manifest({"tiers": {"clients": ["a", "b"], "driver": ["c"]}}, hostvars)["tiers"]
     assert [tier.get("spot") for tier in tiers.values()] == [1, None]
+
+
+def published(system: str, benchmark: str, **operations: int) -> dict[str, Any]:
+    """The outcome of a run with 300 samples."""
+    outcome = {
+        "latency_ms": {"count": 300, "mean": 1.4, "p50": 1.0, "p95": 7.0, "p99": 7.0},
+        "latency_counts": {"1.0": 280, "7.0": 20},
+        "operations": operations,
+    }
+    facts = {"system": system, "benchmark": benchmark, "outcome": outcome, "tiers": {}}
+    return dict(manifest.benchmark_manifest(facts, {})["outcome"])
+
+
+def test_the_latencies_of_lambdafs_include_its_operations_of_0_ms() -> None:
+    found = published("lambdafs", "stat", successful=1000)
+    assert found["latency_ms"] == {"count": 1000, "mean": 0.42, "p50": 0, "p95": 1, "p99": 7, "samples": "operations"}
+    assert found["latency_counts"] == {"0.0": 700, "1.0": 280, "7.0": 20}
+    assert published("hopsfs", "stat", successful=300)["latency_ms"]["p95"] == 7
+
+
+@pytest.mark.parametrize(
+    ("system", "benchmark_name", "operations"),
+    [
+        ("lambdafs", "write", {"successful": 300}),
+        ("lambdafs", "random_workload", {}),
+        ("hopsfs", "stat", {"successful": 150}),
+    ],
+)
+def test_samples_that_are_not_of_the_operations_have_no_percentiles(
+    system: str, benchmark_name: str, operations: dict[str, int]
+) -> None:
+    found = published(system, benchmark_name, **operations)["latency_ms"]
+    assert (found.keys(), found["samples"] == "operations") == ({"count", "mean", "samples"}, False)

@@ -7,10 +7,12 @@ import shutil
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.action import experiment_info, experiment_report
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import read_definition
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import read_definition
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
 
 from tests.repository import ROOT
 from tests.unit.plugins.action.test_experiment import run
+from tests.unit.plugins.module_utils.experiment.test_ratios import table
 from tests.unit.plugins.module_utils.experiment.test_report import DEPLOYMENT, earlier
 from tests.unit.static_hosts import play, write_inventory
 from tests.unit.stored_experiments import builds, column, measure, without_figures
@@ -90,6 +92,38 @@ def test_a_table_is_kept_beside_the_files_of_a_user(directory):
     assert (len(column(directory / "earlier/2", "run")), "notes.txt" in content(directory / "earlier/2")) == (8, False)
 
 
+def test_a_kept_table_can_be_drawn_beside_its_runs_and_names_them_elsewhere(directory, tmp_path):
+    before = content(directory)["results.csv"]
+    report(directory, measure(directory.with_name("again"), FILE))
+    report(measure(directory, MORE_THREADS, "modified"))
+    for kept in ("earlier/1", "earlier/1/earlier/1"):  # the first drawing keeps the table that has both experiments
+        assert report(directory / kept)["runs"] == 8
+        assert content(directory / kept)["results.csv"] == before
+    copy = shutil.copytree(directory / "earlier", tmp_path / "copy/earlier")
+    assert str(tmp_path / "copy/runs") in report(copy / "1")["msg"]
+
+
+@pytest.mark.parametrize(
+    ("label", "expected"), [(2, "λFS, 2 against"), (None, "λFS, build "), ([2], "expected a name")]
+)
+def test_a_label_that_is_no_text_is_used_or_named(directory, label, expected):
+    definition = read_definition(directory)
+    next(build for build in definition["builds"].values() if build["label"] == "modified")["label"] = label
+    (directory / "experiment.json").write_text(json.dumps(definition), encoding="utf-8")
+    found = report(directory)
+    assert expected in found.get("msg", found.get("ratios"))
+    assert not (directory / "earlier").exists()
+
+
+def test_a_baseline_that_is_completed_later_is_that_of_every_point(tmp_path):
+    directory, text = tmp_path / "compare", FILE.replace("[1, 2]", "[1, 2, 4]")
+    for file, build in ((FILE, "old"), (text, "new"), (text, "old")):
+        measure(directory, file, build)
+    assert [(line["series"], line["baseline"]) for line in table(report_of([directory])[0])] == [
+        ("λFS, new", "λFS, old")
+    ] * 3
+
+
 def test_a_dropped_build_and_a_repeated_run_are_named(directory):
     definition = read_definition(directory)
     definition["builds"] = {key: build for key, build in definition["builds"].items() if build["label"] != "modified"}
@@ -139,6 +173,7 @@ def test_warm_ups_and_invalid_runs_are_not_missed(directory):
         else:
             manifest["outcome"]["problems"] = ["thrashed"]
         file.write_text(json.dumps(manifest), encoding="utf-8")
+        file.with_name("summary.json").unlink()
     assert plan(directory, MORE_THREADS)["notices"] == []
 
 

@@ -12,9 +12,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import condition_notes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import LATENCY
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio_table import ratio_tables
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import read_definition
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import SEED
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements, plan_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import read_definition, report_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import SEED, read_results
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
 
 from tests.unit.plugins.action.test_experiment import run as run_action
 from tests.unit.plugins.module_utils.experiment.test_conditions import included as included_definition

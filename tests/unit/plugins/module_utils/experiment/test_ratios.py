@@ -108,6 +108,19 @@ def test_builds_are_compared_with_the_baseline_build_and_the_baseline_system():
     ]
 
 
+def test_a_point_that_the_baseline_lacks_gets_no_other_baseline():
+    def build(label, *clients, **columns):
+        return [row for count in clients for row in runs(1, clients=count, build=label, build_label=label, **columns)]
+
+    rows = build("b", 1, 2, run="2") + build("c", 1, 2, run="3") + build("a", 2, run="1")
+    rows += build("", 2, system="hopsfs") + build("", 1, system="hopsfs_cache")
+    found = {(line["series"], line["baseline"], line["axis_value"]) for line in table(rows)}
+    assert found == {
+        *((f"λFS, {label}", "HopsFS", "2") for label in "abc"),
+        *((f"λFS, {label}", "λFS, a", "2") for label in "bc"),
+    }
+
+
 def test_runs_under_different_loads_are_not_compared(tmp_path):
     text = "clients: 1\noperations: stat\nrepetitions: 1\n"
     few = measured(tmp_path / "few", text + "systems: lambdafs\nsettings: {threads: 1}")

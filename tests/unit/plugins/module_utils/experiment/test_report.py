@@ -168,6 +168,15 @@ def test_labels_do_not_overlap(tmp_path: Path, text: str) -> None:
         assert all(left.x1 < right.x0 for left, right in pairwise(boxes))
 
 
+@pytest.mark.parametrize("values", [[2**power for power in range(11)], [10**6 + 10**5 * step for step in range(11)]])
+def test_an_axis_of_many_values_has_plain_numbers(tmp_path: Path, values: list[int]) -> None:
+    text = f"systems: lambdafs\n{ONE_RUN}axis: {{cache_entries: {values}}}"
+    with experiment_figure.own_style():
+        figure = experiment_figure.figure_of(report_of([measured(tmp_path / "one", text)])[0])
+        labels = [label.get_text() for label in figure.axes[0].get_xticklabels()]
+    assert sum(values[0] <= float(label) <= values[-1] for label in labels) >= 3
+
+
 @pytest.mark.slow
 def test_each_panel_with_data_is_a_pdf_of_one_column_without_a_caption(tmp_path: Path) -> None:
     directory = measured(tmp_path / "one", TEXT)

@@ -5,9 +5,10 @@ from __future__ import annotations
 import shutil
 
 import pytest
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import read_definition
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import plan_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import read_definition, report_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import report_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
 
 from tests.unit.plugins.module_utils.experiment.test_report import ONE_RUN, change_manifests, measured

@@ -9,9 +9,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tunin
     CONCURRENCY,
     LIMIT,
     deployment_tuning,
-    stored_tuning,
     tuning_label,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.earlier_formats import stored_tuning
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
 
 
@@ -52,7 +52,7 @@ def test_runs_without_the_queue_are_a_series_of_their_own(axis, labeled):
 def test_a_run_that_was_stored_with_a_password_matches_the_redacted_setting(tmp_path):
     labels = {"system": "lambdafs", "tuning": label("lambdafs", benchmark_java_options=["-Dpassword=a", "-Db"])}
     (tmp_path / "runs/1").mkdir(parents=True)
-    (tmp_path / "runs/1/manifest.json").write_text(json.dumps({"labels": labels}), encoding="utf-8")
+    (tmp_path / "runs/1/manifest.json").write_text(json.dumps({"labels": labels, "outcome": {}}), encoding="utf-8")
     (result,) = read_results(tmp_path)
     redacted = label("lambdafs", benchmark_java_options=["-Dpassword=(hidden)", "-Db"])
     assert result.manifest["labels"]["tuning"] == redacted

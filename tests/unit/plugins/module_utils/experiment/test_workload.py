@@ -48,13 +48,15 @@ def workload(folder: Path, copies: int = 1, **outcome: object) -> Path:
         (run / "follower-i-1.log").write_text("".join(limiter([(0, 0), (1000, 50), (2000, 0)])), encoding="utf-8")
         data = run / "random_workload_data" / "id"
         data.mkdir(parents=True)
-        for name in (*(f"{name}.txt" for name in files), "ALL_OPS.dat"):
-            (data / name).write_text("1700000000000,0\n1700000000001,12\n1700000000002,12\n" * copies, encoding="ascii")
+        lines = "1700000000000,0\n1700000000001,12\n1700000000002,12\n" * copies
+        for name in files:
+            (data / f"{name}.txt").write_text(lines, encoding="ascii")
+        (data / "ALL_OPS.dat").write_text(lines * len(files), encoding="ascii")
     return folder
 
 
 def read(folder: Path) -> list[WorkloadRun]:
-    return workload_runs([folder], report_of([folder], PRICES)[0])
+    return workload_runs(report_of([folder], PRICES)[0])
 
 
 def test_throughput_is_read_from_logback_lines_without_a_date() -> None:

@@ -1,0 +1,108 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The layout of an experiment's directory, and readers of its definition and of its report's files."""
+
+from __future__ import annotations
+
+import csv
+import io
+import json
+from collections.abc import Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
+from ansible_collections.lambdafs.cluster.plugins.module_utils._repeated_keys import repeated_key_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
+
+RUNS = "runs"
+DEFINITION = "experiment.json"
+# It has a numbered directory for each report that a later one could not contain
+EARLIER = "earlier"
+# A report and each run have a manifest
+MANIFEST = "manifest.json"
+TABLE, LATENCY_TABLE, TIMELINE_TABLE = "results.csv", "latency.csv", "timeline.csv"
+# The keys that every release has stored in a definition
+_DEFINITION_KEYS = ("name", "systems", "clients", "repetitions", "operations", "deployment")
+
+
+def is_kept_report(folder: Path) -> bool:
+    """Whether it is an earlier report of an experiment, whose runs are in that experiment's directory."""
+    return folder.parent.name == EARLIER and not (folder / RUNS).exists()
+
+
+def experiment_directory(folder: Path) -> Path:
+    """The directory that has the runs of a report."""
+    return experiment_directory(folder.parent.parent) if is_kept_report(folder) else folder
+
+
+def read_definition(folder: Path) -> dict[str, Any]:
+    """What an experiment measures, as recorded in its directory. A kept report may have that only in its manifest.
+
+    Raises:
+        ExperimentError: there is none, or it has a mistake. Users edit it to rename and drop builds.
+    """
+    file = folder / DEFINITION
+    if is_kept_report(folder) and not file.exists() and (reported := stored_manifest(folder).get("experiments")):
+        name = experiment_directory(folder).name
+        return _checked(min(reported, key=lambda one: one.get("folder") != name)["definition"], folder / MANIFEST)
+    try:
+        text = file.read_text(encoding="utf-8-sig")
+        found = json.loads(text)
+    except OSError as error:
+        advice = file_advice(error, "name the directory of an experiment, which has that file and runs/")
+        raise ExperimentError(
+            [f"{file} cannot be read ({error.strerror}), expected the definition of an experiment: {advice}"]
+        ) from error
+    except ValueError as error:
+        raise ExperimentError([f"{file} is not JSON in UTF-8: {error}: correct it"]) from error
+    if repeated := repeated_key_problems(text, str(file)):
+        raise ExperimentError(repeated)
+    return _checked(found, file)
+
+
+def _checked(definition: Any, file: Path) -> dict[str, Any]:
+    """Return the definition with each build's label as text, also one that a user has written without quotes."""
+    if missing := [key for key in _DEFINITION_KEYS if not isinstance(definition, dict) or key not in definition]:
+        raise ExperimentError([f"{file} lacks {', '.join(missing)}, expected all keys of an experiment: restore them"])
+    builds = definition.get("builds", {})
+    if not isinstance(builds, dict) or not all(isinstance(build, dict) for build in builds.values()):
+        raise ExperimentError([f"builds in {file} is not an object of objects, expected one for each ID: correct it"])
+    for name, build in builds.items():
+        label = build.get("label")
+        if isinstance(label, list | dict):
+            raise ExperimentError([f"The label of build {name} in {file} is {label}, expected a name: correct it"])
+        build["label"] = label if isinstance(label, str) else "" if label is None else json.dumps(label)
+    return dict(definition)
+
+
+def stored_manifest(directory: Path) -> dict[str, Any]:
+    """The manifest of the report in a directory; empty if there is none."""
+    with suppress(OSError, ValueError, TypeError, KeyError):
+        found: dict[str, Any] = json.loads((directory / MANIFEST).read_text(encoding="utf-8-sig"))
+        if all("name" in experiment["definition"] for experiment in found["experiments"]):
+            return found
+    return {}
+
+
+def table_rows(content: bytes) -> list[Mapping[str, str]]:
+    """The rows of a CSV file. Content that is no CSV is one row with a column without a name."""
+    text = content.decode("utf-8-sig", errors="replace")
+    try:
+        return list(csv.DictReader(io.StringIO(text, newline=""), restval=""))
+    except csv.Error:
+        return [{"": text}]
+
+
+def stored_rows(file: Path) -> list[Mapping[str, str]]:
+    """The rows of a report's table; none if it does not exist."""
+    return table_rows(file.read_bytes()) if file.is_file() else []
+
+
+def replace_file(file: Path, content: bytes) -> None:
+    """Write a file atomically."""
+    file.parent.mkdir(parents=True, exist_ok=True)
+    draft = file.with_name(f".{file.name}.new")
+    draft.write_bytes(content)
+    draft.replace(file)

@@ -1,0 +1,210 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Reduces the logs and latency samples of a run to summary.json, which is all that a report needs of them.
+
+A summary has three parts: the trials, and for the Spotify workload the load of each second and the latency histograms.
+A part is reduced once, and only from complete files. Its reader returns None while they are not.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import math
+import re
+from collections import Counter
+from collections.abc import Callable, Mapping
+from dataclasses import asdict, astuple
+from pathlib import Path
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged, file_advice
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._completeness import has_workload_end
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._rate_limiter import Load, load_of_run
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.logs import LEADER_LOG, lines_of, log_files
+from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.output import Trial, read_trials
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import MANIFEST
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.earlier_formats import reported_samples
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
+
+SUMMARY = "summary.json"
+SECOND_REQUEST = "complete request"
+_FORMAT = 1
+_SAMPLES = "random_workload_data"
+# λFS's branch writes each line of the operations' files to this one too
+_ALL_SAMPLES = "ALL_OPS.dat"
+# Name of the utility's file: the operation. λFS's branch has a file for each request, HopsFS's for each operation
+_OPERATIONS = {
+    **dict.fromkeys(("getBlockLocations", "READ"), "read"),
+    **dict.fromkeys(("getFileInfo", "STAT FILE", "STAT DIR"), "stat"),
+    **dict.fromkeys(("getListing", "LS FILE", "LS DIR"), "list"),
+    **dict.fromkeys(("mkdirs", "MKDIR"), "mkdir"),
+    "CREATE FILE": "create",
+    "create": "create request",
+    "complete": SECOND_REQUEST,
+}
+_SAMPLE_LINES = re.compile(rb"(?:-?\d+,-?\d+\r?\n)*")
+# Other numbers are the result of a step of a VM's clock
+_LATENCY = re.compile(rb"\d{1,9}\r?")
+_BLOCK_BYTES = 16_384
+_SHOWN_FILES = 3
+
+
+class _IncompleteError(Exception):
+    """Names a file that a part needs, and what is wrong with it."""
+
+
+class Summary:
+    """The parts that a run's summary.json has. The others are reduced when they are first used."""
+
+    def __init__(self, folder: Path, manifest: Mapping[str, Any]) -> None:
+        """Read the file, if the run has one.
+
+        Raises:
+            ExperimentError: it is damaged, or belongs to another run.
+        """
+        self.file = folder / SUMMARY
+        self._folder, self._manifest = folder, manifest
+        self._plan, labels = manifest.get("plan") or {}, manifest["labels"]
+        self._is_workload = labels.get("benchmark") == "random_workload" and bool(labels.get("repetition"))
+        self._outcome_checksum = _checksum(manifest["outcome"])
+        self._stored = _read(self.file, self._outcome_checksum)
+        self._parts: dict[str, Any] = dict(self._stored.get("parts", {}))
+        self._gaps: dict[str, str] = {}
+
+    @property
+    def operations(self) -> Mapping[str, int] | None:
+        """The counts of a run that was valid when its file was written; None without that file."""
+        return self._stored.get("operations")
+
+    def trials(self) -> list[Trial] | None:
+        """The measured trials."""
+        part = self._part("trials", self._reduce_trials)
+        return None if part is None else [Trial(**trial) for trial in part]
+
+    def load(self) -> list[Load] | None:
+        """The load of all VMs in each second."""
+        part = self._part("load", self._reduce_load) if self._is_workload else []
+        return None if part is None else [Load(*second) for second in part]
+
+    def latencies(self) -> dict[str, Counter[int]] | None:
+        """For each operation, how often each latency in milliseconds occurred."""
+        part = self._part("latencies", self._reduce_latencies) if self._is_workload else {}
+        return None if part is None else {name: Counter(dict(counts)) for name, counts in part.items()}
+
+    def missing(self) -> list[str]:
+        """Reduce all parts, and return why some cannot be."""
+        for read in (self.trials, self.load, self.latencies):
+            read()
+        return sorted(set(self._gaps.values()))
+
+    def new_content(self, operations: Mapping[str, int]) -> bytes | None:
+        """The content of the file for a valid run with these counts; None if no part can be added to it."""
+        self.missing()
+        if self._parts.keys() == self._stored.get("parts", {}).keys():
+            return None
+        content = {
+            "format": _FORMAT,
+            "outcome_checksum": self._outcome_checksum,
+            "operations": operations,
+            "parts": dict(sorted(self._parts.items())),
+        }
+        return f"{json.dumps({**content, 'checksum': _checksum(content)})}\n".encode()
+
+    def _part(self, name: str, reduce: Callable[[], Any]) -> Any:
+        if name not in self._parts and name not in self._gaps:
+            try:
+                self._parts[name] = reduce()
+            except _IncompleteError as error:
+                self._gaps[name] = str(error)
+            except OSError as error:
+                self._gaps[name] = f"{Path(error.filename or self._folder).name} cannot be read ({error.strerror})"
+        return self._parts.get(name)
+
+    def _leader_log(self) -> Path:
+        if not (file := self._folder / LEADER_LOG).exists():
+            raise _IncompleteError(f"{LEADER_LOG} is missing")
+        return file
+
+    def _reduce_trials(self) -> list[dict[str, Any]]:
+        # A row that was cut would be read with other columns
+        lines = (line for line in lines_of(self._leader_log()) if line.endswith("\n"))
+        trials = read_trials(lines)[int(self._plan.get("warmup_trials", 0)) :]
+        printed = self._manifest["outcome"].get("throughput") or []
+        same = sum(
+            math.isclose(trial.throughput, number, rel_tol=1e-3, abs_tol=0.01)
+            for trial, number in zip(trials, printed, strict=False)
+        )
+        if self._plan.get("done") and (not trials or same < len(printed)):
+            raise _IncompleteError(f"{LEADER_LOG} lacks the results of this run")
+        return [asdict(trial) for trial in trials]
+
+    def _reduce_load(self) -> list[tuple[float, ...]]:
+        if self._plan.get("done"):
+            self._leader_log()
+            files, vms = log_files(self._folder), self._plan.get("followers", 0) + 1
+            if len(files) != vms:
+                raise _IncompleteError(f"it has the logs of {len(files)} VMs instead of {vms}")
+            if cut := [file.name for file in files if not has_workload_end(file)]:
+                raise _IncompleteError(f"the end of the workload is missing from {abridged(cut, _SHOWN_FILES)}")
+        return [astuple(second) for second in load_of_run(self._folder)]
+
+    def _reduce_latencies(self) -> dict[str, list[tuple[int, int]]]:
+        entries = sorted(self._folder.glob(f"{_SAMPLES}/*/*"))
+        files = [entry for entry in entries if entry.suffix == ".txt"]
+        if packed := [one.name for one in entries if one.stem.endswith(".txt") and one.with_suffix("") not in files]:
+            raise _IncompleteError(f"{abridged(packed, _SHOWN_FILES)} in {_SAMPLES} must be unpacked")
+        if self._plan.get("done") and not files:
+            raise _IncompleteError(f"the samples in {_SAMPLES} are missing")
+        found: dict[str, Counter[int]] = {}
+        for file in files:
+            if counts := _count_samples(file):
+                found.setdefault(_OPERATIONS.get(file.stem, file.stem.lower()), Counter()).update(counts)
+        size = sum(file.stat().st_size for file in files)
+        if any(one.name == _ALL_SAMPLES and one.stat().st_size != size for one in entries):
+            raise _IncompleteError(f"the operations' files in {_SAMPLES} do not add up to {_ALL_SAMPLES}")
+        total, reported = sum(counts.total() for counts in found.values()), reported_samples(self._folder)
+        if total < reported:
+            raise _IncompleteError(f"{_SAMPLES} has {total:,} of the {reported:,} samples that a table counted")
+        return {name: sorted(counts.items()) for name, counts in found.items()}
+
+
+def _count_samples(file: Path) -> Counter[int]:
+    """Count the latencies in a file of millions of lines `start,latency`."""
+    texts: Counter[bytes] = Counter()
+    with file.open("rb") as stream:
+        while block := stream.read(_BLOCK_BYTES) + stream.readline(_BLOCK_BYTES):
+            if not _SAMPLE_LINES.fullmatch(block):
+                raise _IncompleteError(f"{file.name} in {_SAMPLES} is damaged")
+            texts.update(block.replace(b"\n", b",").split(b",")[1::2])
+    counts: Counter[int] = Counter()
+    for text in filter(_LATENCY.fullmatch, texts):
+        counts[int(text)] += texts[text]
+    return counts
+
+
+def _checksum(value: Any) -> str:
+    """The same for any layout and line ending of a JSON file."""
+    return hashlib.sha256(json.dumps(value, sort_keys=True).encode()).hexdigest()
+
+
+def _read(file: Path, outcome_checksum: str) -> dict[str, Any]:
+    advice = "restore it, or move it away to reduce the run's logs and samples again"
+    try:
+        found = json.loads(file.read_text(encoding="utf-8-sig"))
+    except FileNotFoundError:
+        return {}
+    except OSError as error:
+        raise ExperimentError(
+            [f"{file} cannot be read ({error.strerror}), expected a summary: {file_advice(error, advice)}"]
+        ) from error
+    except ValueError:
+        found = None
+    if not isinstance(found, dict) or found.pop("checksum", None) != _checksum(found):
+        raise ExperimentError([f"{file} is damaged, expected the summary of its run: {advice}"])
+    if found["format"] != _FORMAT:
+        raise ExperimentError([f"{file} has format {found['format']}, expected {_FORMAT}: update the collection"])
+    if found["outcome_checksum"] != outcome_checksum:
+        problem = f"{file} is of another outcome than the {MANIFEST} beside it, expected both of one run"
+        raise ExperimentError([f"{problem}: restore both, or move the run's directory away"])
+    return found
