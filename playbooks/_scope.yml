@@ -12,6 +12,11 @@
   vars:
     __lambdafs_on_aws: "{{ lambdafs_cloud | default('aws') == 'aws' }}" # in other plays, the role values provides it
   tasks:
+    - name: Prepare the connection variables for delegated tasks
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.delegation
+        tasks_from: bind.yml
+      tags: [always]
     - name: Reject tags and limits that would leave the job incomplete
       lambdafs.cluster.validate_scope:
         playbook: "{{ __scope.playbook }}"

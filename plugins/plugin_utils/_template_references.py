@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import cache
 from typing import Any
 
 from ansible.template import is_trusted_as_template
@@ -20,12 +21,17 @@ def references(value: object) -> set[str]:
     """The variables, functions and filters of a template."""
     if not is_trusted_as_template(value) or "{" not in str(value):
         return set()
+    return set(_parsed_references(str(value)))
+
+
+@cache
+def _parsed_references(template: str) -> frozenset[str]:
     try:
-        tree = Environment(autoescape=True).parse(str(value))
+        tree = Environment(autoescape=True).parse(template)
     except TemplateSyntaxError:
-        return set(OF_THIS_MACHINE)  # so that Ansible evaluates it, and reports the error
+        return frozenset(OF_THIS_MACHINE)  # so that Ansible evaluates it, and reports the error
     filters = {node.name.removeprefix("ansible.builtin.") for node in tree.find_all(nodes.Filter)}
-    return {node.name for node in tree.find_all(nodes.Name)} | (filters & OF_THIS_MACHINE)
+    return frozenset({node.name for node in tree.find_all(nodes.Name)} | (filters & OF_THIS_MACHINE))
 
 
 def used_variables(value: Any, variables: Mapping[str, Any]) -> set[str]:

@@ -14,7 +14,7 @@ from tests.repository import ROOT
 from tests.unit.roles.role_templates import Roles
 
 # Without settings of their own: values is settings less its descriptions, and the others are internal
-WITHOUT_SETTINGS = {"iam_policy", "members", "ndb_values", "own_hosts", "ssh_access", "stop", "values"}
+WITHOUT_SETTINGS = {"delegation", "iam_policy", "members", "ndb_values", "own_hosts", "ssh_access", "stop", "values"}
 ROLES = sorted(path for path in (ROOT / "roles").iterdir() if path.is_dir() and path.name not in WITHOUT_SETTINGS)
 PREFIXES = {"settings": "lambdafs_"}
 

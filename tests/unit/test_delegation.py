@@ -1,8 +1,10 @@
 """A delegated task runs on the host that it names, also when the inventory sets no ansible_connection.
 
 Such a task takes the connection of its play or block, so each playbook is followed through its imports and includes.
+It also needs the role delegation, which test_connection_templates.py runs.
 """
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -11,9 +13,11 @@ import yaml
 from ansible.parsing.dataloader import DataLoader
 
 from tests.repository import PLAYBOOK_FILES, ROOT
+from tests.unit.playbook_tasks import ENTRY_POINTS, tasks_of
 
 ROLE_ACTIONS = ("ansible.builtin.import_role", "ansible.builtin.include_role")
 FILE_ACTIONS = ("ansible.builtin.import_tasks", "ansible.builtin.include_tasks")
+BIND = ROOT / "roles/delegation/tasks/bind.yml"
 
 
 def load(path):
@@ -37,7 +41,7 @@ def misrouted(tasks, path, is_local, seen) -> Iterator[str]:
         keywords = task | action.get("apply", {})
         local = keywords["connection"] == "local" if "connection" in keywords else is_local
         delegate = keywords.get("delegate_to")
-        if delegate and (delegate == "localhost") != local:
+        if delegate and (delegate == "localhost") != local and "ansible.builtin.set_fact" not in task:
             yield f"{path.relative_to(path.parents[2])}: {task['name']}"
         for part in ("block", "rescue", "always"):
             yield from misrouted(task.get(part, []), path, local, seen)
@@ -75,3 +79,31 @@ def test_a_task_with_the_connection_of_another_host_is_found(tmp_path, connectio
     tasks = [{"name": "Outer", "block": [{"name": "Inner", "delegate_to": delegate}]}]
     playbook.write_text(yaml.safe_dump([{"connection": connection, "tasks": tasks}]), encoding="utf-8")
     assert [task.rpartition(": ")[2] for task in misrouted_by(playbook, set())] == ["Inner"]
+
+
+@pytest.mark.parametrize("playbook", ENTRY_POINTS)
+def test_connection_variables_are_bound_first_and_after_each_refresh_of_the_inventory(playbook):
+    is_bound = False
+    for task in tasks_of(ROOT / "playbooks" / f"{playbook}.yml"):
+        if task.file == BIND:
+            is_bound = True
+        elif task.content.get("ansible.builtin.meta") == "refresh_inventory":
+            is_bound = False
+        elif "delegate_to" in task.content:
+            assert is_bound, f"{task.file}: {task.content['name']}"
+    assert is_bound
+
+
+def test_every_public_role_binds_the_connection_variables():
+    table = (ROOT / "roles/README.md").read_text("utf-8").partition("| role | sets up |")[2].partition("\n\n")[0]
+    roles = re.findall(r"^\| \[(\w+)\]", table, re.MULTILINE)
+    assert "zookeeper" in roles
+    for role in roles:
+        assert {"role": "lambdafs.cluster.delegation"} in load(ROOT / "roles" / role / "meta/main.yml")["dependencies"]
+
+
+def test_no_task_depends_on_a_connection_variable_that_a_bound_one_would_override():
+    """connection_variables.py binds neither of the first two. The third only lets a VM with a full disk grow."""
+    files = [path for path in (*PLAYBOOK_FILES, *ROOT.glob("roles/*/tasks/*.yml")) if path != BIND]
+    names = {name for path in files for name in re.findall(r"^ +(ansible_\w+):", path.read_text("utf-8"), re.MULTILINE)}
+    assert names == {"ansible_become_user", "ansible_ssh_retries", "ansible_remote_tmp"}

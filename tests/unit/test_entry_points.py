@@ -81,4 +81,5 @@ def test_main_has_the_steps_of_site_in_the_same_order(role: str) -> None:
 
 def test_the_playbooks_run_the_main_of_every_other_role() -> None:
     reached = {task.file for playbook in PLAYBOOK_FILES for task in tasks_of(playbook)}
-    assert {main.parents[1].name for main in ROLES.glob("*/tasks/main.yml") if main not in reached} <= set(ONLY_IN_SITE)
+    others = {main.parents[1].name for main in ROLES.glob("*/tasks/main.yml") if main not in reached}
+    assert others <= {*ONLY_IN_SITE, "delegation"}  # a dependency of the public roles

@@ -3,6 +3,11 @@
 - name: Query EC2 for the inventory
   ansible.builtin.meta: refresh_inventory
 
+- name: Prepare the connection variables of new VMs for delegated tasks
+  ansible.builtin.import_role:
+    name: lambdafs.cluster.delegation
+    tasks_from: bind.yml
+
 - name: Query EC2 again if the inventory lacks a new VM
   when: __members_unlisted | length > 0
   block:

@@ -11,3 +11,4 @@ galaxy_info:
       versions: [jammy, noble]
 dependencies:
   - role: lambdafs.cluster.values
+  - role: lambdafs.cluster.delegation

@@ -151,7 +151,8 @@ def _move_in(machines: own_machines.Machines, checkout: Path, home: Path) -> Non
     shutil.copy(machines.kubeconfig, home / ".kube/config")
     (home / "lambdafs-bundle").symlink_to(machines.bundle)
     inventory = yaml.safe_load((checkout / "examples/own_machines.yml").read_text(encoding="utf-8"))
-    inventory["all"]["hosts"] = {host: inventory["all"]["hosts"][host] for host in HOSTS}
+    inventory["all"]["hosts"] = dict.fromkeys(HOSTS)
+    inventory["all"]["vars"] |= {"ansible_host": "{{ inventory_hostname }}.{{ domain }}", "domain": "example.org"}
     inventory |= {group: {"hosts": dict.fromkeys(hosts)} for group, hosts in _GROUPS.items()}
     (checkout / INVENTORY / "hosts.yml").write_text(yaml.safe_dump(inventory, sort_keys=False), encoding="utf-8")
     (home / "password").write_text(own_machines.PASSWORD, encoding="ascii")

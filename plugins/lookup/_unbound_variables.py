@@ -1,0 +1,50 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Lookup of the connection variables that a delegated task would evaluate for the wrong host."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: _unbound_variables
+version_added: 0.10.0
+short_description: Connection variables that are wrong in a delegated task (internal)
+description:
+  - This lookup is internal to the collection's roles and may change in any release.
+  - Use it in C(loop). For other keywords and for arguments, Ansible adds the current connection to the variables.
+author:
+  - lambdafs.cluster developers (@lambdafs)
+"""
+
+EXAMPLES = r"""
+- name: Print the problems
+  ansible.builtin.debug:
+    msg: "{{ item.problem }}"
+  loop: "{{ query('lambdafs.cluster._unbound_variables') }}"
+"""
+
+RETURN = r"""
+_raw:
+  description: The C(host), C(name), C(can_bind) and C(problem) of each variable. They contain no value.
+  type: list
+  elements: dict
+"""
+
+from dataclasses import asdict
+from typing import Any
+
+from ansible import constants, context
+from ansible.plugins.lookup import LookupBase
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.connection_variables import unbound_variables
+
+
+class LookupModule(LookupBase):  # type: ignore[misc] # ansible-core has no types
+    """Check the control node and every host of the inventory, whatever the play and the limit are."""
+
+    def run(self, terms: list[str], variables: Any = None, **options: Any) -> list[dict[str, Any]]:
+        """Return the variables, and evaluate none of them."""
+        hostvars = variables["hostvars"]
+        hosts = {host: hostvars.raw_get(host) for host in ("localhost", *hostvars)}
+        own = hostvars.raw_get(variables["inventory_hostname"])
+        of_play = {name: value for name, value in variables.items() if (name, value) not in own.items()}
+        connection = context.CLIARGS.get("connection", constants.DEFAULT_TRANSPORT)
+        return [asdict(one) | {"problem": one.problem} for one in unbound_variables(hosts, of_play, connection)]
