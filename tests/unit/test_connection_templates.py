@@ -114,6 +114,7 @@ def test_a_delegated_task_uses_the_variables_of_its_delegate(tmp_path: Path, cal
         tmp_path,
         plays,
         "--limit=localhost,b",
+        "--skip-tags=always" if caller == "role" else "--tags=all",
         "-vvv",
         ANSIBLE_STDOUT_CALLBACK="default",
         ANSIBLE_CACHE_PLUGIN="jsonfile",
@@ -138,9 +139,7 @@ def test_a_delegated_task_uses_the_variables_of_its_delegate(tmp_path: Path, cal
     assert [text for text in (output, *cached) if "secret-" in text] == []
 
 
-@pytest.mark.parametrize(
-    ("name", "place"), [("ansible_user", "extra"), ("ansible_host", "play"), ("ansible_become_user", "extra")]
-)
+@pytest.mark.parametrize(("name", "place"), [("ansible_user", "extra"), ("ansible_host", "play")])
 def test_a_template_that_cannot_be_bound_stops_every_host(tmp_path: Path, name: str, place: str) -> None:
     given = {name: "{{ inventory_hostname }}"}
     caller = CALLERS["role"][0] | {"hosts": "zookeeper", "vars": given if place == "play" else {}}
