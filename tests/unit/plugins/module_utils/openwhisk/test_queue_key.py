@@ -23,7 +23,7 @@ def seen(controller):
     found = []
 
     class Handler(controller.RequestHandlerClass):
-        def do_POST(self):
+        def do_POST(self):  # noqa: N802 - the name that http.server calls
             found.append(self.headers)
             if self.headers[HEADER] in key_annotations(KEY).values():
                 super().do_POST()
