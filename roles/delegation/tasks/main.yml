@@ -4,9 +4,9 @@
   ansible.builtin.include_tasks:
     file: bind.yml
     apply:
-      # "always", or whatever still runs when that is skipped
+      # "always", or a tag that still runs when that is skipped. ansible-core 2.22 fails on a list here
       tags: &tags
-        - "{{ ansible_run_tags | difference(ansible_skip_tags) if 'always' in ansible_skip_tags else 'always' }}"
+        - "{{ (['always'] + ansible_run_tags | list) | reject('in', ansible_skip_tags) | first | default('always') }}"
   run_once: true
   when: playbook_dir | realpath != (role_path ~ '/../../playbooks') | realpath
   tags: *tags
