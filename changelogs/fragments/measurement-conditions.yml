@@ -9,5 +9,6 @@ bugfixes:
   - >-
     An experiment waits for Spot capacity until ``aws_scaling_timeout``, and then continues On-Demand. If it cannot get its VMs,
     it restores the sizes of the Auto Scaling groups.
+  - An experiment's forecast uses only runs with the same load, and is never shorter than its workloads.
   - Auto Scaling no longer replaces a healthy client to even out the Availability Zones.
   - Redacting a large log needs little memory, and pruning many backups takes linear time.

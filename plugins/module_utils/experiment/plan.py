@@ -231,24 +231,25 @@ def estimate(
 
     Args:
         plan: what plan_of returns.
-        results: the results so far. Their durations predict those of the remaining runs.
+        results: the results so far. Their durations predict those of the remaining runs with the same load.
         present: how many clients each file system has anyway; `client_hours` has the same keys. With the key
             `hopsfs_namenode`, HopsFS's NameNodes are included.
         started: the system whose series is under way, and so has its VMs and prepared files.
 
     Returns:
-        Both estimates, and `measured`, which is true if they are based on a finished run.
+        Both estimates, and `measured`, which is true if a remaining run has such a result.
     """
     times: dict[str, list[float]] = {}
     for result in results:
         if not result.problems and result.seconds is not None:
-            times.setdefault(str(result.manifest["labels"].get("benchmark")), []).append(result.seconds)
-    known = {benchmark: median(seconds) for benchmark, seconds in times.items()}
+            times.setdefault(_load_key(result.manifest["labels"]), []).append(result.seconds)
+    known = {key: median(seconds) for key, seconds in times.items()}
+    remaining = (run for part in plan["systems"].values() for size in part["sizes"] for run in size["runs"])
+    is_measured = any(_load_key(run["labels"]) in known for run in remaining)
 
     def seconds_of(run: Run) -> float:
-        own = run["settings"]
-        workload = float(own.get("workload_duration_ms", 0))
-        return known.get(run["benchmark"], RUN_SECONDS + workload / 1000)
+        workload = float(run["settings"].get("workload_duration_ms", 0)) / 1000
+        return max(known.get(_load_key(run["labels"]), RUN_SECONDS + workload), workload)
 
     total = 0.0
     client_hours: dict[str, float] = {}
@@ -274,4 +275,9 @@ def estimate(
                 added = max(size["hopsfs_namenodes"] - present[_NAMENODES], 0) if platform == HOPSFS else 0
                 client_hours[_NAMENODES] = round(client_hours.get(_NAMENODES, 0) + seconds / 3600 * added, 4)
         client_hours[platform] = round(hours, 4)
-    return {"seconds": round(total), "client_hours": client_hours, "measured": bool(known)}
+    return {"seconds": round(total), "client_hours": client_hours, "measured": is_measured}
+
+
+def _load_key(labels: Mapping[str, Any]) -> str:
+    """The same for runs whose clients each do the same work on the same system."""
+    return key_of({name: labels.get(name) for name in ("system", "benchmark", "settings")})

@@ -141,6 +141,20 @@ def test_past_runs_estimate_the_remaining_time(tmp_path: Path) -> None:
     assert estimate(plan_of(one, results), results, {"lambdafs": 2})["seconds"] == 360
 
 
+def test_a_short_trial_does_not_shorten_the_forecast_of_long_runs(tmp_path: Path) -> None:
+    def workload(minutes: int) -> Any:
+        operations = f"operations: {{random_workload: {{workload_duration_ms: {minutes * 60_000}}}}}\n"
+        return definition(f"clients: 0\nrepetitions: 9\nwarmups: 0\nsystems: lambdafs\n{operations}".encode())
+
+    long = workload(30)
+    guess = estimate(plan_of(long, []), [], {})
+    leave(tmp_path, next(all_measurements(workload(1))), 1)
+    assert estimate(plan_of(long, read_results(tmp_path)), read_results(tmp_path), {}) == guess
+    leave(tmp_path, next(all_measurements(long)), 2)  # it has lasted one minute by its clocks
+    known = estimate(plan_of(long, read_results(tmp_path)), read_results(tmp_path), {})
+    assert known["measured"] and 8 * 1800 <= known["seconds"] < guess["seconds"]
+
+
 def test_hopsfs_with_and_without_its_cache_share_vms_but_no_results(tmp_path: Path) -> None:
     both = definition(
         b"clients: 1\nrepetitions: 1\nwarmups: 0\noperations: list_dirs\nsystems: [hopsfs, hopsfs_cache]\n"
