@@ -253,6 +253,11 @@ def test_the_software_is_exported(site):
     subprocess.run(["sha256sum", "--check", "SHA256SUMS"], cwd=site.state_root / "lambdafs-software", check=True)
 
 
+def can_upgrade(site, vm):
+    """Whether APT's daily script would get its lock."""
+    return site.ssh(site.instance(vm), "sudo flock --nonblock /var/lib/apt/daily_lock true; echo $?") == "0\n"
+
+
 def test_a_benchmark_stores_a_valid_result(site):
     charts = ("-e", f"@{planted.save_encrypted(site.state_root / 'charts.yml', planted.charts())}")
     site.shell(
@@ -264,6 +269,7 @@ def test_a_benchmark_stores_a_valid_result(site):
     assert stored["cpu_sampled_seconds"].keys() == {"clients", "ndb", "zookeeper"}
     assert len(stored["outcome"]["periods"]) == 1
     assert stored["namenode_cache"] is False
+    assert can_upgrade(site, DATA_NODES[0])
     assert stored["outcome"]["peak_namenodes"] is not None
     assert stored["settings"]["ndb_sql_extra_settings"].items() >= {
         ("report_user", "(hidden)"),
@@ -279,6 +285,7 @@ def test_an_experiment_with_one_system_ends_with_its_figure(site):
     ]
     assert (system, clients, throughput > 0) == ("lambdafs", "0", True)
     assert has_figure(site, "my")
+    assert not any(can_upgrade(site, vm) for vm in (DRIVER, MANAGER))
     manifests = (path.read_text(encoding="utf-8") for path in results(site, "my").glob("runs/*/manifest.json"))
     assert {json.loads(manifest)["namenode_cache"] for manifest in manifests} == {True}
     assert Platform(site).namenode_properties()[NAMENODE_CACHE] == driver_properties(site)[NAMENODE_CACHE] == "false"
