@@ -41,6 +41,7 @@ HARMLESS = {
         "benchmark/set_up: command",
         "benchmark/set_up: file",
         "eks_openwhisk/capacity: openwhisk_capacity_info",
+        "eks_openwhisk/chart: debug",
         "eks_openwhisk/prepare: k8s",
         "eks_openwhisk/uninstall: _openwhisk_uninstall",
         "file_system/basic_test: hopsfs_namespace_info",
