@@ -67,7 +67,14 @@ def host_problems(server: Mapping[str, Any], given: Mapping[str, Any]) -> Iterat
         )
     if given["heap_mb"] >= server["memory_mb"]:
         yield f"zookeeper_heap_mb is {given['heap_mb']}, expected less than the VM's {server['memory_mb']} MiB"
-    if server["data"]["logs_alone"] and _TRUST_EMPTY not in given["jvm_options"]:
+    lacks_snapshot = server["data"]["logs_alone"] and _TRUST_EMPTY not in given["jvm_options"]
+    if lacks_snapshot and server["configuration"]["members"]:
+        yield (
+            f"{given['log_dir']} holds transactions of a member that has lost its snapshots, expected both or neither: "
+            f"run 'systemctl stop zookeeper' there, rename {given['log_dir']}/version-2 and version-2 in "
+            "zookeeper_data_dir if that exists, and run site.yml again"
+        )
+    elif lacks_snapshot:
         yield (
             f"{given['log_dir']} holds transactions without a snapshot, as ZooKeeper 3.4 leaves them; expected one, "
             f"since newer servers do not start without it: set zookeeper_jvm_options to [{_TRUST_EMPTY}] for one run"
@@ -115,20 +122,19 @@ def zookeeper_join_problems(
 
 
 def zookeeper_replacement_problems(hosts: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
-    """Check that the members with data are a quorum, without which the new hosts of the others cannot join.
+    """Check that the members with data are a quorum, without which the others cannot join again.
 
     Args:
         hosts: by host of the play, its `plan`.
     """
     plans = {name: host["plan"] for name, host in hosts.items() if host["plan"]}
     members = {name: set(plan["server"]["configuration"]["member_ids"]) for name, plan in plans.items()}
-    blank = [name for name, plan in plans.items() if plan["server"]["data"]["blank"]]
-    new = {plans[name]["id"]: name for name in blank if not members[name]}
-    remaining = {name: ids for name, ids in members.items() if ids and name not in blank}
-    if remaining and all(2 * len(ids - new.keys()) <= len(ids) for ids in remaining.values()):
+    blank = {plan["id"]: name for name, plan in plans.items() if plan["server"]["data"]["blank"]}
+    remaining = {name: ids for name, ids in members.items() if ids and name not in blank.values()}
+    if remaining and all(2 * len(ids - blank.keys()) <= len(ids) for ids in remaining.values()):
         _conf_dir, *directories = plans[min(remaining)]["directories"]
         yield (
-            f"{', '.join(new.values())} replace ZooKeeper members, and {', '.join(remaining)} alone have no quorum; "
+            f"{', '.join(blank.values())} have no ZooKeeper data, and {', '.join(remaining)} alone have no quorum; "
             "expected most members to have their data: bring a lost member back. To start a new ensemble instead, run "
             f"'systemctl stop zookeeper' on {', '.join(remaining)}, rename "
             f"{' and '.join(f'{one}/version-2' for one in directories)} there, and run site.yml again. It recreates "

@@ -39,12 +39,19 @@ def _needs_files(plan: ServerPlan) -> bool:
     return bool(plan["files"]) or not (plan["complete"] and plan["has_settings"])
 
 
+def _has_lost_data(plan: ServerPlan) -> bool:
+    """Whether the server has a unit and a member list, but no data."""
+    state = plan["server"]
+    return bool(state["data"]["blank"] and state["configuration"]["member_ids"] and state["unit_loaded"])
+
+
 def _host_steps(plan: ServerPlan, is_established: bool, serves: bool, metrics: bool) -> dict[str, Any]:
     """Whether each step is pending on one host."""
     state = plan["server"]
     needs_exporter = metrics and not state["prometheus_provider"]
     return {
         "configure": _needs_files(plan),
+        "stop_lost": _has_lost_data(plan),
         "stop_foreign": state["foreign_pids"],
         "start": not state["installed"] or not state["settled"] or (state["restart_reasons"] and not serves),
         "start_new": not is_established and not serves,
@@ -77,7 +84,8 @@ def zookeeper_tier_plan(
     if "member_ids" not in live or len(plans) < len(hosts):
         foreign = [name for name, one in plans.items() if one["server"]["foreign_pids"]]
         configure = [name for name, one in plans.items() if _needs_files(one)]
-        return {"steps": {"configure": configure, "stop_foreign": foreign, "wait": True}}
+        lost = [name for name, one in plans.items() if _has_lost_data(one)]
+        return {"steps": {"configure": configure, "stop_lost": lost, "stop_foreign": foreign, "wait": True}}
     member_ids = list(live["member_ids"])
     in_play = [server for server in servers if server["name"] in hosts]
     member_hosts = [server["name"] for server in live["servers"] if server["id"] in member_ids]

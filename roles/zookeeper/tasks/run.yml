@@ -16,6 +16,15 @@
   when: __zookeeper_steps.values() is not any
   tags: [zookeeper, service]
 
+# Otherwise it would run on without its files, or systemd would start it with the member list of its lost data
+- name: Stop a ZooKeeper server that has lost its data
+  ansible.builtin.systemd_service:
+    name: zookeeper.service
+    state: stopped
+  no_log: true # the unit's status has its Java options
+  when: inventory_hostname in __zookeeper_steps.stop_lost
+  tags: [zookeeper, configure, service]
+
 - name: Configure ZooKeeper if its files differ
   ansible.builtin.include_tasks:
     file: configure.yml

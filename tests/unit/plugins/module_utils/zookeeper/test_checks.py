@@ -68,6 +68,7 @@ def test_settings(given, names):
         ({"version": "", "installed": False}, {}, ["/opt/zk/lib"]),
         ({"version": "", "installed": False, "method": "package"}, {}, []),
         (WITH_DATA, {}, ["/log"]),
+        (WITH_DATA | {"configuration": {"members": ["server.0=a"]}}, {}, ["/log/version-2"]),
         (WITH_DATA, {"jvm_options": ["-Dzookeeper.snapshot.trust.empty=true"]}, []),
         ({"foreign_pids": [7, 8]}, {}, ["7, 8"]),
         ({"foreign_pids": [7]}, {"stop_foreign_server": True}, []),
@@ -111,9 +112,10 @@ def test_ensemble():
         (["0", "01234", "", "", ""], False),  # the second was removed, and joins again
     ],
 )
-def test_new_hosts_replace_only_a_minority_of_the_members(members, is_rejected):
+@pytest.mark.parametrize("kept", ["", "01234"], ids=["new hosts", "only the data is lost"])
+def test_only_a_minority_of_the_members_may_have_lost_its_data(members, is_rejected, kept):
     def plan(server_id, ids):
-        server = {"data": {"blank": not ids}, "configuration": {"member_ids": list(map(int, ids))}}
+        server = {"data": {"blank": not ids}, "configuration": {"member_ids": list(map(int, ids or kept))}}
         return {"id": server_id, "server": server, "directories": ["/conf", "/data", "/logs"]}
 
     hosts = {f"zk-{number}": {"plan": plan(number, ids)} for number, ids in enumerate(members)}

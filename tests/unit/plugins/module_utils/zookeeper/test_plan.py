@@ -13,7 +13,7 @@ def host(blank=False, member_ids=(0, 1, 2), **facts):
     state = {
         "data": {"blank": blank},
         "configuration": {"member_ids": member_ids},
-        **dict.fromkeys(("installed", "prometheus_provider"), True),
+        **dict.fromkeys(("installed", "unit_loaded", "prometheus_provider"), True),
         **dict.fromkeys(("settled", "exporter_loaded"), False),
         "restart_reasons": [],
         "foreign_pids": [],
@@ -41,7 +41,7 @@ def plan(live, **hosts):
 
 @pytest.mark.parametrize("live", [{}, {"failed": False, "msg": "the module has crashed"}])
 def test_nothing_is_decided_until_the_ensemble_was_queried(live):
-    assert plan(live, a=host()) == {"steps": {"configure": [], "stop_foreign": [], "wait": True}}
+    assert plan(live, a=host()) == {"steps": {"configure": [], "stop_lost": [], "stop_foreign": [], "wait": True}}
 
 
 def test_a_first_start_gives_every_server_the_whole_inventory():
@@ -83,3 +83,8 @@ def test_only_existing_members_are_awaited_for_a_quorum_and_the_others_start_as_
     steps = plan(ensemble(""), a=host(was_established=True), b=host(was_established=False))["steps"]
     assert (steps["form_quorum"], steps["start_new"]) == (True, ["b"])
     assert not plan(ensemble(""), b=host(was_established=False))["steps"]["form_quorum"]
+
+
+@pytest.mark.parametrize("live", [{}, ensemble("abc")])
+def test_a_member_without_its_data_is_stopped_also_if_it_serves(live):
+    assert plan(live, a=host(), b=host(blank=True), c=host(blank=True, member_ids=()))["steps"]["stop_lost"] == ["b"]
