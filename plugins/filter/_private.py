@@ -23,6 +23,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._tier_
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._power_plan import (
     instances_of,
     still_running,
+    unsafe_writers,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tag_drift import tag_drift
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._tier_settings import vm_tiers
@@ -337,6 +338,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     teardown_plan,
     tier_plan,
     unfinished_plan,
+    unsafe_writers,
     upgrade_plan,
     vm_tiers,
     volume_plan,

@@ -9,7 +9,7 @@ from datetime import timedelta
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.polling import poll
 
-from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, await_settled
+from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, await_settled, uninspected
 from tests.e2e.aws.api_operator import SET, client, deadline, policies, run, running
 from tests.e2e.aws.policies import attached, released_policy
 from tests.e2e.aws.teardown_account import cluster_tags, spec
@@ -51,6 +51,25 @@ def test_a_failed_step_keeps_only_its_tier_running(run, policies, deadline, acco
     assert "InstanceStore" in run(playbook="playbooks/status.yml").text
 
 
+def test_without_a_management_server_ndb_stops_only_after_its_writers(run, policies, deadline, account):
+    """The EKS node belongs to no node group that could be scaled, so no step stops it."""
+    run(SET).succeeded()
+    launch(account, "OpenWhiskInvoker")
+    (node,) = running(account)
+    tags = [{"Key": "eks:cluster-name", "Value": EKS_CLUSTER}, {"Key": "eks:nodegroup-name", "Value": "busy"}]
+    account.ec2.create_tags(Resources=[node], Tags=tags)
+    launch(account, "NDB_DataNodeVM")
+    ended = deadline.outcome(deadline.expire())
+    assert {step: one["Error"] for step, one in json.loads(ended.cause).items()} == {"NDB": "Writers"}
+    run(playbook="playbooks/stop.yml", options=("--tags", "ndb")).failed(node)
+    assert len(running(account)) == 2
+
+    account.ec2.terminate_instances(InstanceIds=[node])
+    launch(account, "PrimaryHopsFSClientVM")
+    assert deadline.outcome(deadline.start()).status == "SUCCEEDED"
+    assert not running(account)
+
+
 def test_the_tiers_stop_in_order_and_a_run_does_not_interfere(run, policies, deadline, account, client):
     run(SET).succeeded()
     sizes = ("lambdafs_client_count=2", "lambdafs_ndb_sql_count=1")
@@ -80,7 +99,7 @@ def test_the_tiers_stop_in_order_and_a_run_does_not_interfere(run, policies, dea
         {"edited"},
     ]
     assert (running(account), running(account, "other")) == ({}, others)
-    run(f"confirm_teardown={CLUSTER}", playbook="playbooks/teardown.yml").succeeded()
+    run(f"confirm_teardown={CLUSTER}", uninspected(account), playbook="playbooks/teardown.yml").succeeded()
 
 
 def test_a_timer_that_was_not_aborted_yields_to_a_newer_one(run, policies, deadline, account):

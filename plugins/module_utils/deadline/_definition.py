@@ -66,6 +66,11 @@ def definition(target: Target, timeout: int) -> str:
         "Drivers": _stop("drivers", tier(*components("driver", scaled=False)), pause)
         | _stop("detached clients", tier(*(one.component for one in SCALED)), pause),
         "NDB": _require_ebs("data nodes", tier(COMPONENTS["ndb_datanode"]))
+        | _require_no_writers(
+            tier(COMPONENTS["ndb_datanode"]),
+            tier(COMPONENTS["ndb_mgmd"]),
+            {"drivers and clients": tier(*components("driver")), "EKS nodes": nodes | own},
+        )
         | _stop("SQL nodes", tier(COMPONENTS["ndb_sql"]), pause)
         | _stop("NDB nodes", tier(*components("ndb")), pause),
         "ZooKeeper": _stop("ZooKeeper servers", tier(*components("zookeeper")), pause),
@@ -198,6 +203,25 @@ def _require_ebs(what: str, filters: Filters) -> States:
         },
         f"Can the {what} be stopped?": _choice({"Variable": "$.unsafe", "BooleanEquals": False}, passed),
         f"Keep the {what} running": _fail("InstanceStore", f"a stop would erase an instance store of the {what}"),
+        passed: {"Type": "Pass"},
+    }
+
+
+def _require_no_writers(data_nodes: Filters, managers: Filters, writers: Mapping[str, Filters]) -> States:
+    """Without a management server, data nodes that stop would lose the last writes of the instances that still run."""
+    passed, failed = "NDB loses no write", "Keep NDB running for its writers"
+    found, none = _present("$.found.values[0]"), _present("$.found.values[0]", False)
+    states = {
+        "Find running data nodes": _list(data_nodes, _RUNNING),
+        "Does no data node run?": _choice(none, passed),
+        "Find running management servers": _list(managers, _RUNNING),
+        "Does a management server run?": _choice(found, passed),
+    }
+    for what, filters in writers.items():
+        states |= {f"Find running {what}": _list(filters, _RUNNING), f"Do {what} run?": _choice(found, failed)}
+    return states | {
+        "No writer runs": {"Type": "Pass", "Next": passed},
+        failed: _fail("Writers", "no management server runs to end the writes of the NameNodes that still run"),
         passed: {"Type": "Pass"},
     }
 

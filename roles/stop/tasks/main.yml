@@ -46,6 +46,23 @@
         state: required
         hosts: "{{ __stop_unsure | map(attribute='name') }}"
         action: stop NDB
+    - name: List the instances that may still write to NDB
+      lambdafs.cluster.aws_deployment_info:
+        region: "{{ lambdafs_region }}"
+        cluster_name: "{{ lambdafs_cluster_name }}"
+        project: "{{ lambdafs_project }}"
+        kinds: [instances]
+      register: __stop_before_ndb
+    - name: Check that NDB can stop without losing a write
+      ansible.builtin.assert:
+        that: __stop_writers | length == 0
+        fail_msg: >-
+          No management server runs to end the writes of {{ __stop_writers | join(', ') }}, expected one, or these
+          instances to be stopped first: run stop.yml without --tags and --skip-tags
+        quiet: true
+      vars:
+        __stop_writers: "{{ __stop_before_ndb.resources.instances | lambdafs.cluster._unsafe_writers }}"
+      when: not ansible_check_mode # the earlier steps have stopped nothing
     - name: Stop the SQL nodes
       ansible.builtin.import_role: *stop
       vars:

@@ -49,6 +49,19 @@ def instances_of(instances: Sequence[Instance], components: Collection[str]) -> 
     ]
 
 
+def unsafe_writers(instances: Sequence[Instance]) -> list[str]:
+    """The instances whose last writes a stop of NDB would lose, because no management server runs to end them."""
+    running = [(one, _component(one)) for one in instances if one["state"] in _RUNNING]
+    components = {component for _one, component in running}
+    if _DATA_NODE not in components or COMPONENTS["ndb_mgmd"] in components:
+        return []
+    return [
+        _named(one["id"], one)
+        for one, component in running
+        if _PLAYBOOK_TAGS.get(component) == "driver" or "eks:nodegroup-name" in one["tags"]
+    ]
+
+
 def still_running(
     instances: Sequence[Instance],
     members: Sequence[Instance],

@@ -4,6 +4,7 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.compute._power_plan import (
     instances_of,
     still_running,
+    unsafe_writers,
 )
 
 OWNER = {"Cluster": "c", "Project": "p"}
@@ -58,3 +59,19 @@ def test_an_instance_that_lost_its_identity_is_reported_unless_it_is_a_copy_or_a
     member = {"instance_id": "i-2", "state": {"name": "running"}, "tags": {"Name": name, "Project": "p"}}
     found = still_running([instance({"Name": "lambdafs-zookeeper-0"}, "stopped")], [member], EVERY_TAG, OWNER)
     assert ["i-2" in phrase and "Cluster=c" in phrase for phrase in found] == [True] * is_named
+
+
+@pytest.mark.parametrize(
+    ("data_node", "manager", "other", "is_unsafe"),
+    [
+        ("running", "stopped", instance({"Component": "HopsFSNameNodeVM"}), True),
+        ("running", "terminated", instance({"eks:nodegroup-name": "core-nodes"}), True),
+        ("running", "running", instance({"Component": "HopsFSNameNodeVM"}), False),
+        ("stopped", "stopped", instance({"Component": "HopsFSNameNodeVM"}), False),
+        ("running", "stopped", instance({"Component": "HopsFSNameNodeVM"}, "stopped"), False),
+        ("running", "stopped", instance({"Component": "NDB_SQL_VM"}), False),  # it is stopped before the data nodes
+    ],
+)
+def test_only_a_management_server_ends_the_writes_of_namenodes(data_node, manager, other, is_unsafe):
+    ndb = [instance({"Component": "NDB_DataNodeVM"}, data_node), instance({"Component": "NDB_MGM_VM"}, manager)]
+    assert len(unsafe_writers([*ndb, other])) == is_unsafe
