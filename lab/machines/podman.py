@@ -165,6 +165,7 @@ def create_command(new: NewContainer) -> list[str]:
         f"--volume={new.journals}:/var/log/journal",  # instead of podman's tmpfs, which a stop would empty
         *new.options,
         "--cap-add=IPC_LOCK",
+        "--cap-add=NET_ADMIN",  # root in a VM may change its routing
         "--cap-add=SYS_PTRACE",  # root in a VM must see the open files of every process, as needrestart does
         "--pull=never",
         f"--stop-timeout={STOP_SECONDS}",

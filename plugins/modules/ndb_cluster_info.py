@@ -114,8 +114,8 @@ outdated_ids:
   elements: int
 stranded_ids:
   description:
-    - The outdated data nodes that know a data node at another address or port. They need a system restart instead of a
-      rolling one. Requires O(generations).
+    - The outdated data nodes that know a data node at another address or port, or all management servers at other
+      addresses. They need a system restart instead of a rolling one. Requires O(generations).
   returned: always
   type: list
   elements: int

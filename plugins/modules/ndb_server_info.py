@@ -240,6 +240,11 @@ sql_data_dir:
   returned: with O(sql_data_dir)
   type: str
   version_added: 0.8.0
+sql_has_data:
+  description: Whether RV(sql_data_dir) is initialized.
+  returned: with O(sql_data_dir)
+  type: bool
+  version_added: 0.10.0
 fingerprints:
   description: The fingerprint of each existing path in O(files), for P(lambdafs.cluster.differing_files#filter).
   returned: success
@@ -280,7 +285,7 @@ from pathlib import Path
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages import compare_packages
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_directory import sql_data_dir
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._sql_directory import is_initialized, sql_data_dir
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_disk import OPTIONS, describe_disk
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.server import METHODS, Layout, describe
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._tree import is_unpacked
@@ -334,6 +339,7 @@ def main() -> None:
         module.fail_json(msg=str(error))
     if values["sql_data_dir"] is not None:
         found["sql_data_dir"] = sql_data_dir(values["sql_data_dir"])
+        found["sql_has_data"] = is_initialized(found["sql_data_dir"])
     if warning := compare_packages(found, values["package_version"], values["upgrading"]):
         module.warn(warning)
     for unit in found["units"].values():

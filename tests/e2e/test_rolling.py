@@ -12,12 +12,13 @@ from pymysql.constants import ER
 
 from tests.e2e.aws.resource_counts import resource_counts
 from tests.e2e.harness import releases
+from tests.e2e.harness.journals import failing
 from tests.e2e.harness.lab_under_test import wait_for
 from tests.e2e.harness.result import Task
 from tests.e2e.harness.shell import extra_vars
 from tests.e2e.harness.site import CLUSTER, Site
 from tests.e2e.services.database import MANAGER, password_file, sql
-from tests.e2e.services.writers import Writers
+from tests.e2e.services.writers import ENSEMBLE, Writer, Writers
 
 pytestmark = pytest.mark.e2e
 
@@ -33,6 +34,8 @@ UNITS = {
     "ndb-datanode-type2-1": "ndb-datanode",
 }
 """The units that a restart concerns, by VM."""
+ZOOKEEPER_DATA = ("/data/zookeeper", "/disk2/zookeeper/logs")
+DATA_NODES = [vm for vm, units in UNITS.items() if units == "ndb-datanode"]
 
 
 @pytest.fixture(scope="module")
@@ -124,6 +127,36 @@ def test_lost_vms_are_replaced_and_get_their_data_back(site: Site) -> None:
     assert {vm for vm, instance in before.items() if after[vm] != instance} == {*members, MANAGER}
 
 
+def lose_data(site: Site, vm: str, unit: str, *paths: str) -> None:
+    """Delete a server's data, and have systemd start it again as after a reboot."""
+    script = f"systemctl stop {unit}; rm -r {' '.join(paths)}; systemctl start --no-block {unit}"
+    site.ssh(site.instance(vm), f"sudo sh -ec '{script}'")
+
+
+@pytest.mark.usefixtures("writers")
+@failing("zookeeper", "ndb-datanode", "ndb-mgmd", "ndb-sql")
+def test_a_host_of_each_tier_gets_its_lost_data_back(site: Site) -> None:
+    lose_data(site, ENSEMBLE[1], "zookeeper", *ZOOKEEPER_DATA)
+    lose_data(site, DATA_NODES[0], "ndb-datanode", "/data/ndb/ndb_3*")
+    lose_data(site, MANAGER, "ndb-sql", "/var/lib/ndb-sql/data/*")
+    lose_data(site, MANAGER, "ndb-mgmd", "/var/lib/lambdafs-ndb-mgmd")
+    site.play("site.yml").succeeded()
+    assert site.ssh(site.instance(DATA_NODES[0]), "cat /var/lib/lambdafs/ndb-data-nodes.json") == "[3, 4]\n"
+    assert sql(site, "SELECT node_id FROM ndbinfo.nodes ORDER BY node_id") == [[3], [4]]
+
+
+@failing("zookeeper")
+def test_a_new_ensemble_starts_only_by_the_recipe_if_most_members_have_lost_their_data(site: Site) -> None:
+    remaining, *lost = ENSEMBLE
+    for vm in lost:
+        lose_data(site, vm, "zookeeper", *ZOOKEEPER_DATA)
+    renamed = [f"{directory}/version-2" for directory in ZOOKEEPER_DATA]
+    site.play("site.yml").rejected(*ENSEMBLE, "systemctl stop zookeeper", *renamed)
+    recipe = ["systemctl stop zookeeper", *(f"mv {path} {path}.old" for path in renamed)]
+    site.ssh(site.instance(remaining), " && ".join(f"sudo {command}" for command in recipe))
+    site.play("site.yml").succeeded()
+
+
 @pytest.mark.usefixtures("writers")
 def test_a_data_node_gets_another_address_with_a_confirmation(site: Site) -> None:
     site.client("ec2").terminate_instances(InstanceIds=[site.instance("ndb-datanode-type2-1")[0]])
@@ -133,6 +166,27 @@ def test_a_data_node_gets_another_address_with_a_confirmation(site: Site) -> Non
     site.play("site.yml", "-e", "ndb_mgmd_confirm_restart=system").succeeded()
     assert site.instance("ndb-datanode-type2-1")[1] == new
     assert sql(site, "SELECT node_id FROM ndbinfo.nodes ORDER BY node_id") == [[3], [4]]
+
+
+def test_no_row_is_lost_when_a_dead_management_server_gets_another_address(site: Site, tmp_path: Path) -> None:
+    """The writer needs an SQL node that outlives that server."""
+    site.play("site.yml", "-e", "lambdafs_ndb_sql_count=1").succeeded()
+    confirmation = ("-e", "ndb_mgmd_confirm_restart=system")
+    with Writer(site, tmp_path, vm="ndb-sql-node-0") as writer:
+        site.client("ec2").terminate_instances(InstanceIds=[site.instance(MANAGER)[0]])
+        site.settings = (*site.settings, f"lambdafs_ndb_mgmd_private_ips={site.address('6.228')}")
+        writer.await_more(25)
+        redirected = Task("Check that the data node can be stopped without a loss")
+        assert site.play_until_task("site.yml", 1, 0, *confirmation, task=redirected)
+        writer.await_more(25)
+        site.play("site.yml", *confirmation).succeeded()
+        writer.await_more(25)
+    assert writer.lost() == 0
+    for vm in DATA_NODES:
+        left = site.ssh(site.instance(vm), "ip rule; ip route show table all; systemctl list-units --all")
+        assert "10003" not in left
+        assert "ndb-redirect" not in left
+    site.play("site.yml", "-e", "lambdafs_ndb_sql_count=0").succeeded()
 
 
 def homes(site: Site) -> dict[str, str]:

@@ -8,7 +8,6 @@ from __future__ import annotations
 import pytest
 
 from lab.machines import podman
-from tests.e2e.harness.journals import failing
 from tests.e2e.harness.result import Task
 from tests.e2e.own.own_machines import HOSTS, Researcher, hdfs, root_entries
 
@@ -82,7 +81,6 @@ def test_a_spare_for_a_data_node_zookeeper_and_the_driver_and_a_namenode_of_hops
     check_confirmed(user, "node4", "node6")
 
 
-@failing("ndb-datanode")  # without an arbitrator, one exits when the other stops
 def test_spares_for_the_management_server_sql_node_zookeeper_the_driver_of_lambdafs_and_clients(user):
     replace(user, node1="node7", node4="node8", node6="node9")
     user.logged_in("node7", "mv .wskprops .wskprops.old")

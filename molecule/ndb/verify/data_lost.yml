@@ -13,6 +13,13 @@
         cmd: mv /data/ndb/ndb_*_fs /data/put-away
         creates: /data/put-away
 
+    - name: Check that systemd does not start an empty cluster, as it would at boot
+      ansible.builtin.systemd_service:
+        name: ndb-datanode.service
+        state: started
+      register: empty_start
+      failed_when: "'Unable to start' not in empty_start.msg | default('')"
+
 # A separate run: a rescued failure would set the exit status of the run that rescues it
 - name: A run is rejected
   hosts: localhost

@@ -8,6 +8,7 @@ import json
 import posixpath
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import asdict
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._planning import Host, pending_files, public_file
@@ -15,7 +16,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._steps import hos
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import _common_plan as common
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.datanode_state import lost_groups
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.foreign_servers import foreign_server_problem
-from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import parse_connectstring
+from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.management import Address, parse_connectstring
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.nodes import DATANODE, MGMD, of_kind
 
 UNIT = "ndb-datanode.service"
@@ -82,18 +83,28 @@ def _volume(disk: Mapping[str, Any], directory: str, file_system: str) -> dict[s
 
 def _host_steps(plan: DataNodePlan, known: Collection[int]) -> dict[str, Any]:
     """Whether each step is pending on one host."""
+    disk = plan["server"]["data_node"]
+    # Its ID is removed from the host's record so that the unit starts, and is recorded again with the data
+    has_lost_data = plan["id"] in disk["known_ids"] and not disk["has_data"]
     return {
         "configure": plan["files"] or plan["volume"],
+        "release": has_lost_data,
         "start": not plan["service"]["settled"],
-        "record": not set(known) <= set(plan["server"]["data_node"]["known_ids"]),
+        "record": has_lost_data or not set(known) <= set(disk["known_ids"]),
     }
 
 
-def _has_lost_its_managers(plan: DataNodePlan) -> bool:
-    """Whether the node runs, and was started with the address of no present management server."""
+def _record(plan: DataNodePlan, known: Sequence[int]) -> list[int]:
+    """The IDs to record on a host. Its own is among them only with its data, without which the unit would not start."""
+    return [node_id for node_id in known if node_id != plan["id"] or plan["server"]["data_node"]["has_data"]]
+
+
+def _lost_manager(plan: DataNodePlan) -> Address | None:
+    """The first management server that the node dials, if it runs and was started with none of the present ones."""
     found = re.search(r"--ndb-connectstring=(\S+)", plan["service"]["command"])
+    dialed = parse_connectstring(found[1]) if found else []
     managers = {node["host"] for node in of_kind(plan["nodes"], MGMD)}
-    return bool(found and managers.isdisjoint(address.host for address in parse_connectstring(found[1])))
+    return dialed[0] if dialed and managers.isdisjoint(address.host for address in dialed) else None
 
 
 def _hosts_to_stop(hosts: Mapping[str, DataNodePlan], started: Collection[int], stranded: Collection[int]) -> list[str]:
@@ -101,7 +112,7 @@ def _hosts_to_stop(hosts: Mapping[str, DataNodePlan], started: Collection[int], 
 
     A node that is not started stops too, because systemd may be about to start it with the old address again.
     """
-    if not stranded and not any(plan["id"] not in started and _has_lost_its_managers(plan) for plan in hosts.values()):
+    if not stranded and not any(plan["id"] not in started and _lost_manager(plan) for plan in hosts.values()):
         return []
     return [
         name
@@ -128,6 +139,7 @@ def datanode_tier_plan(
 
     Returns:
         The tier's plan. A step in `steps` is pending if its value is true or not empty. `restart` lists node IDs.
+        `unmanaged` has, by host, the old management server of each running node that no present one can stop.
     """
     names = {node["id"]: node["name"] for node in of_kind(plans[0]["nodes"], DATANODE)}
     hosts = {names[plan["id"]]: plan for plan in plans}
@@ -163,7 +175,13 @@ def datanode_tier_plan(
             "record_on_managers": any(set(manager["known_ids"]) != set(names) for manager in managers),
         },
         "hosts": list(names.values()),
+        "unmanaged": {
+            name: asdict(old)
+            for name, plan in hosts.items()
+            if plan["id"] not in started and (old := _lost_manager(plan))
+        },
         "known_ids": known,
+        "records": {name: _record(plan, known) for name, plan in hosts.items()},
         "new_ids": new,
         "established_play_ids": [node_id for node_id in in_play if node_id not in new],
         "new_play_ids": [node_id for node_id in in_play if node_id in new],

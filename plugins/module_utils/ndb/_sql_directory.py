@@ -7,6 +7,11 @@ from __future__ import annotations
 from pathlib import Path
 
 
+def is_initialized(directory: str) -> bool:
+    """Whether a directory has MySQL's data dictionary."""
+    return Path(directory, "mysql.ibd").exists()
+
+
 def sql_data_dir(setting: str) -> str:
     """MySQL's datadir for the value of ndb_sql_data_dir.
 
@@ -14,4 +19,4 @@ def sql_data_dir(setting: str) -> str:
     place, which must not replace the link or its target.
     """
     path = Path(setting)
-    return str(path / "lambdafs") if path.is_symlink() and not (path / "mysql.ibd").exists() else setting
+    return str(path / "lambdafs") if path.is_symlink() and not is_initialized(setting) else setting

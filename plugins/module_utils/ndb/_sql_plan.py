@@ -81,7 +81,7 @@ def host_plan(host: Host) -> SqlNodePlan:
         "apparmor_profile": profile,
         "apparmor_paths": sql_paths({"configuration": conf_dir, "data": parent, "socket": socket_dir}, tls, extra),
         "staging": f"{parent}/.lambdafs-{name}.new",  # not a name that the host's owner would choose
-        "is_configured": service["running"] and not files and not profile,
+        "is_configured": service["running"] and server["sql_has_data"] and not files and not profile,
     }
 
 

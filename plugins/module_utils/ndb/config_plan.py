@@ -136,10 +136,8 @@ def _remedy(change: Change) -> str:
     confirmation = f"-e ndb_mgmd_confirm_restart={change.restart}"
     if change.name.lower() != "hostname":
         return f"revert it, or confirm it with {confirmation}"
-    # Only a management server that the data nodes know can stop them with a checkpoint
-    first = "stop the clients' writes, whose last seconds would be lost, and " if change.kind == MGMD else ""
     return (
-        f"give the new host the address {change.before}{_on_aws(change.kind)}, or {first}confirm the downtime with "
+        f"give the new host the address {change.before}{_on_aws(change.kind)}, or confirm the downtime with "
         f"{confirmation}"
     )
 

@@ -17,9 +17,8 @@ def file_system_dir(data_dir: Path, node_id: int) -> Path:
 
 
 def has_file_system(data_dir: Path, node_id: int) -> bool:
-    """Whether a data node has data on disk; an empty directory does not count."""
-    directory = file_system_dir(data_dir, node_id)
-    return directory.is_dir() and any(directory.iterdir())
+    """Whether a data node has data on disk. Without a copy of its system file, it discards all other files."""
+    return any(file_system_dir(data_dir, node_id).glob("D[12]/DBDIH/P0.sysfile"))
 
 
 def known_ids(file: Path) -> list[int]:

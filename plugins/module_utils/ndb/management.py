@@ -244,8 +244,12 @@ def needs_restart(running: PackedConfiguration, current: PackedConfiguration) ->
 
 
 def _has_old_endpoints(running: PackedConfiguration, current: PackedConfiguration) -> bool:
-    """Whether a data node that runs with one configuration knows a data node at another address or port."""
-    return any(
+    """Whether a node with the `running` configuration knows a data node, or all managers, at old addresses."""
+    known, present = (
+        {values.get(_HOST_KEY) for values in one.nodes.values() if values.get(_TYPE_KEY) == _MGM_NODE}
+        for one in (running, current)
+    )
+    return known.isdisjoint(present) or any(
         values.get(key) != current.nodes[node_id].get(key)
         for node_id, values in running.nodes.items()
         if node_id in current.nodes and values.get(_TYPE_KEY) == current.nodes[node_id].get(_TYPE_KEY) == _DATA_NODE

@@ -3,8 +3,9 @@
 
 Data nodes that a signal terminates at the same time lose their last commits. So the management server is asked to
 stop this node; if its node group has no other node, it stops all data nodes together, after a checkpoint. Without
-a management server, and while the node does not take part in the cluster, nothing is done here: systemd sends
-SIGTERM next. Needs Python 3.8 and its standard library; ndb_management.py is in the same directory.
+a management server, this waits until the earlier commits are durable. Then, or at once if the node does not take part
+in the cluster, systemd sends SIGTERM. Needs Python 3.8 and its standard library; ndb_management.py is in the same
+directory.
 """
 
 from __future__ import annotations
@@ -14,13 +15,18 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 from threading import Event
-from time import monotonic
+from time import monotonic, time
 
 from ndb_management import Address, Management, ManagementError, Node, best, look_at_all, parse_connectstring
 
 _ANSWER_SECONDS = 5.0
 _RETRY_SECONDS = 1.0
 _BETWEEN_LOOKS = 0.1
+# The second global checkpoint after a commit contains it. Each one writes the system file, and so does the start of a
+# local checkpoint, at most once in between. The fifth write shows that all nodes have completed the fourth
+_DURABLE_AFTER_WRITES = 5
+# TimeBetweenGlobalCheckpoints is at most 32 s
+_IDLE_SECONDS = 40.0
 
 
 class Process:
@@ -37,6 +43,26 @@ class Process:
                 return False
             Event().wait(_BETWEEN_LOOKS)
         return True
+
+    def checkpoint_time(self, node_id: int) -> float:
+        """When the node last wrote its system file, which is below its working directory; 0 if there is none."""
+        try:
+            return (self._directory / f"cwd/ndb_{node_id}_fs/D2/DBDIH/P0.sysfile").stat().st_mtime
+        except OSError:
+            return 0
+
+
+def await_durability(process: Process, node_id: int, seconds: float) -> str:
+    """Wait until all that was committed before now is on disk; returns what happened."""
+    begin, written, writes = monotonic(), process.checkpoint_time(node_id), 0
+    while writes < _DURABLE_AFTER_WRITES:
+        if process.ends_within(_BETWEEN_LOOKS) or time() - written > _IDLE_SECONDS:
+            return "the node writes no checkpoints"
+        if monotonic() - begin >= seconds:
+            return f"its checkpoints have not completed within {seconds:.0f} s"
+        before, written = written, process.checkpoint_time(node_id)
+        writes += written != before
+    return "the earlier commits are durable"
 
 
 def own_node(addresses: Sequence[Address], node_id: int) -> tuple[Address, Node] | None:
@@ -69,7 +95,8 @@ def stop(process: Process, addresses: Sequence[Address], node_id: int, manager_s
         if seen is None or not seen[1].connected:
             if monotonic() - last > manager_seconds:
                 lack = "answers" if seen is None else f"has contact with node {node_id}"
-                return f"no management server {lack} within {manager_seconds:g} s"
+                outcome = await_durability(process, node_id, seconds - (monotonic() - begin))
+                return f"no management server {lack} within {manager_seconds:g} s; {outcome}"
         else:
             last = monotonic()
             address, node = seen

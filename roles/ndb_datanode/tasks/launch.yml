@@ -12,6 +12,16 @@
       tags: [ndb, service]
   when: _ndb_datanode_steps.stop | length > 0
 
+# The unit does not start a recorded node without its data. guard.yml has shown that this is safe now
+- name: Allow a data node that has lost its data to start
+  lambdafs.cluster.vm_files:
+    record: true
+    files:
+      - path: "{{ ndb_datanode_known_file }}"
+        content: "{{ __ndb_datanode_tier.records[inventory_hostname] | to_json }}\n"
+        mode: "0644"
+  when: inventory_hostname in _ndb_datanode_steps.release
+
 - name: Enable the data node, and start it unless it is new to an existing cluster
   ansible.builtin.systemd_service:
     name: ndb-datanode.service

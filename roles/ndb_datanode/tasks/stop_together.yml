@@ -9,6 +9,13 @@
     action: restart all data nodes together
   run_once: true
 
+- name: Connect the data nodes to a management server that has moved
+  ansible.builtin.include_tasks:
+    file: redirect.yml
+    apply:
+      tags: [ndb, service]
+  when: __ndb_datanode_tier.unmanaged | length > 0 and not ansible_check_mode
+
 - name: Stop the data node for a system restart
   ansible.builtin.systemd_service:
     name: ndb-datanode.service

@@ -15,4 +15,3 @@ __ndb_datanode_is_new: "{{ _ndb_datanode_plan.id in __ndb_datanode_tier.new_ids 
 # The variables of the hosts whose node has not started in tasks/watch.yml
 __ndb_datanode_unstarted: >-
   {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__ndb_datanode_start.msg', 'defined') }}
-__ndb_datanode_known_files: "{{ __ndb_datanode_tier.known_ids | lambdafs.cluster._ndb_known_files(ndb_datanode_known_file) }}"

@@ -69,11 +69,11 @@ class _Client:
 class Writer(_Client):
     """A client that writes rows through the SQL node."""
 
-    def __init__(self, site: Site, directory: Path, *options: str) -> None:
+    def __init__(self, site: Site, directory: Path, *options: str, vm: str = MANAGER) -> None:
         super().__init__(
             "ndb_writer",
             directory,
-            *("--host", site.instance(MANAGER)[1]),
+            *("--host", site.instance(vm)[1]),
             *("--password-file", str(password_file(site))),
             *("--database", DATABASE),
             *options,

@@ -23,6 +23,7 @@ def _ndb(options: dict[str, Any]) -> dict[str, Any]:
         "server_packages": {"mysql-cluster-community-data-node": "8.4.7"},
         "held_version": "8.4.7",
         "sql_data_dir": options.get("sql_data_dir"),
+        "sql_has_data": True,
         "apt_key": "",
         "architecture": "amd64",
         "memory_mb": 8000,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterator, Sequence
+from time import time
 from types import ModuleType
 from typing import Any
 
@@ -30,6 +31,9 @@ class Process:
 
     def ends_within(self, _seconds: float) -> bool:
         return self.asked > 0
+
+    def checkpoint_time(self, _node_id: int) -> float:
+        return 0
 
 
 def stop(
@@ -59,12 +63,24 @@ def test_a_node_without_contact_is_queried_again(stopper: ModuleType, monkeypatc
 
 
 def test_waiting_for_a_node_without_contact_times_out(stopper: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
-    found = stop(stopper, monkeypatch, ["no_contact", "no_contact"], [0, 0, 1, 1, 16])
-    assert found == ("no management server has contact with node 3 within 15 s", 0)
+    found = stop(stopper, monkeypatch, ["no_contact", "no_contact"], [0, 0, 1, 1, 16, 16, 16])
+    assert found == ("no management server has contact with node 3 within 15 s; the node writes no checkpoints", 0)
 
 
 def test_waiting_for_a_management_server_times_out(stopper: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
-    assert stop(stopper, monkeypatch, [""], [0, 0, 16]) == ("no management server answers within 15 s", 0)
+    found = stop(stopper, monkeypatch, [""], [0, 0, 16, 16, 16])
+    assert found == ("no management server answers within 15 s; the node writes no checkpoints", 0)
+
+
+@pytest.mark.parametrize(("seconds", "unread", "outcome"), [(60, 1, "are durable"), (0, 9, "have not completed")])
+def test_without_a_management_server_the_checkpoints_are_awaited(
+    stopper: ModuleType, monkeypatch: pytest.MonkeyPatch, seconds: float, unread: int, outcome: str
+) -> None:
+    process, now = Process(), time()
+    written = (now + later for later in (0, 0, 2, 2, 2, 4, 6, 8, 10, 12))
+    monkeypatch.setattr(process, "checkpoint_time", lambda _node_id: next(written))
+    assert outcome in stopper.await_durability(process, 3, seconds)
+    assert len(list(written)) == unread
 
 
 def test_a_starting_node_is_left_to_systemd(stopper: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -90,3 +90,15 @@ def test_nodes_stop_if_one_dials_only_management_servers_that_are_gone(managers,
 def test_nodes_that_run_on_former_hosts_are_no_copy_for_a_system_restart():
     hosts = {"a": host(False), "b": host(False), "c": host(), "d": host()}
     assert plan(hosts, IDS, stranded=IDS)["lost_groups"] == [[3, 4]]
+
+
+def test_a_node_is_redirected_until_a_present_management_server_has_contact_with_it():
+    old = "10.0.0.11:1187,10.0.0.12:1187"
+    hosts = {"a": host(managers=old), "b": host(managers=old), "c": host(), "d": host(managers="")}
+    assert plan(hosts, [4])["unmanaged"] == {"a": {"host": "10.0.0.11", "port": 1187}}
+
+
+def test_a_host_records_its_own_node_only_with_its_data():
+    found = plan({"a": host(False), "b": host(), "c": host(False, [3, 4, 6]), "d": host()})
+    assert (found["steps"]["release"], found["steps"]["record"]) == (["a"], ["a", "c"])
+    assert found["records"] == {"a": [4, 5, 6], "b": IDS, "c": [3, 4, 6], "d": IDS}

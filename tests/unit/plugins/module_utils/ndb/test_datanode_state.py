@@ -8,11 +8,13 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb import datanode_state as state
 
 
-def test_an_empty_directory_has_no_data(tmp_path: Path) -> None:
+def test_a_directory_without_a_system_file_has_no_data(tmp_path: Path) -> None:
     assert not state.has_file_system(tmp_path, 3)
     (tmp_path / "ndb_3_fs").mkdir()
     assert not state.has_file_system(tmp_path, 3)
-    (tmp_path / "ndb_3_fs/D1").mkdir()
+    (tmp_path / "ndb_3_fs/D2/DBDIH").mkdir(parents=True)
+    assert not state.has_file_system(tmp_path, 3)
+    (tmp_path / "ndb_3_fs/D2/DBDIH/P0.sysfile").touch()
     assert state.has_file_system(tmp_path, 3)
     assert not state.has_file_system(tmp_path, 4)
 
