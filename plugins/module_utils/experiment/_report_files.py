@@ -21,6 +21,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._ratio
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._stored_report import (
     FIGURES,
     keep_report,
+    stored_files,
     stored_panels,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.directory import (
@@ -123,22 +124,29 @@ def _draw(directories: Sequence[Path], path: Path, prices: Prices | None, names:
         TABLE: table_of(rows).encode(),
         **{f"ratios.{kind}": table.encode() for kind, table in ratios.items()},
         **figures,
-        MANIFEST: (json.dumps(manifest | {"panels": panels}, indent=2, ensure_ascii=False) + "\n").encode(),
     }
-    files = {path / name: content for name, content in contents.items()}
-    found = {file: file.read_bytes() if file.is_file() else b"" for file in files}
-    before = {file: content for file, content in found.items() if content != files[file]}
-    if foreign := [file.name for file in before if file.exists() and not previous]:
-        problem = f"{path} has {', '.join(foreign)} but no report's {MANIFEST}, expected to replace only a report"
-        raise ExperimentError([f"{problem}: move these files away, and run again"])
+    own = stored_files(path) if previous else []
     # A panel that no longer has data must not be mistaken for a current one
     outdated = [file for file in stored_panels(path) if f"panels/{file.name}" not in panels]
     # The figures may be all that is left of the files that are now missing
     has_lost = bool(_missing(manifest) - _missing(previous)) or _loses_intervals(path, contents)
-    earlier, kept = keep_report(path, contents, has_lost=has_lost)
+    earlier, kept = keep_report(path, contents, has_lost=has_lost) if previous else (None, {})
     if kept:
         replaced = (LATENCY_TABLE, TIMELINE_TABLE, *(() if figure_problem() else FIGURES))
-        outdated += [path / name for name in replaced if previous and name not in contents and (path / name).is_file()]
+        outdated += [path / name for name in replaced if name not in contents and path / name in own]
+    remaining = {file.relative_to(path).as_posix() for file in own if file not in outdated}
+    record = {"panels": panels, "files": sorted({*contents, *remaining, MANIFEST} - {*panels})}
+    contents[MANIFEST] = (json.dumps(manifest | record, indent=2, ensure_ascii=False) + "\n").encode()
+    files = {path / name: content for name, content in contents.items()}
+    found = {file: file.read_bytes() if file.is_file() else b"" for file in files}
+    before = {file: content for file, content in found.items() if content != files[file]}
+    replaced_files = [file for file in before if file.exists()]
+    if not previous and (foreign := [file.name for file in replaced_files]):
+        problem = f"{path} has {', '.join(foreign)} but no report's {MANIFEST}, expected to replace only a report"
+        raise ExperimentError([f"{problem}: move these files away, and run again"])
+    if "files" in previous and (foreign := [str(file) for file in replaced_files if file not in own]):
+        problem = f"The last report has not written {', '.join(foreign)}, expected to replace only its files"
+        raise ExperimentError([f"{problem}: move these files away, and run again"])
     notice = f"The previous report in {path} had numbers that the new one lacks: they stay in {earlier}"
     return Report(
         files,

@@ -64,6 +64,13 @@ def stored_panels(directory: Path) -> list[Path]:
     return sorted(file for file in directory.glob("panels/*.pdf") if f"panels/{file.name}" in names)
 
 
+def stored_files(directory: Path) -> list[Path]:
+    """The files that the report in a directory has written. A manifest of 0.9.0 or earlier lists only its panels."""
+    names = stored_manifest(directory).get("files", _FILES)
+    others = (directory / name for name in _FILES if name in names)
+    return [*stored_panels(directory), *(file for file in others if file.is_file())]
+
+
 def directory_for_definition(directory: Path) -> Path:
     """Where to keep the report of an experiment's stored definition: the same place if it was kept before."""
     stored = (directory / DEFINITION).read_bytes()
@@ -83,9 +90,9 @@ def keep_report(
     Returns:
         The directory that has those numbers afterwards, or None if there are none; and the files to write for that.
     """
-    files = [*stored_panels(directory), *(directory / name for name in _FILES if (directory / name).is_file())]
+    files = stored_files(directory)
     if not has_lost:
-        tables = {name: stored_rows(directory / name) for name in (TABLE, LATENCY_TABLE, TIMELINE_TABLE)}
+        tables = {file.name: stored_rows(file) for file in files if file.name in (TABLE, LATENCY_TABLE, TIMELINE_TABLE)}
         if all(_is_within(rows, table_rows(contents.get(name, b""))) for name, rows in tables.items()):
             return None, {}
         for earlier in sorted(file.parent for file in directory.glob(f"{EARLIER}/*/{TABLE}")):

@@ -149,8 +149,23 @@ def test_tables_whose_raw_files_are_gone_stay_as_they_are(earlier):
     assert "leader.log is missing" in run(experiment_info, arguments)["msg"]
 
 
+def test_a_file_that_no_report_has_written_is_neither_deleted_nor_replaced(tmp_path, monkeypatch):
+    without_figures(monkeypatch)
+    without_workload = store_experiment(tmp_path / "stat", "clients: 1\nrepetitions: 1\noperations: stat")
+    with_workload, paper = store_experiment(tmp_path / "mixed", TEXT), tmp_path / "paper"
+    paper.mkdir()
+    (paper / "latency.csv").write_text("mine,ms\nread,3\n", encoding="utf-8")
+    for _again in range(2):
+        draw_report([without_workload], paper).write()
+    with pytest.raises(ExperimentError, match=r"latency\.csv"):
+        draw_report([with_workload], paper)
+    assert (paper / "latency.csv").read_text(encoding="utf-8") == "mine,ms\nread,3\n"
+    assert not (paper / "earlier").exists()
+
+
 def test_figures_that_are_all_that_is_left_of_the_samples_are_kept_until_those_return(earlier, originals):
     manifest = json.loads((earlier / "manifest.json").read_text(encoding="utf-8")) | {"panels": ["panels/a.pdf"]}
+    manifest["files"].append("latency.png")
     (earlier / "manifest.json").write_text(json.dumps(manifest), encoding="utf-8")
     (earlier / "panels").mkdir()
     for name in ("panels/a.pdf", "latency.png"):
