@@ -74,8 +74,8 @@ nodes:
   description:
     - All nodes in the running configuration, sorted by ID. Empty if no management server responds.
     - C(node_group) is null if the node has no node group. C(config_generation) is null if it was not requested.
-    - With a login, each node also has C(uptime_s), C(data_memory_used_bytes) and C(data_memory_bytes), which are null
-      except for data nodes.
+    - With a login, each node also has C(uptime_s), C(data_memory_used_bytes), C(data_memory_bytes) and
+      C(data_memory_usable_bytes), which omits the reserve C(MinFreePct). They are null except for data nodes.
   returned: always
   type: list
   elements: dict
