@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -50,7 +50,15 @@ def inspect_host(host: Host) -> dict[str, Any]:
     signs = [*servers.sql_sockets, *(directory / "mysql.ibd" for directory in servers.sql_directories)]
     if servers.sql_sockets and any(path.exists() for path in signs):
         found |= {"sql_problem": "PyMySQL is missing"} if PYMYSQL_ERROR else _catalog(servers.sql_sockets[0])
+    found["files"] = [file for file in found["files"] if not _is_encoded_name(file, found["objects"])]
     return found
+
+
+def _is_encoded_name(file: Sequence[str], objects: Sequence[Sequence[str]]) -> bool:
+    """Whether a file is that of a listed table. MySQL writes letters such as é as @0p, by a table of its own."""
+    parts = re.split(r"@\w\w", "/".join(file[:2]))
+    pattern = r"[^\x00-\x7f]".join(map(re.escape, parts))
+    return len(parts) > 1 and any(re.fullmatch(pattern, "/".join(one[:2])) for one in objects)
 
 
 def _catalog(socket: Path) -> dict[str, Any]:

@@ -16,7 +16,8 @@
     fail_msg: >-
       Nothing was removed: found confirm_teardown='{{ teardown_confirm }}', expected the name of the cluster.
       To remove {{ __teardown_listed }},
-      add -e confirm_teardown={{ lambdafs_cluster_name }}{{ __teardown_losses.problem and '\n' ~ __teardown_losses.problem }}
+      add -e confirm_teardown={{ lambdafs_cluster_name }}{{ __teardown_losses.problem and ' and the following. ' }}{{
+      __teardown_losses.problem }}
     quiet: true
   when: not ansible_check_mode
 
