@@ -7,6 +7,6 @@
       # "always", or a tag that still runs when that is skipped. ansible-core 2.22 fails on a list here
       tags: &tags
         - "{{ (['always'] + ansible_run_tags | list) | reject('in', ansible_skip_tags) | first | default('always') }}"
-  run_once: true
+  run_once: "{{ not __lambdafs_is_free_play | default(false) }}" # that strategy warns about it
   when: playbook_dir | realpath != (role_path ~ '/../../playbooks') | realpath
   tags: *tags
