@@ -31,7 +31,8 @@ class Cluster:
         self.openwhisk = OpenWhisk(cast(Api, self), directory, "", lambda _: {"database-storage": directory / "volume"})
 
     def get(self, _path: str) -> Object:
-        return {"metadata": {"uid": self.service}}
+        """The controller's Service, or the queue's ConfigMap."""
+        return {"metadata": {"uid": self.service}, "data": {"haproxy.cfg": ""}}
 
     def delete(self, path: str) -> None:
         self.deleted.append(path.rpartition("/")[2])
