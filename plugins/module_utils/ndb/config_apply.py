@@ -87,7 +87,7 @@ def with_defaults(module: AnsibleModule, program: str, text: str) -> dict[int, C
     Raises:
         Refused: it cannot read the file.
     """
-    with tempfile.TemporaryDirectory(dir=module.tmpdir) as directory:
+    with tempfile.TemporaryDirectory() as directory:
         # ndb_mgmd creates its cluster log in DataDir even now, and the service could not write to root's file
         managers = [node.values for node in config_file.of(config_file.parse(text), MGMD)]
         substitutes = {one["datadir"]: tempfile.mkdtemp(dir=directory) for one in managers if "datadir" in one}

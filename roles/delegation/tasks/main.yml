@@ -1,12 +1,16 @@
 ---
-# A dependency of the public roles. The collection's own playbooks have already imported bind.yml
+# A dependency of the public roles. Unlike a skipped task, this one starts no worker
+- name: End the role in the collection's own playbooks, which have imported bind.yml
+  ansible.builtin.meta: end_role
+  when: playbook_dir | realpath == (role_path ~ '/../../playbooks') | realpath
+  # "always", or a tag that still runs when that is skipped. ansible-core 2.22 fails on a list here
+  tags: &tags
+    - "{{ (['always'] + ansible_run_tags | list) | reject('in', ansible_skip_tags) | first | default('always') }}"
+
 - name: Prepare the connection variables for delegated tasks
   ansible.builtin.include_tasks:
     file: bind.yml
     apply:
-      # "always", or a tag that still runs when that is skipped. ansible-core 2.22 fails on a list here
-      tags: &tags
-        - "{{ (['always'] + ansible_run_tags | list) | reject('in', ansible_skip_tags) | first | default('always') }}"
+      tags: *tags
   run_once: "{{ not __lambdafs_is_free_play | default(false) }}" # that strategy warns about it
-  when: playbook_dir | realpath != (role_path ~ '/../../playbooks') | realpath
   tags: *tags
