@@ -221,6 +221,7 @@ def test_a_collection_without_its_specs_says_so(tmp_path: Path) -> None:
 
 def test_running_namenodes_of_hopsfs_on_the_database_of_lambdafs_get_a_warning(variables: dict[str, Any]) -> None:
     variables |= {"lambdafs_eks": True, "lambdafs_ndb_database": "one", "lambdafs_hopsfs_database": "one"}
+    variables |= {"lambdafs_namenode_cache": True}
     assert run(variables)["warnings"] == []
     (warning,) = run(variables | {"groups": {"namenode_hopsfs": ["i-1"]}})["warnings"]
     assert warning.startswith("λFS and HopsFS both serve database one")
