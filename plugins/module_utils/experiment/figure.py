@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any
 
 try:
     import matplotlib as mpl
-    import matplotlib.style
+    from matplotlib import style as styles
     from matplotlib.colors import to_hex
     from matplotlib.figure import Figure
     from matplotlib.lines import Line2D
@@ -104,7 +104,7 @@ def figure_problem() -> str:
 
 def own_style() -> AbstractContextManager[None]:
     """Apply STYLE to matplotlib's defaults, not to the user's settings. An artist reads them when it is created."""
-    return mpl.style.context(STYLE, after_reset=True)
+    return styles.context(STYLE, after_reset=True)
 
 
 def colours_for(count: int) -> list[str]:
