@@ -81,7 +81,7 @@ def test_documented_commands_are_accepted() -> None:
 def test_a_run_is_rejected_by_its_first_task(tmp_path: Path, playbook: str, arguments: str, message: str) -> None:
     code, output = play(playbook, write_inventory(tmp_path, {"ndb_datanode": ["node", "other"]}), *arguments.split())
     assert (code != 0, message in output) == (True, True), output
-    assert "localhost : ok=0 " in output
+    assert "localhost : ok=1 changed=0 " in output, "only the search for templates in connection variables precedes it"
 
 
 def test_a_playbook_that_the_readme_does_not_list_is_marked_as_no_entry_point() -> None:

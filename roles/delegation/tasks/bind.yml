@@ -18,7 +18,7 @@
       {{ lookup('lambdafs.cluster._binding', __delegation_variable.host, __delegation_variable.name) }}
     "{{ __delegation_variable.name }}": >- # noqa: var-naming[no-jinja]
       {{ lookup('lambdafs.cluster._binding', __delegation_variable.host, __delegation_variable.name, copy=__delegation_copy) }}
-  loop: "{{ __delegation_unbound | selectattr('can_bind') }}"
+  loop: "{{ __delegation_unbound | default([]) | selectattr('can_bind') }}"
   loop_control:
     loop_var: __delegation_variable
   delegate_to: "{{ __delegation_variable.host }}"
@@ -45,7 +45,7 @@
   ansible.builtin.fail:
     msg: "{{ __delegation_variable.problem }}"
   loop: >-
-    {{ query('lambdafs.cluster._unbound_variables') | unique(attribute='name') if __delegation_unbound else [] }}
+    {{ query('lambdafs.cluster._unbound_variables') | unique(attribute='name') if __delegation_unbound | default([]) else [] }}
   loop_control:
     loop_var: __delegation_variable
     label: "{{ __delegation_variable.name }}"
