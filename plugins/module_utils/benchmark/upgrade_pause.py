@@ -41,7 +41,8 @@ def pause_upgrades(seconds: int, run: transient_unit.Run) -> None:
             )
         transient_unit.stop(UNIT, run)
         _OUTPUT.write_text("", encoding="ascii")
-        argv = ("flock", "--shared", str(_LOCK), "sh", "-c", f"echo held && exec sleep {seconds}")
+        # One process: with cgroup v1, systemd in a container can miss the exit of a second, and then times out
+        argv = ("flock", "--shared", "--no-fork", str(_LOCK), "sh", "-c", f"echo held && exec sleep {seconds}")
         program = transient_unit.Program(argv, "root", "/", str(_OUTPUT), seconds + _START_SECONDS)
         transient_unit.start(UNIT, program, run)
         output = poll(lambda: _OUTPUT.read_text(encoding="utf-8").strip(), bool, _START_SECONDS, 0.05)
