@@ -116,6 +116,7 @@ class Machines:
         """Start a further machine at the next addresses, and return all machines."""
         grown = Machines(self.lab, (*self.names, name))
         _start_machine(grown, name)
+        _masquerade_pods(grown, name)
         return grown
 
     def _numbered(self, subnet: ipaddress.IPv4Network) -> dict[str, str]:
@@ -149,6 +150,8 @@ def running(lab: LabSettings, names: Sequence[str], report: Report) -> Iterator[
         report(f"installing MariaDB on {names[0]}")
         podman.podman("exec", machines.container(names[0]), "sh", "-c", _INSTALL_MARIADB)
         machines.kubeconfig.symlink_to(stack.enter_context(_cluster(lab, kubernetes)).kubeconfig)
+        for name in names:
+            _masquerade_pods(machines, name)
         yield machines
 
 
@@ -212,6 +215,14 @@ def _start_machine(machines: Machines, name: str) -> None:
         config.write(f"Host {name}.*\n    HostName {address}\n")
 
 
+def _masquerade_pods(machines: Machines, name: str) -> None:
+    """Emulated pods are processes of this host. As real ones do, they reach a machine from the address of a node."""
+    lab = machines.lab
+    if not lab.has_real_nodes:
+        device = podman.network_device(network.network_name(lab.name))
+        routes.send_from(str(lab.network[_FIRST_NODE]), machines.addresses[name], device)
+
+
 @contextmanager
 def _cluster(lab: LabSettings, programs: Path) -> Iterator[ControlPlane]:
     plane = ControlPlane(
@@ -245,11 +256,12 @@ def _emulated_nodes(lab: LabSettings, plane: ControlPlane, api: Api, kubelets: K
     sizes = {"kube1": "m5.xlarge", "kube2": "r5.2xlarge"}
     found = {name: str(lab.network[_FIRST_NODE + index]) for index, name in enumerate(sizes)}
     kubelets.update(found)
-    for name, size in sizes.items():
+    # The emulated pods are in the first block, and the NameNodes of a real build in the last
+    _machines, first, *_unused, last = lab.network.subnets(new_prefix=20)
+    for (name, size), block in zip(sizes.items(), (first, last), strict=True):
         status = nodes.status(nodes.Node(name, name, "", found[name], "", "", size, "", "", (), ()), packages.VERSION)
-        _join(api, name, status)
-    pods = BlockAddresses(list(lab.network.subnets(new_prefix=20))[1])
-    return [Pods(lab.name, plane, api, pods), NodePorts(plane, api, list(found.values()))]
+        _join(api, name, status, block)
+    return [Pods(lab.name, plane, api, BlockAddresses(first)), NodePorts(plane, api, list(found.values()))]
 
 
 def _real_nodes(lab: LabSettings, plane: ControlPlane, api: Api) -> list[Part]:
@@ -259,14 +271,16 @@ def _real_nodes(lab: LabSettings, plane: ControlPlane, api: Api) -> list[Part]:
     threading.Thread(target=images.serve_forever, name="images", daemon=True).start()
     dns = Dns(plane, api)
     Containers(lab, plane).update({"kube1": str(lab.network[_FIRST_NODE])})
-    _join(api, "kube1", {})
+    _join(api, "kube1", {}, list(lab.network.subnets(new_prefix=20))[-1])  # Containers takes its blocks from there
     return [dns]
 
 
-def _join(api: Api, name: str, status: dict[str, object]) -> None:
+def _join(api: Api, name: str, status: dict[str, object], pods: ipaddress.IPv4Network) -> None:
     labels = {"kubernetes.io/hostname": name, "kubernetes.io/os": "linux"}
     api.create(
         path_of("api/v1/nodes"), {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": labels}}
     )
     api.patch(f"{path_of('api/v1/nodes', name=name)}/status", {"status": status})
-    api.patch(path_of("api/v1/nodes", name=name), {"spec": {"taints": []}})
+    api.patch(
+        path_of("api/v1/nodes", name=name), {"spec": {"taints": [], "podCIDR": str(pods), "podCIDRs": [str(pods)]}}
+    )

@@ -1,4 +1,7 @@
-"""HopsFS's NameNode: responds to each line of JSON with one line, and keeps its row in hdfs_le_descriptors."""
+"""HopsFS's NameNode: responds to each line of JSON with one line, and keeps its row in hdfs_le_descriptors.
+
+It opens the port of the web server as HopsFS does, but responds to every HTTP request with the status 501.
+"""
 
 from __future__ import annotations
 
@@ -7,10 +10,12 @@ import logging
 import signal
 import socketserver
 import threading
+from collections.abc import Callable
 from contextlib import suppress
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from types import FrameType
-from typing import Any
+from typing import Any, TypeVar
 
 from pymysql.constants import ER
 from pymysql.cursors import Cursor
@@ -24,7 +29,8 @@ from lab.hadoop.namespace import TABLES, Namespace
 from lab.hadoop.users import current_user
 
 HEARTBEAT_SECONDS = 2.0
-HTTP_PORT = 50070
+_EVERY_ADDRESS = "0.0.0.0"  # noqa: S104
+_Bound = TypeVar("_Bound")
 _log = logging.getLogger("namenode.NameNode")
 
 
@@ -75,13 +81,20 @@ class _Connection(socketserver.StreamRequestHandler):
                 )
 
 
+def web_server(loaded: configuration.Configuration) -> ThreadingHTTPServer:
+    """Bind the web server. No property turns it off."""
+    host, _colon, port = loaded.text("dfs.namenode.http-address", f"{_EVERY_ADDRESS}:50070").rpartition(":")
+    host = loaded.properties.get("dfs.namenode.http-bind-host", "").strip() or host
+    return _bind(host, int(port), lambda address: ThreadingHTTPServer(address, BaseHTTPRequestHandler))
+
+
 class Descriptor:
     """This NameNode's row in hdfs_le_descriptors, with a heartbeat counter."""
 
-    def __init__(self, database: Database, address: str, port: int) -> None:
+    def __init__(self, database: Database, address: str, port: int, web: tuple[str, int]) -> None:
         self._database = database
         self._rpc = f"{address}:{port}"
-        self._http = f"{address}:{HTTP_PORT}"
+        self._http = f"{address if web[0] == _EVERY_ADDRESS else web[0]}:{web[1]}"
         self._id = 0
 
     def register(self) -> int:
@@ -126,13 +139,15 @@ def run(directory: Path) -> int:
         database = Database(loaded.login)
         namespace = Namespace(database, Cache() if loaded.flag("metadatacache.enabled", True) else None)
         _check(database, namespace)
-        server = _bind(host, port, namespace)
+        web = web_server(loaded)
+        server = _bind(host, port, lambda address: _Server(address, namespace))
     except HadoopError as error:
         _log.error("Failed to start namenode.\n%s", java_trace(error))
         logging.getLogger("util.ExitUtil").info("Exiting with status 1: %s", error)
         return 1
+    threading.Thread(target=web.serve_forever, daemon=True).start()
     try:
-        _serve(server, Descriptor(database, host, port))
+        _serve(server, Descriptor(database, host, port, web.socket.getsockname()))
     finally:
         server.server_close()
         database.close()
@@ -150,9 +165,9 @@ def _check(database: Database, namespace: Namespace) -> None:
         raise HadoopError(IO, f"{database.login}: NameNode is not formatted.")
 
 
-def _bind(host: str, port: int, namespace: Namespace) -> _Server:
+def _bind(host: str, port: int, server: Callable[[tuple[str, int]], _Bound]) -> _Bound:
     try:
-        return _Server((host, port), namespace)
+        return server((host, port))
     except OSError as error:
         raise HadoopError(CONNECT.replace("Connect", "Bind"), f"cannot listen at {host}:{port}: {error}") from error
 

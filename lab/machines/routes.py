@@ -32,6 +32,11 @@ def fence(subnet: str) -> None:
     commands.output("ip", "route", "replace", "unreachable", subnet, "metric", str(FENCE_METRIC))
 
 
+def send_from(source: str, destination: str, device: str) -> None:
+    """Use a source address of this machine for connections to one address. The route ends with its device."""
+    commands.output("ip", "route", "replace", destination, "dev", device, "src", source)
+
+
 def unfence(subnet: str) -> None:
     """Remove the fence around a subnet (CIDR) if there is one."""
     if any(is_fence(route) and route.get("dst") == subnet for route in show()):

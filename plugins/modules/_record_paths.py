@@ -36,12 +36,22 @@ EXAMPLES = r"""
     paths: [/etc/apt/preferences.d/lambdafs-ndb]
 """
 
+RETURN = r"""
+are_ours:
+  description: Whether none of the paths belongs to the owner of the host, because each is recorded or does not exist.
+  returned: success
+  type: bool
+"""
+
+import os
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import (
     is_users_file,
+    read_installed,
+    real_path,
     remember,
     remember_checksum,
 )
@@ -64,7 +74,8 @@ def main() -> None:
         remember(map(Path, module.params["paths"]))
         for file in files:
             remember_checksum(file, module.params["checksum"])
-    module.exit_json(changed=False)
+    existing = {real_path(Path(path)) for path in module.params["paths"] if os.path.lexists(path)}
+    module.exit_json(changed=False, are_ours=existing <= read_installed().paths)
 
 
 if __name__ == "__main__":

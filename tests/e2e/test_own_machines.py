@@ -26,13 +26,16 @@ from tests.e2e.harness.result import Task
 from tests.e2e.own.foreign_files import REPLACED_JAR, damaged, plant, with_their_directories
 from tests.e2e.own.own_machines import HOSTS, INVENTORY, PAGE, SQL_PORT, hdfs, root_entries
 from tests.e2e.own.snapshots import STAYING, differences, snapshot
+from tests.e2e.own.sockets import check_bound_narrowly
 from tests.e2e.services.database import DATABASE, sql_command
 from tests.e2e.services.experiments import SHORT_BENCHMARK
 
 pytestmark = pytest.mark.e2e
 
-# ZooKeeper's ports, and those of NDB's management server, data nodes and SQL node
-CLUSTER_PORTS = {2181, 2888, 3888, 1186, 2202, SQL_PORT}
+# ZooKeeper's ports, those of NDB's management server, data nodes and SQL node, and HopsFS's
+CLUSTER_PORTS = {2181, 2888, 3888, 7000, 1186, 2202, SQL_PORT, 8020}
+WEB_PORTS = {8081, 50070}
+EXPORTER_PORTS = {9100, 9237}
 TEARDOWN = "playbooks/teardown.yml -e confirm_teardown=lambdafs"
 OWN_TABLES = (
     "CREATE DATABASE lab",
@@ -188,14 +191,8 @@ def test_the_owner_keeps_directories_mariadb_java_and_ssh(user, owners_view):
     assert view_of_the_owner(user) == owners_view
 
 
-def test_zookeeper_and_ndb_listen_only_on_the_lan(user):
-    ports = set()
-    for host, address in user.machines.addresses.items():
-        sockets = [line.split()[3].rpartition(":") for line in user.on(host, "ss -Hltn").splitlines()]
-        ours = [(where, int(port)) for where, _colon, port in sockets if int(port) in {*CLUSTER_PORTS, 8081}]
-        assert [one for one in ours if address not in one[0]] == [], host
-        ports |= {port for _where, port in ours}
-    assert ports >= CLUSTER_PORTS
+def test_servers_listen_only_on_the_lan_and_their_web_servers_on_loopback(user):
+    check_bound_narrowly(user, CLUSTER_PORTS, WEB_PORTS)
 
 
 def test_no_node_is_labeled(user):
@@ -333,6 +330,15 @@ def test_a_load_balancer_with_an_ip_address_replaces_the_node_port(user):
 def test_a_playbook_works(user, recording, arguments):
     user.play(arguments).succeeded()
     recording.add_generated(user.state_dir)
+
+
+def test_the_exporters_listen_only_on_the_lan(user):
+    check_bound_narrowly(user, CLUSTER_PORTS | EXPORTER_PORTS, WEB_PORTS)
+
+
+def test_the_page_lists_every_port():
+    rows = " ".join(re.findall(r"^\| ([^|]*)", PAGE, re.MULTILINE))
+    assert (CLUSTER_PORTS - {SQL_PORT}) | WEB_PORTS | EXPORTER_PORTS <= set(map(int, re.findall(r"\d+", rows)))
 
 
 def test_the_deployment_is_handed_over_to_another_login(user):

@@ -162,15 +162,15 @@ def test_links_to_ndb_are_checked(conf: Path, namespace: Namespace, sql: Connect
 
 def test_a_hopsfs_namenode_keeps_its_row(database: Database, namespace: Namespace, sql: Connection) -> None:
     rows = "SELECT id, counter, rpc_addresses, http_address FROM hdfs_le_descriptors"
-    first = hopsfs_namenode.Descriptor(database, "10.0.0.1", 8020)
-    second = hopsfs_namenode.Descriptor(database, "10.0.0.2", 8020)
+    first = hopsfs_namenode.Descriptor(database, "10.0.0.1", 8020, ("0.0.0.0", 50070))  # noqa: S104
+    second = hopsfs_namenode.Descriptor(database, "10.0.0.2", 8020, ("127.0.0.1", 50070))
     assert (first.register(), second.register()) == (1, 2)
     first.heartbeat()
     assert sorted(query(sql, rows)) == [
         (1, 2, "10.0.0.1:8020", "10.0.0.1:50070"),
-        (2, 1, "10.0.0.2:8020", "10.0.0.2:50070"),
+        (2, 1, "10.0.0.2:8020", "127.0.0.1:50070"),
     ]
-    again = hopsfs_namenode.Descriptor(database, "10.0.0.1", 8020)
+    again = hopsfs_namenode.Descriptor(database, "10.0.0.1", 8020, ("127.0.0.1", 50070))
     assert again.register() == 3
     second.deregister()
     assert [row[0] for row in query(sql, rows)] == [3]

@@ -144,6 +144,7 @@ def test_the_health_check_of_zookeeper_bypasses_a_proxy(tmp_path: Path) -> None:
     check = task_named("Check the metrics endpoint")
     with serving(tmp_path) as url:
         variables = {"zookeeper_metrics": True, "zookeeper_metrics_port": url.rpartition(":")[2]}
+        variables["__lambdafs_listen_address"] = ""
         code, output = run_tasks(tmp_path, [check], variables, http_proxy=CLOSED, no_proxy="", NO_PROXY="")
     assert code == 0, output
 

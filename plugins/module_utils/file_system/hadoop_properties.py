@@ -18,6 +18,7 @@ ROLES = ("client", "namenode", "hopsfs")
 
 LAMBDAFS_PORT = 9000
 HOPSFS_PORT = 8020
+HOPSFS_WEB_PORT = 50070
 NDB_CONFIG = "ndb-config.properties"
 KEY_PROPERTY = "serverless.openwhisk.auth"
 # Paths in the image of the serverless NameNodes
@@ -80,6 +81,8 @@ _NAMENODE: dict[str, Any] = {
 _HOPSFS: dict[str, Any] = {
     **_STORAGE,
     "metadatacache.capacity": 825000,
+    # No property turns the web server off, and its WebHDFS acts as whichever user the caller names
+    "dfs.namenode.http-address": f"127.0.0.1:{HOPSFS_WEB_PORT}",
 }
 
 _CORE: dict[str, Any] = {

@@ -7,6 +7,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import (
+    HOPSFS_PORT,
+    HOPSFS_WEB_PORT,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._recognition import is_same_deployment
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import UNIT_DIR
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import OWNER_FILE
@@ -31,7 +35,6 @@ class _Needs(NamedTuple):
         return (*self.paths, f"{UNIT_DIR}/{self.unit}.service") if self.unit else self.paths
 
 
-HOPSFS_PORT = 8020
 _NEEDS = {
     "zookeeper": _Needs(
         tuple(f"zookeeper_{name}_port" for name in ("client", "quorum", "election", "admin", "metrics")),
@@ -42,7 +45,7 @@ _NEEDS = {
     "ndb_datanode": _Needs(("ndb_mgmd_datanode_port",), ("ndb_common_datanode_data_dir",), "ndb-datanode"),
     "ndb_sql": _Needs(("ndb_sql_port",), ("ndb_sql_data_dir",), "ndb-sql"),
     "driver_lambdafs": _Needs((), ("~/.wskprops",)),
-    "namenode_hopsfs": _Needs((HOPSFS_PORT,), (), "hopsfs-namenode"),
+    "namenode_hopsfs": _Needs((HOPSFS_PORT, HOPSFS_WEB_PORT), (), "hopsfs-namenode"),
 }
 SETTINGS = frozenset(
     str(name) for needs in _NEEDS.values() for name in (*needs.ports, *needs.paths) if str(name).isidentifier()

@@ -24,15 +24,36 @@
 - name: Record the node exporter for the teardown unless it is enabled already
   lambdafs.cluster._record_paths:
     paths: [/etc/systemd/system/multi-user.target.wants/prometheus-node-exporter.service]
+  register: __deployment_metrics_recorded
   when: not __lambdafs_on_aws
+
+# Before the installation, which starts the exporters
+- name: Bind the deployment's exporters to the cluster address
+  lambdafs.cluster.vm_files:
+    files:
+      - path: /etc/systemd/system/{{ item.key }}.service.d/lambdafs.conf
+        content: "{{ lookup('ansible.builtin.template', 'exporter.conf.j2') }}"
+        mode: "0644"
+    record: true
+  loop: "{{ __deployment_metrics_exporters | dict2items }}"
+  register: __deployment_metrics_bound
+  when: not __lambdafs_on_aws and (item.key != 'prometheus-node-exporter' or __deployment_metrics_recorded.are_ours)
 
 - name: Install the Prometheus exporters
   lambdafs.cluster._apt_packages:
-    packages: "{{ ['prometheus-node-exporter'] + (['prometheus-sql-exporter'] if __deployment_metrics_has_sql else []) }}"
+    packages: "{{ __deployment_metrics_exporters | list }}"
   register: __deployment_metrics_packages
   retries: 3
   delay: 10
   until: __deployment_metrics_packages is succeeded
+
+- name: Restart the exporters whose address has changed
+  ansible.builtin.systemd_service:
+    name: "{{ item }}"
+    state: restarted
+    daemon_reload: true
+  loop: "{{ __deployment_metrics_bound.results | select('changed') | map(attribute='item.key') }}"
+  when: not ansible_check_mode
 
 - name: Configure the SQL exporter
   when: __deployment_metrics_has_sql
@@ -76,5 +97,5 @@
     name: "{{ item }}"
     state: started
     enabled: true
-  loop: "{{ ['prometheus-node-exporter'] + (['prometheus-sql-exporter'] if __deployment_metrics_has_sql else []) }}"
+  loop: "{{ __deployment_metrics_exporters | list }}"
   when: not (ansible_check_mode and __deployment_metrics_packages is changed)

@@ -7,6 +7,11 @@ __deployment_metrics_account: postgres
 
 __deployment_metrics_has_sql: "{{ inventory_hostname in __lambdafs_ndb_sql_hosts }}"
 
+# The exporters of this VM, with their ports
+__deployment_metrics_exporters: >-
+  {{ {'prometheus-node-exporter': __deployment_metrics_jobs.vms.port}
+     | combine({'prometheus-sql-exporter': __deployment_metrics_jobs.ndb.port} if __deployment_metrics_has_sql else {}) }}
+
 # Prometheus scrape jobs, with their targets and ports
 __deployment_metrics_jobs:
   vms:

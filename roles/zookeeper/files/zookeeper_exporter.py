@@ -82,11 +82,12 @@ def handler(host: str, port: int) -> type[BaseHTTPRequestHandler]:
 def main() -> None:
     """Serve until stopped."""
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0] if __doc__ else None)
+    parser.add_argument("--address", default="", help="address to listen on; all if empty")
     parser.add_argument("--port", type=int, required=True, help="port to listen on")
     parser.add_argument("--zookeeper", required=True, help="host:port of the server")
     arguments = parser.parse_args()
     host, _colon, port = arguments.zookeeper.rpartition(":")
-    ThreadingHTTPServer(("", arguments.port), handler(host, int(port))).serve_forever()
+    ThreadingHTTPServer((arguments.address, arguments.port), handler(host, int(port))).serve_forever()
 
 
 if __name__ == "__main__":

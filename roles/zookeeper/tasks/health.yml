@@ -7,7 +7,7 @@
 
 - name: Check the metrics endpoint
   ansible.builtin.uri:
-    url: "http://127.0.0.1:{{ zookeeper_metrics_port }}/metrics"
+    url: "http://{{ __lambdafs_listen_address or '127.0.0.1' }}:{{ zookeeper_metrics_port }}/metrics"
     return_content: true
     use_proxy: false
   register: __zookeeper_metrics

@@ -16,7 +16,8 @@ __zookeeper_zoo_cfg:
     dataLogDir: {setting: zookeeper_data_log_dir}
     maxClientCnxns: {setting: zookeeper_max_client_connections}
     admin.serverPort: {setting: zookeeper_admin_port}
-    admin.serverAddress: "{{ __lambdafs_listen_address or omit }}"
+    # The AdminServer gives the configuration to anyone, and no other host uses it
+    admin.serverAddress: "{{ zookeeper_extra_settings['admin.serverAddress'] | default('127.0.0.1') }}"
     autopurge.snapRetainCount: {setting: zookeeper_autopurge_snapshots}
     autopurge.purgeInterval: {setting: zookeeper_autopurge_interval}
     4lw.commands.whitelist: {setting: zookeeper_four_letter_words}
@@ -25,6 +26,7 @@ __zookeeper_zoo_cfg:
     standaloneEnabled: false
   metrics: # with zookeeper_metrics, for a release that includes the provider
     metricsProvider.className: org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
+    metricsProvider.httpHost: "{{ __lambdafs_listen_address or omit }}"
     metricsProvider.httpPort: {setting: zookeeper_metrics_port}
     metricsProvider.exportJvmInfo: true
 
