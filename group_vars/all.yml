@@ -42,6 +42,10 @@
 ## host uses the address that SSH first connected to. Set it before the first run.
 # lambdafs_subnet: ""
 
+## On your own machines, whether an nftables table on each host closes the deployment's ports to all but its
+## hosts, its Kubernetes nodes and pods, and lambdafs_operator_cidrs. false removes the table.
+# lambdafs_firewall: true
+
 ### Selects the defaults for counts, instance types and disks
 
 ## Selects the defaults for numbers and types of VMs. paper is the size of upstream's setup script, with about a
@@ -162,9 +166,10 @@
 ## lambdafs_cluster_name are appended. Only for AWS.
 # lambdafs_security_group_name: lambda-fs-security-group
 
-## CIDR blocks that may connect to the VMs over SSH, and the default of lambdafs_eks_endpoint_cidrs for the
-## Kubernetes API. If empty, SSH is open to the public address of this control node, as
-## lambdafs_operator_address_url reports it. Only for AWS.
+## On AWS, the CIDR blocks that may connect to the VMs over SSH, and the default of lambdafs_eks_endpoint_cidrs
+## for the Kubernetes API. If empty, SSH is open to the public address of this control node, as
+## lambdafs_operator_address_url reports it. On your own machines, the further IPv4 addresses and networks that
+## lambdafs_firewall admits to all ports of the deployment.
 # lambdafs_operator_cidrs: []
 
 ## URL that returns the caller's public address; queried only if lambdafs_operator_cidrs is empty. Only for AWS.

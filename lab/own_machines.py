@@ -43,9 +43,9 @@ JAVA_8 = "/usr/lib/jvm/temurin-8-jdk-amd64"
 _USER_ID = 2000
 _BENCHMARKING = ipaddress.IPv4Network("198.18.0.0/15")
 """Not private, and nobody's on the internet (RFC 2544)."""
+_AWAIT_BOOT = "until test -S /run/systemd/private; do :; done; systemctl is-system-running --wait >/dev/null"
 _SET_UP = f"""
-until test -S /run/systemd/private; do :; done
-systemctl is-system-running --wait >/dev/null
+{_AWAIT_BOOT}
 set -e
 userdel --remove ubuntu
 groupadd --gid {_USER_ID} researchers
@@ -118,6 +118,12 @@ class Machines:
         _start_machine(grown, name)
         _masquerade_pods(grown, name)
         return grown
+
+    def reboot(self, name: str) -> None:
+        """Restart a machine, and wait until it has booted."""
+        podman.restart(self.container(name))
+        _route_by_control_network(self.lab, self.container(name))
+        podman.podman("exec", self.container(name), "sh", "-c", f"{_AWAIT_BOOT}; true")
 
     def _numbered(self, subnet: ipaddress.IPv4Network) -> dict[str, str]:
         return {name: str(subnet[_FIRST_MACHINE + index]) for index, name in enumerate(self.names)}
@@ -202,9 +208,7 @@ def _start_machine(machines: Machines, name: str) -> None:
     podman.create(new)
     podman.start(new.name)
     podman.connect(new.name, lan, machines.addresses[name])
-    # podman gives each network a default route
-    podman.in_network_of(new.name, "ip", "route", "flush", "exact", "0.0.0.0/0")
-    podman.in_network_of(new.name, "ip", "route", "add", "default", "via", str(control_network(lab)[1]))
+    _route_by_control_network(lab, new.name)
     for one in (lan, control):
         network.pin_address_of(one)
     podman.podman("cp", str((files.hadoop_archives / JDK).resolve()), f"{new.name}:/tmp/{JDK}")
@@ -213,6 +217,12 @@ def _start_machine(machines: Machines, name: str) -> None:
         known.writelines(f"[{address}]:{SSH_PORT} {line}\n" for line in podman.host_keys(new.name))
     with machines.ssh_config.open("a", encoding="utf-8") as config:
         config.write(f"Host {name}.*\n    HostName {address}\n")
+
+
+def _route_by_control_network(lab: LabSettings, container: str) -> None:
+    """Podman gives each network a default route."""
+    podman.in_network_of(container, "ip", "route", "flush", "exact", "0.0.0.0/0")
+    podman.in_network_of(container, "ip", "route", "add", "default", "via", str(control_network(lab)[1]))
 
 
 def _masquerade_pods(machines: Machines, name: str) -> None:

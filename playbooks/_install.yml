@@ -1,24 +1,45 @@
 ---
-# Before the installation, so that teardown.yml removes a partial one
-- name: Record your own machines
+# Before the installation, so that teardown.yml removes a partial one, and no server starts unprotected
+- name: Record and protect your own machines
   hosts: localhost:all
   become: false
   become_user: root
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: true
-  tags: [configure, zookeeper, ndb, driver, install]
   roles:
     - role: lambdafs.cluster.values
   tasks:
     - name: End the play if the deployment is on AWS
       ansible.builtin.meta: end_play
       when: __lambdafs_on_aws
+      tags: [always]
+    - name: Check whom the firewall would refuse
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.own_hosts
+        tasks_from: firewall_check.yml
+        apply: &selected
+          tags: [always]
+      when: not __lambdafs_on_aws # a condition on the import of this playbook can skip end_play
+      # A fixed list would skip the task as soon as --skip-tags has one tier
+      tags: &firewall_tags
+        - >-
+          {{ ['configure', 'zookeeper', 'ndb', 'openwhisk', 'driver', 'namenodes', 'install', 'service']
+             | difference(ansible_skip_tags) }}
     - name: Record your own machines as part of the deployment
       ansible.builtin.include_role:
         name: lambdafs.cluster.own_hosts
         tasks_from: claim.yml
-      when: not __lambdafs_on_aws # a condition on the import of this playbook can skip end_play
+        apply: *selected
+      when: not __lambdafs_on_aws
+      tags: ["{{ ['configure', 'zookeeper', 'ndb', 'driver', 'install'] | difference(ansible_skip_tags) }}"]
+    - name: Close the deployment's ports to others
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.own_hosts
+        tasks_from: firewall.yml
+        apply: *selected
+      when: not __lambdafs_on_aws
+      tags: *firewall_tags
 
 # Each VM at its own pace: no tier waits here for another
 - name: Install the software of every tier

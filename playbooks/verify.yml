@@ -45,6 +45,24 @@
   tags: [verify, driver]
   <<: *check_volumes
 
+# Before the tiers, whose checks would only report a timeout
+- name: Verify the firewall of your own machines
+  hosts: localhost:all
+  become: false
+  become_user: root
+  strategy: ansible.builtin.linear
+  gather_facts: false
+  any_errors_fatal: true
+  tags: [verify]
+  roles:
+    - role: lambdafs.cluster.values
+  tasks:
+    - name: Check the firewall
+      ansible.builtin.include_role:
+        name: lambdafs.cluster.own_hosts
+        tasks_from: firewall_verify.yml
+      when: not __lambdafs_on_aws and lambdafs_firewall | bool and __scope_nested is not defined
+
 - name: Check for unfinished operations
   ansible.builtin.import_playbook: _unfinished.yml
   when: __scope_nested is not defined

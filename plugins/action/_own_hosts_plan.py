@@ -21,6 +21,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._networ
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._plan import Plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import HOSTS_FILE, Record, read_record
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import defaults, fixed_settings
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_plan import (
+    firewall_plan,
+    firewall_setting_problems,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import HEADER, OWNER_FILE, RECORD_FILE
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import given, setting_defaults
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
@@ -32,6 +36,8 @@ _SPEC = {
     "subnet": {"type": "str", "default": ""},
     "confirm_new_hosts": {"type": "str", "default": ""},
     "confirm_new_login": {"type": "str", "default": ""},
+    "has_firewall": {"type": "bool", "default": True},
+    "operator_cidrs": {"type": "list", "elements": "str", "default": []},
     "directory": {"type": "path", "required": True},
     "settings": {"type": "dict", "required": True},
     "found": {"type": "dict", "required": True},
@@ -61,11 +67,13 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         system = given(hostvars, "localhost", ["benchmark_system"]).get("benchmark_system", "lambdafs")
         down = down_tiers(plan, needed_tiers(playbook, options["tags"], str(system)))
         used = without(plan, down)
+        uses_firewall = options["has_firewall"] and playbook in ("site", "status", "verify")
         problems = sorted(
             [
                 *([*plan.other_machines_problems()] or used.problems()),
                 *login_problems(used, playbook, options["confirm_new_login"]),
                 *port_problems(used),
+                *(firewall_setting_problems(plan, options["operator_cidrs"]) if uses_firewall else []),
                 *([] if playbook == "backup" else plan.move_problems()),
             ]
         )
@@ -84,6 +92,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             "listing": listing(plan),
             "problems": problems,
             "connections": connection_tests(plan) if playbook == "site" and not problems else {},
+            "firewall": firewall_plan(plan),
             "origin": plan.origin,
             "absent": plan.absent,
             "unreachable_hosts": [f"{name} is unreachable: {reason}" for name, reason in plan.unreachable.items()],

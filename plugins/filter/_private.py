@@ -149,6 +149,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.openwhisk._role_c
     openwhisk_settings_problems,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._connections import firewall_problems
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_plan import node_sources
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_recovery._plan import own_recovery_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._plan import own_teardown_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._blanks import or_empty
@@ -279,6 +280,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     network_plan,
     node_group_plan,
     node_group_subnets,
+    node_sources,
     node_stop_plan,
     openwhisk_api_host,
     openwhisk_client_files,

@@ -74,6 +74,10 @@ own_units:
   returned: success
   type: list
   elements: str
+firewall:
+  description: The elements of each set in the file of the deployment's firewall.
+  returned: success
+  type: dict
 occupied:
   description: Those of O(paths) that have content, or cannot be read.
   returned: success

@@ -37,6 +37,15 @@ options:
     description: The logins that may replace the recorded ones, separated by commas.
     type: str
     default: ""
+  has_firewall:
+    description: The value of C(lambdafs_firewall).
+    type: bool
+    default: true
+  operator_cidrs:
+    description: The value of C(lambdafs_operator_cidrs).
+    type: list
+    elements: str
+    default: []
   directory:
     description: The state directory.
     type: path
@@ -90,6 +99,10 @@ absent:
   elements: str
 connections:
   description: For each host, the ports to listen on and the targets to connect to before a new tier is installed.
+  returned: success
+  type: dict
+firewall:
+  description: The hosts' addresses and ports for their firewalls, and the addresses that those may not admit yet.
   returned: success
   type: dict
 marks:

@@ -12,6 +12,7 @@ import re
 import shlex
 import shutil
 import tarfile
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
@@ -22,11 +23,13 @@ from lab.own_machines import HOME, JAVA_8, SSH_PORT, USER, control_network
 from tests.e2e.harness.journals import failing
 from tests.e2e.harness.leaks import SUPER_USER_FILE, Recording
 from tests.e2e.harness.planted_secrets import plant_references
+from tests.e2e.harness.releases import extract_release
 from tests.e2e.harness.result import Task
 from tests.e2e.own.foreign_files import REPLACED_JAR, damaged, plant, with_their_directories
 from tests.e2e.own.own_machines import HOSTS, INVENTORY, PAGE, SQL_PORT, hdfs, root_entries
 from tests.e2e.own.snapshots import STAYING, differences, snapshot
 from tests.e2e.own.sockets import check_bound_narrowly
+from tests.e2e.own.stranger import Stranger, listener
 from tests.e2e.services.database import DATABASE, sql_command
 from tests.e2e.services.experiments import SHORT_BENCHMARK
 
@@ -36,6 +39,8 @@ pytestmark = pytest.mark.e2e
 CLUSTER_PORTS = {2181, 2888, 3888, 7000, 1186, 2202, SQL_PORT, 8020}
 WEB_PORTS = {8081, 50070}
 EXPORTER_PORTS = {9100, 9237}
+WITHOUT_FIREWALL = "164135a8"
+"""Release 0.9.0."""
 TEARDOWN = "playbooks/teardown.yml -e confirm_teardown=lambdafs"
 OWN_TABLES = (
     "CREATE DATABASE lab",
@@ -44,6 +49,7 @@ OWN_TABLES = (
 )
 LOSSES = f"confirm_data_loss=lab.runs,{DATABASE}.notes"
 STOP_SSH = "systemctl stop ssh; pkill sshd; ! systemctl is-active ssh"
+FIREWALL_LEFTOVERS = "nft list tables | grep lambdafs; find /etc -name 'lambdafs-firewall*' -o -name firewall.nft"
 BACKUPS_ON_A_HOST = "/var/lib/lambdafs/backups"
 # A colleague in the user's primary group, with a local home, sudo, and the same SSH key
 ADD_BOB = f"""set -e
@@ -195,6 +201,52 @@ def test_servers_listen_only_on_the_lan_and_their_web_servers_on_loopback(user):
     check_bound_narrowly(user, CLUSTER_PORTS, WEB_PORTS)
 
 
+@pytest.fixture(scope="module")
+def stranger(fresh):
+    return Stranger.start(fresh)
+
+
+def test_a_stranger_is_served_by_no_socket(user, stranger):
+    """The further ones are those of a λFS client and of a benchmark's leader."""
+    with listener(user, "node4", 6000), listener(user, "node1", 8000):
+        assert stranger.served() == set()
+
+
+def test_the_firewall_outlasts_the_owners_and_leaves_it_alone(user, stranger):
+    """The owner has saved a ruleset with an outdated copy of the table."""
+    tables = "nft list table inet lambdafs | grep -c version; nft list tables"
+    assert user.on("node2", "systemctl is-enabled nftables || true").strip() == "disabled"
+    user.on(
+        "node2",
+        "cp -p /etc/nftables.conf /run; printf 'table inet %s {}\\n' lambdafs theirs >> /etc/nftables.conf; "
+        "systemctl start nftables; mv /run/nftables.conf /etc",
+    )
+    for command in ("true", "systemctl reload nftables", "systemctl stop nftables"):
+        user.on("node2", f"{command}; timeout 30 sh -c 'until nft list ruleset | grep -q version; do sleep 0.1; done'")
+        assert ("theirs" in user.on("node2", tables)) == (command == "true")
+    assert stranger.served() == set()
+
+
+def test_a_stranger_is_served_by_no_socket_after_a_reboot(user, stranger):
+    user.machines.reboot("node3")
+    user.play("site.yml --tags health").unchanged()
+    started = "systemctl show --value --property ExecMainStartTimestampMonotonic"
+    units = ("lambdafs-firewall", "zookeeper", "ndb-datanode", "hopsfs-namenode")
+    firewall, *servers = (int(user.on("node3", f"{started} {unit}")) for unit in units)
+    assert 0 < firewall < min(servers)
+    assert stranger.served() == set()
+
+
+def test_a_new_kubernetes_node_is_admitted_also_with_tags_and_a_limit(user, stranger):
+    """The stranger's machine joins the cluster."""
+    with stranger.as_kubernetes_node():
+        user.play("playbooks/verify.yml").rejected(stranger.address, *HOSTS)
+        user.play("site.yml --tags namenodes --limit localhost").succeeded()
+        assert {port for _host, port in stranger.served()} == CLUSTER_PORTS
+    user.play("site.yml --tags install").succeeded()
+    assert stranger.served() == set()
+
+
 def test_no_node_is_labeled(user):
     nodes = user.kubectl("get", "nodes")["items"]
     assert [node for node in nodes if "openwhisk-role" in node["metadata"]["labels"]] == []
@@ -270,12 +322,12 @@ def test_the_servers_do_not_move_to_another_network(user):
     user.play(f"site.yml -e lambdafs_subnet={control_network(user.machines.lab)}").rejected("node2")
 
 
-def test_the_status_page_lists_the_hosts_and_no_cost(user):
-    page = (
-        user.shell("ansible-playbook -i inventory/own playbooks/status.yml")
-        .unchanged()
-        .of_task(Task("Print the deployment status"))
-    )
+def test_the_status_lists_the_hosts_and_a_refused_address_and_no_cost(user, stranger):
+    stranger.served()
+    result = user.shell("ansible-playbook -i inventory/own playbooks/status.yml").unchanged()
+    refusals = result.of_task(Task("Warn about addresses that the firewall has refused"))
+    assert (stranger.address in refusals, "lambdafs_operator_cidrs" in refusals) == (True, True)
+    page = result.of_task(Task("Print the deployment status"))
     assert [text for text in (*user.machines.addresses.values(), ":31001") if text not in page] == []
     assert "$" not in page
 
@@ -307,6 +359,13 @@ def test_a_backup_is_restored(user):
     assert "/serverful" in root_entries(user, "node2")
 
 
+def test_one_setting_removes_the_firewall(user, stranger):
+    """The next test loads it again."""
+    user.play("site.yml --tags install -e lambdafs_firewall=false").succeeded()
+    assert [user.on(host, FIREWALL_LEFTOVERS) for host in HOSTS] == [""] * len(HOSTS)
+    assert {port for _host, port in stranger.served()} == CLUSTER_PORTS
+
+
 def test_a_load_balancer_with_an_ip_address_replaces_the_node_port(user):
     with user.edited_inventory() as inventory:
         inventory["all"]["vars"]["eks_openwhisk_ingress_type"] = "LoadBalancer"
@@ -332,8 +391,9 @@ def test_a_playbook_works(user, recording, arguments):
     recording.add_generated(user.state_dir)
 
 
-def test_the_exporters_listen_only_on_the_lan(user):
+def test_the_exporters_listen_only_on_the_lan_and_serve_no_stranger(user, stranger):
     check_bound_narrowly(user, CLUSTER_PORTS | EXPORTER_PORTS, WEB_PORTS)
+    assert stranger.served() == set()
 
 
 def test_the_page_lists_every_port():
@@ -408,6 +468,7 @@ def test_the_next_teardown_leaves_only_what_the_page_lists(user, before, owners_
     # The directory that existed before keeps NDB's user as its owner
     assert left == {("node3", "/data/ndb"): ("d root:root 755 ", "d mysql:mysql 755 ")}
     assert view_of_the_owner(user) == owners_view
+    assert [user.on(host, FIREWALL_LEFTOVERS) for host in HOSTS] == [""] * len(HOSTS)
     assert "openwhisk" not in {one["metadata"]["name"] for one in user.kubectl("get", "namespaces")["items"]}
 
 
@@ -421,10 +482,8 @@ def test_a_further_teardown_changes_nothing(user):
     user.play(TEARDOWN).unchanged()
 
 
-def test_the_backup_on_a_host_restores_the_file_systems(user):
-    shutil.rmtree(user.home / "lambdafs-backups")
-    podman.podman("cp", f"{user.machines.container('node1')}:{BACKUPS_ON_A_HOST}", str(user.home / "lambdafs-backups"))
-    # The owner's files are in the way of the servers, and the message says to move them
+def test_the_owners_files_are_in_the_way_of_a_new_deployment(user):
+    """The messages say to move them."""
     occupied = set(re.findall(r"(node\d): (/\S+) has content", user.play("site.yml").failed("/scratch/sql").output))
     for host, path in occupied:
         move_files = f"mkdir {path}.mine && find {path} -type f -exec mv --backup=t -t {path}.mine {{}} +"
@@ -432,7 +491,28 @@ def test_the_backup_on_a_host_restores_the_file_systems(user):
     for jar in (user.on("node1", f"ls {REPLACED_JAR}").strip(), "/usr/local/lib/lambdafs/BasicTest.jar"):
         user.play("site.yml --tags driver").failed(jar)
         user.on("node1", f"mv {jar} /root")
+    user.play(TEARDOWN).succeeded()
+
+
+def test_a_takeover_names_a_connected_stranger_and_then_serves_none(user, stranger, tmp_path):
+    released = extract_release(WITHOUT_FIREWALL, tmp_path / "released")
+    shutil.copytree(
+        user.checkout / INVENTORY, released / INVENTORY, dirs_exist_ok=True, ignore=lambda *_: ["00-groups.yml"]
+    )
+    environment = {**user.environment, "ANSIBLE_CONFIG": str(released / "ansible.cfg")}
+    replace(user, checkout=released, environment=environment).play("site.yml").succeeded()
+    assert {port for _host, port in stranger.served()} == CLUSTER_PORTS | WEB_PORTS
+    with stranger.connected("node2", 8020):
+        result = user.play("site.yml").failed(stranger.address, "node2", "lambdafs_operator_cidrs")
+    assert result.changed_hosts.keys() <= {"localhost"}
     user.shell("ansible-playbook -i inventory/own site.yml").succeeded()
+    check_bound_narrowly(user, CLUSTER_PORTS, WEB_PORTS)
+    assert stranger.served() == set()
+
+
+def test_the_backup_on_a_host_restores_the_file_systems(user):
+    shutil.rmtree(user.home / "lambdafs-backups")
+    podman.podman("cp", f"{user.machines.container('node1')}:{BACKUPS_ON_A_HOST}", str(user.home / "lambdafs-backups"))
     user.shell("ansible-playbook -i inventory/own playbooks/restore.yml -e confirm_restore=lambdafs").succeeded()
     assert ("/serverless" in root_entries(user, "node1"), "/serverful" in root_entries(user, "node2")) == (True, True)
 

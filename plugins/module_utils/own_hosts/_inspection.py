@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import SIGNATURES, UNIT_DIR
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_table import TABLE_FILE, Table
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._edits import holds_no_file, is_directory
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import OWNER_FILE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.processes import _listening_ports
@@ -61,7 +62,8 @@ def inspect_host(paths: Sequence[str], storage: str = "", root: Path = Path("/")
         "owner": (read_text(root / OWNER_FILE[1:]) or "").strip(),
         "ports": sorted(set(_listening_ports(root / "proc").values())),
         "occupied": [path for path in paths if _is_occupied(Path(path).expanduser())],
-        "own_units": [name for name, text in SIGNATURES.items() if text in _unit_text(root / UNIT_DIR[1:] / name)],
+        "own_units": [name for name, text in SIGNATURES.items() if text in _readable_text(root / UNIT_DIR[1:] / name)],
+        "firewall": Table.parse(_readable_text(root / TABLE_FILE[1:])).sets,
         "storage_mb": _storage_bytes(Path(storage), root) // 2**20 if storage else None,
     }
 
@@ -74,9 +76,9 @@ def _attached_networks(routes: str) -> Iterator[str]:
             yield str(IPv4Network(f"{destination}/{mask}"))
 
 
-def _unit_text(unit: Path) -> str:
+def _readable_text(file: Path) -> str:
     try:
-        return read_text(unit) or ""
+        return read_text(file) or ""
     except (PermissionError, UnicodeDecodeError):
         return ""
 

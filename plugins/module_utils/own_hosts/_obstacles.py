@@ -58,6 +58,11 @@ def needed_paths(tiers: Sequence[str], settings: Mapping[str, Any]) -> list[str]
     return [str(settings.get(path, path)) for tier in tiers for path in _NEEDS.get(tier, _Needs()).all_paths]
 
 
+def server_ports(tiers: Sequence[str], settings: Mapping[str, Any]) -> list[Any]:
+    """The ports that the servers of these tiers listen on, as the settings have them."""
+    return [settings.get(str(port), port) for tier in tiers for port in _NEEDS.get(tier, _Needs()).ports]
+
+
 def has_our_unit(found: Mapping[str, Any], tier: str) -> bool:
     """Whether a host with the deployment's mark has run a tier, also if the record has lost that."""
     return f"{_NEEDS.get(tier, _Needs()).unit}.service" in found["own_units"]

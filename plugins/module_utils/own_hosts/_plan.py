@@ -233,7 +233,7 @@ class Plan:
         if public:
             yield (
                 f"ZooKeeper and NDB accept connections without a password, and listen on public addresses: "
-                f"{', '.join(public)}. Protect them with a firewall"
+                f"{', '.join(public)}. Remove lambdafs_firewall: false, unless your own firewall protects them"
             )
 
     @cached_property

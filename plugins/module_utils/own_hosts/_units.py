@@ -5,7 +5,9 @@
 from __future__ import annotations
 
 UNIT_DIR = "/etc/systemd/system"
+FIREWALL_UNIT = "lambdafs-firewall.service"
 SIGNATURES = {
+    FIREWALL_UNIT: "ExecStartPre=nft --file /etc/lambdafs/firewall.nft",
     "hopsfs-namenode.service": "/bin/cp --target-directory=/run/hopsfs-namenode ",
     "ndb-sql.service": "/bin/cp --target-directory=/run/ndb-sql ",
     "ndb-datanode.service": "/bin/cp --target-directory=/run/ndb-datanode ",
@@ -15,3 +17,8 @@ SIGNATURES = {
     "zookeeper.service": "/bin/cp --target-directory=/run/zookeeper ",
 }
 """What every release has written into each unit. The first line is the user's `ansible_managed`."""
+NODE_EXPORTER_LINK = f"{UNIT_DIR}/multi-user.target.wants/prometheus-node-exporter.service"
+"""In the host's record if monitoring.yml has enabled that exporter."""
+SQL_EXPORTER_FILE = "/etc/prometheus-sql-exporter.yml"
+SQL_EXPORTER_QUERY = "name: ndb_answer_time_seconds"
+"""In SQL_EXPORTER_FILE if monitoring.yml has written it."""

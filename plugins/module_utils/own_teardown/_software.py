@@ -9,12 +9,15 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import UNIT_DIR
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import (
+    NODE_EXPORTER_LINK,
+    SQL_EXPORTER_FILE,
+    SQL_EXPORTER_QUERY,
+    UNIT_DIR,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host, text_of
 
-SQL_EXPORTER_QUERY = "name: ndb_answer_time_seconds"
 MYSQL_MASK = f"{UNIT_DIR}/mysql.service"
-NODE_EXPORTER_LINK = f"{UNIT_DIR}/multi-user.target.wants/prometheus-node-exporter.service"
 _SQL_SERVER = "mysql-cluster-community-server"
 _PACKAGES = re.compile(
     r"zookeeper|default-jre-headless|openjdk-8-j..-headless|mysql-cluster-community-.+|python3-(kazoo|pymysql)"
@@ -42,7 +45,7 @@ def find_software(host: Host, created: Collection[Path]) -> Software:
     if _SQL_SERVER in packages and host.path(MYSQL_MASK) in created:
         found.paths.remove(host.path(MYSQL_MASK))
         found.staying.append(f"the mask of mysql.service, without which {_SQL_SERVER} would start a server")
-    queries = host.path("/etc/prometheus-sql-exporter.yml")
+    queries = host.path(SQL_EXPORTER_FILE)
     if SQL_EXPORTER_QUERY in text_of(queries):
         found.units.append("prometheus-sql-exporter.service")
         found.paths.add(queries)

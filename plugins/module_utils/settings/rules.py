@@ -410,9 +410,11 @@ def subnet_problems(settings: Settings) -> list[str]:
     return problems
 
 
-def _own_subnet_problems(settings: Settings) -> list[str]:
+def _own_machine_problems(settings: Settings) -> list[str]:
     if settings.get("lambdafs_subnet") and settings.get("lambdafs_cloud") == "aws":
         return ["lambdafs_subnet is only for your own machines, and lambdafs_cloud is aws: use lambdafs_vpc_cidr"]
+    if settings.get("lambdafs_firewall") is False and settings.get("lambdafs_cloud") == "aws":
+        return ["lambdafs_firewall is only for your own machines, and lambdafs_cloud is aws: remove it"]
     return []
 
 
@@ -469,8 +471,9 @@ def bastion_problems(settings: Settings) -> list[str]:
 
 def operator_cidr_warnings(settings: Settings) -> list[str]:
     """Access from the whole Internet is allowed, but deserves a warning."""
+    exposed = "the metadata" if settings.get("lambdafs_cloud") == "none" else "SSH"
     return [
-        f"lambdafs_operator_cidrs contains {cidr}: SSH will be open to the whole Internet"
+        f"lambdafs_operator_cidrs contains {cidr}: {exposed} will be open to the whole Internet"
         for cidr in settings.get("lambdafs_operator_cidrs") or []
         if _is_network(cidr) and ipaddress.ip_network(cidr).prefixlen == 0
     ]
@@ -534,7 +537,7 @@ RULES: tuple[Rule, ...] = (
     image_problems,
     tag_problems,
     subnet_problems,
-    _own_subnet_problems,
+    _own_machine_problems,
     address_problems,
     operator_cidr_problems,
     bastion_problems,

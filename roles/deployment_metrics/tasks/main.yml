@@ -39,6 +39,15 @@
   register: __deployment_metrics_bound
   when: not __lambdafs_on_aws and (item.key != 'prometheus-node-exporter' or __deployment_metrics_recorded.are_ours)
 
+- name: Close the exporters' ports to others
+  lambdafs.cluster._own_host_firewall:
+    host: "{{ inventory_hostname }}"
+    state: extended
+    table:
+      tcp: "{{ __deployment_metrics_bound.results | reject('skipped') | map(attribute='item.value') }}"
+    mark: "{{ _own_hosts_plan.mark.content }}"
+  when: not __lambdafs_on_aws
+
 - name: Install the Prometheus exporters
   lambdafs.cluster._apt_packages:
     packages: "{{ __deployment_metrics_exporters | list }}"

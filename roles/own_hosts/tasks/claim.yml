@@ -25,6 +25,7 @@
                | map('combine', {'mode': '0644'})
              + [_own_hosts_plan.mark | combine({'mode': '0644'})] }}
       become: true
+      register: __own_hosts_marked
       when: inventory_hostname in _own_hosts_plan.to_mark
 
 - name: Record the hosts, their IDs and their SSH host keys

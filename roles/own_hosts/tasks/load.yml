@@ -23,9 +23,11 @@
   loop_control:
     label: "{{ item.key }}"
 
-- name: Warn that no security group protects ZooKeeper and NDB
+- name: Warn that no firewall protects ZooKeeper and NDB
   ansible.builtin.debug:
     msg: >-
       {{ _own_hosts_plan.exposure | first
-         | default('No security group protects ZooKeeper and NDB here: whoever reaches their hosts can change all metadata') }}
-  when: __lambdafs_scope.playbook == 'site' and (_own_hosts_plan.undeployed + _own_hosts_plan.exposure) | length > 0
+         | default('lambdafs_firewall is false, so whoever reaches the hosts of ZooKeeper and NDB can change all metadata') }}
+  when:
+    - __lambdafs_scope.playbook == 'site' and not lambdafs_firewall | bool
+    - (_own_hosts_plan.undeployed + _own_hosts_plan.exposure) | length > 0

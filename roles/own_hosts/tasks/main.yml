@@ -25,6 +25,8 @@
     subnet: "{{ lambdafs_subnet | lambdafs.cluster._or_empty }}"
     confirm_new_hosts: "{{ confirm_new_hosts | default('') | lambdafs.cluster._or_empty }}"
     confirm_new_login: "{{ confirm_new_login | default('') | lambdafs.cluster._or_empty }}"
+    has_firewall: "{{ lambdafs_firewall | bool }}"
+    operator_cidrs: "{{ __lambdafs_operator_cidrs }}"
     directory: "{{ __lambdafs_state_dir }}"
     settings: "{{ __own_hosts_checked.settings }}"
     found: "{{ ansible_play_hosts | lambdafs.cluster._host_variables(hostvars, {'found': '__own_hosts_found'}) }}"
@@ -56,6 +58,21 @@
     __lambdafs_listed: "{{ _own_hosts_plan.listing }}"
     __lambdafs_may_be_booting: false
     __lambdafs_software_tags: "{{ __lambdafs_records | lambdafs.cluster._recorded_software }}"
+
+# The checks of a new host connect to the others, also in check mode and in a run that is then rejected
+- name: Admit new hosts to the firewalls for an hour
+  lambdafs.cluster._own_host_firewall:
+    host: "{{ item }}"
+    state: guests
+    table: {members: {hosts: "{{ _own_hosts_plan.firewall.guests }}"}}
+    mark: "{{ _own_hosts_plan.mark.content }}"
+    on_error: warn
+  loop: "{{ _own_hosts_plan.firewall.deployed if _own_hosts_plan.firewall.guests else [] }}"
+  delegate_to: "{{ item }}"
+  become: true
+  vars:
+    ansible_remote_tmp: /var/tmp # the home may deny root
+  when: inventory_hostname == 'localhost' and __lambdafs_scope.playbook == 'site' and not _own_hosts_plan.problems
 
 - name: Test the connections that new tiers need
   ansible.builtin.include_tasks:

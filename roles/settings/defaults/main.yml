@@ -12,6 +12,7 @@ lambdafs_state_store: folder
 # Where the deployment runs
 lambdafs_cloud: aws
 lambdafs_subnet: ""
+lambdafs_firewall: true
 
 # Selects the defaults for counts, instance types and disks
 lambdafs_size: paper

@@ -65,6 +65,13 @@ argument_specs:
         description:
           - On your own machines, the network on which the hosts reach each other, such as V(10.10.1.0/24). If empty, each
             host uses the address that SSH first connected to. Set it before the first run.
+      lambdafs_firewall:
+        type: bool
+        default: true
+        version_added: 0.10.0
+        description:
+          - On your own machines, whether an nftables table on each host closes the deployment's ports to all but its hosts,
+            its Kubernetes nodes and pods, and O(lambdafs_operator_cidrs). V(false) removes the table.
       lambdafs_size:
         type: str
         choices: [paper, trial]
@@ -235,10 +242,11 @@ argument_specs:
         elements: str
         default: []
         description:
-          - CIDR blocks that may connect to the VMs over SSH, and the default of O(lambdafs_eks_endpoint_cidrs) for the
-            Kubernetes API.
+          - On AWS, the CIDR blocks that may connect to the VMs over SSH, and the default of O(lambdafs_eks_endpoint_cidrs) for
+            the Kubernetes API.
           - If empty, SSH is open to the public address of this control node, as O(lambdafs_operator_address_url) reports it.
-          - Only for AWS.
+          - On your own machines, the further IPv4 addresses and networks that O(lambdafs_firewall) admits to all ports of the
+            deployment.
       lambdafs_operator_address_url:
         type: str
         default: https://checkip.amazonaws.com

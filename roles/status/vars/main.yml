@@ -91,7 +91,7 @@ __status_clouds:
     problems: "{{ __status_differences }}"
   none:
     extras: {}
-    problems: "{{ _own_hosts_plan.unreachable_hosts + _own_hosts_plan.problems }}"
+    problems: "{{ _own_hosts_plan.unreachable_hosts + _own_hosts_plan.problems + _own_hosts_firewall_drift | default([]) }}"
 __status_vm_problems: >-
   {{ groups['all'] | map('extract', hostvars, ['__status_vm_check', 'problems']) | select('defined') | flatten }}
 __status_types: >-

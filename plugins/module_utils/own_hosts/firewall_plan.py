@@ -1,0 +1,104 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Decides, on the control node, whom the firewalls of the user's own machines admit, and on which ports."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from ipaddress import IPv4Network
+from typing import Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstacles import server_ports
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._plan import Plan
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_table import Table
+
+# A λFS client takes the first free port from 6000 to 6998. The whole range would include those of Kubernetes and Redis
+_CLIENT_PORTS = range(6000, 6064)
+_DATANODE_PORT = "ndb_mgmd_datanode_port"
+_NODE_ADDRESSES = ("InternalIP", "ExternalIP")
+
+
+def firewall_plan(plan: Plan) -> dict[str, Any]:
+    """What the role needs beside the Kubernetes nodes and the settings.
+
+    Returns:
+        The addresses of the `hosts`; whether that list `is_complete`; the `ports` of each reached host; the hosts that
+        are `deployed` and not known to be down, and those of them that --limit has `excluded`; and the `guests`, which
+        are addresses that a deployed host may not admit yet.
+    """
+    addresses = {name: _addresses(plan, name) for name in plan.hosts}
+    everyone = sorted({address for found in addresses.values() for address in found})
+    deployed = [name for name in plan.deployed if name in plan.hosts and name not in plan.unreachable]
+    excluded = [name for name in deployed if name not in plan.found]
+    tables = [Table(found["firewall"]) for found in plan.reached.values() if found["firewall"]]
+    guests = {address for address in everyone for table in tables if not table.admits(address)}
+    if excluded:
+        guests.update(address for name in plan.undeployed for address in addresses.get(name, ()))
+    return {
+        "hosts": everyone,
+        "is_complete": plan.reached.keys() >= plan.hosts.keys(),
+        "ports": {name: _ports(plan, name) for name in plan.reached},
+        "deployed": deployed,
+        "excluded": excluded,
+        "guests": sorted(guests),
+    }
+
+
+def firewall_setting_problems(plan: Plan, operators: Sequence[Any]) -> Iterator[str]:
+    """A message for each setting that the firewall cannot follow. `operators` is lambdafs_operator_cidrs."""
+    if _number(_datanode_port(plan)) == 0:
+        yield (
+            f"{_DATANODE_PORT} is 0, expected a fixed port that the firewall can close: remove it, or set "
+            "lambdafs_firewall to false"
+        )
+    for cidr in operators:
+        if not _is_ipv4(str(cidr)):
+            yield (
+                f"lambdafs_operator_cidrs contains {cidr!r}, expected an IPv4 address or network such as "
+                "203.0.113.0/24: correct it"
+            )
+
+
+def node_sources(nodes: Sequence[Mapping[str, Any]]) -> list[str]:
+    """The IPv4 addresses of Kubernetes Nodes, and the networks of their pods."""
+    found = []
+    for node in nodes:
+        addresses = node.get("status", {}).get("addresses") or []
+        found += [one["address"] for one in addresses if one["type"] in _NODE_ADDRESSES]
+        found += node.get("spec", {}).get("podCIDRs") or []
+    return sorted(set(filter(_is_ipv4, found)))
+
+
+def _addresses(plan: Plan, name: str) -> set[str]:
+    """The cluster address, and that of the default route, from which a host reaches other networks."""
+    routed = plan.reached[name]["likely_addresses"][-1:] if name in plan.reached else []
+    return set(filter(_is_ipv4, (plan.hosts[name].address, *routed)))
+
+
+def _ports(plan: Plan, name: str) -> dict[str, list[int]]:
+    tiers, settings = plan.running_tiers[name], {**plan.settings[name], _DATANODE_PORT: _datanode_port(plan)}
+    leader = _number(settings["benchmark_port"]) if any(tier.startswith("driver_") for tier in tiers) else None
+    has_clients = any(tier.endswith("_lambdafs") for tier in tiers)
+    return {
+        "tcp": sorted(filter(None, map(_number, server_ports(tiers, settings)))),
+        "shared": [*(_CLIENT_PORTS if has_clients else ()), *([leader] if leader else [])],
+        "udp": [leader + 1] if leader else [],
+    }
+
+
+def _datanode_port(plan: Plan) -> Any:
+    """The management server configures the data nodes."""
+    return plan.settings[plan.groups["ndb_mgmd"][0]][_DATANODE_PORT]
+
+
+def _number(value: Any) -> int | None:
+    """The role of a setting reports an invalid one."""
+    return int(text) if (text := str(value).strip()).isdecimal() else None
+
+
+def _is_ipv4(text: str) -> bool:
+    try:
+        IPv4Network(text)
+    except ValueError:
+        return False
+    return True

@@ -1,0 +1,127 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Loads and removes the firewall of one of the user's own machines. Runs there, as root."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._recognition import is_same_deployment
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import FIREWALL_UNIT, UNIT_DIR
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_host import FirewallHost
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_table import (
+    SETS,
+    TABLE,
+    TABLE_FILE,
+    Table,
+    is_loaded,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import OWNER_FILE, remember
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import ensure
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import is_settled, parse_properties, read_text
+
+if TYPE_CHECKING:
+    from ansible.module_utils.basic import AnsibleModule
+
+_UNIT_FILE = f"{UNIT_DIR}/{FIREWALL_UNIT}"
+
+
+class Firewall:
+    """Each state of the module _own_host_firewall is a method that returns the module's result."""
+
+    def __init__(self, module: AnsibleModule) -> None:
+        self._module = module
+        self._options = module.params | module.params["table"]
+        self._host = FirewallHost(module.params["host"])
+        self._nft = module.get_bin_path("nft")
+        ports = {f"{name}_ports": [*map(str, self._options[name])] for name in ("tcp", "udp")}
+        self._given = Table(self._options["members"] | ports)
+
+    def present(self) -> dict[str, Any]:
+        """Write the table and the unit, and start or reload the unit."""
+        wanted = self._host.wanted(self._given, self._options["shared"], self._options["kept"])
+        listing, unit = self._listing(), self._unit()
+        is_current = is_settled(unit) and is_loaded(wanted.text, listing)
+        if not is_current:
+            self._check(wanted)
+        table_diff, unit_diff = self._write(TABLE_FILE, wanted.text), self._write(_UNIT_FILE, self._options["unit"])
+        changed = bool(table_diff or unit_diff) or not is_current
+        if changed and not self._module.check_mode:
+            self._systemctl("enable")  # this also reloads systemd's units
+            # A restart leaves the ports open for a moment
+            is_stale = unit_diff or unit.get("NeedDaemonReload") == "yes"
+            self._systemctl("restart" if is_stale else "reload-or-restart")
+        return {
+            "changed": changed,
+            "diff": table_diff + unit_diff,
+            "needs_package": self._nft is None,
+            "problems": [*self._host.stranger_problems(wanted)],
+            "drift": [*self._host.drift(self._given, is_settled(unit) and is_loaded(self._host.text, listing))],
+            "refusals": [*self._host.refusal_warnings(wanted, listing)],
+        }
+
+    def absent(self) -> dict[str, Any]:
+        """Stop the unit, and remove the table and both files."""
+        files = [path for path in (Path(_UNIT_FILE), Path(TABLE_FILE)) if path.exists()]
+        diff = [{"before_header": str(path), "before": read_text(path), "after": ""} for path in files]
+        if files and not self._module.check_mode:
+            if Path(_UNIT_FILE) in files:
+                self._systemctl("disable", "--now")
+            if self._listing():
+                self._module.run_command([self._nft, f"delete table {TABLE}"], check_rc=True)
+            for path in files:
+                path.unlink()
+            self._module.run_command(["systemctl", "daemon-reload"], check_rc=True)
+        return {"changed": bool(files), "diff": diff}
+
+    def extended(self) -> dict[str, Any]:
+        """Add members and ports to the table of a host that has one."""
+        if not self._has_our_table():
+            return {"changed": False}
+        wanted, listing = self._given.keeping(Table.parse(self._host.text), SETS), self._listing()
+        diff = self._write(TABLE_FILE, wanted.text)
+        is_stale = bool(listing) and not is_loaded(wanted.text, listing)
+        if is_stale and not self._module.check_mode:
+            self._module.run_command([self._nft, "--file", TABLE_FILE], check_rc=True)
+        return {"changed": bool(diff) or is_stale, "diff": diff}
+
+    def guests(self) -> dict[str, Any]:
+        """Admit hosts to a loaded table, until their entries expire or the table is loaded again."""
+        if self._has_our_table() and self._listing():
+            guests = ", ".join(self._given.sets["hosts"])
+            script = f"flush set {TABLE} guests; add element {TABLE} guests {{ {guests} }}"
+            self._module.run_command([self._nft, script], check_rc=True)
+        return {"changed": False}
+
+    def _has_our_table(self) -> bool:
+        """The run has not inspected a host that --limit excludes, so it may belong to another deployment by now."""
+        mark, own = (read_text(Path(OWNER_FILE)) or "").strip(), self._options["mark"].strip()
+        return bool(self._host.text and mark) and is_same_deployment(mark, own)
+
+    def _listing(self) -> str:
+        """The loaded table; empty if there is none."""
+        return str(self._module.run_command([self._nft, "--numeric", f"list table {TABLE}"])[1]) if self._nft else ""
+
+    def _unit(self) -> dict[str, str]:
+        return parse_properties(self._systemctl("show", "--property=ActiveState,UnitFileState,NeedDaemonReload"))
+
+    def _systemctl(self, *arguments: str) -> str:
+        return str(self._module.run_command(["systemctl", *arguments, FIREWALL_UNIT], check_rc=True)[1])
+
+    def _check(self, table: Table) -> None:
+        """Fail if the kernel would not accept the table. Check mode does not install nftables."""
+        if self._nft is None and self._module.check_mode:
+            return
+        code, _output, error = self._module.run_command([self._nft, "--check", "--file", "-"], data=table.text)
+        if code:
+            self._module.fail_json(
+                msg=f"nftables rejects the firewall's table ({error.strip().splitlines()[0]}); expected a kernel with "
+                "nf_tables and the permission to use it: use another host, or set lambdafs_firewall to false"
+            )
+
+    def _write(self, path: str, content: str) -> list[dict[str, Any]]:
+        if not self._module.check_mode:
+            remember([Path(path)])
+        file = {"path": path, "state": "file", "content": content, "owner": "root", "group": "root", "mode": "0644"}
+        return ensure(self._module, file)

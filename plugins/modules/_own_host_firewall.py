@@ -1,0 +1,142 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _own_host_firewall
+short_description: Internal. Close the deployment's ports on one of the user's own machines
+version_added: 0.10.0
+description:
+  - This module is internal to the collection's roles and may change in any release.
+  - Manages the nftables table C(inet lambdafs), its file C(/etc/lambdafs/firewall.nft), and the unit that loads it.
+options:
+  host:
+    description: The name of the host in messages.
+    type: str
+    required: true
+  state:
+    description:
+      - V(extended) only adds members and ports, and V(guests) admits the C(hosts) in O(table.members) for an hour
+        without changing a file. Both skip a host that has no table of the deployment with this O(mark).
+    type: str
+    choices: [present, absent, extended, guests]
+    required: true
+  table:
+    description: What the table admits and closes.
+    type: dict
+    default: {}
+    suboptions:
+      members:
+        description: The IPv4 addresses and networks to admit, in the lists C(hosts), C(kubernetes) and C(operators).
+        type: dict
+        default: {}
+      kept:
+        description: The lists of O(table.members) that may be incomplete, so that no entry is removed from them.
+        type: list
+        elements: str
+        default: []
+      tcp:
+        description: The TCP ports to close. Those of the exporters that the deployment has set up are added.
+        type: list
+        elements: int
+        default: []
+      shared:
+        description: Further TCP ports, which stay open if a program of the host's owner listens on them.
+        type: list
+        elements: int
+        default: []
+      udp:
+        description: The UDP ports to close.
+        type: list
+        elements: int
+        default: []
+  unit:
+    description: The content of C(lambdafs-firewall.service).
+    type: str
+    default: ""
+  mark:
+    description: The deployment's mark on its hosts.
+    type: str
+    default: ""
+  on_error:
+    description: What to do if the module fails or the host is unreachable.
+    type: str
+    choices: [fail, warn]
+    default: fail
+author:
+  - lambdafs.cluster developers (@lambdafs)
+extends_documentation_fragment:
+  - lambdafs.cluster.attributes
+"""
+
+EXAMPLES = r"""
+- name: Close ZooKeeper's port
+  lambdafs.cluster._own_host_firewall:
+    host: "{{ inventory_hostname }}"
+    state: present
+    table:
+      members: {hosts: [10.10.1.1, 10.10.1.2]}
+      tcp: [2181]
+    unit: "{{ lookup('ansible.builtin.template', 'lambdafs-firewall.service.j2') }}"
+"""
+
+RETURN = r"""
+is_pending:
+  description: Whether the task has changed the host, or in check mode would. C(changed_when) does not affect it.
+  returned: success
+  type: bool
+needs_package:
+  description: Whether nftables has to be installed first.
+  returned: if O(state=present)
+  type: bool
+problems:
+  description: The connected clients that the host's first table would refuse.
+  returned: if O(state=present)
+  type: list
+  elements: str
+drift:
+  description: How the firewall fell short of the options before this task.
+  returned: if O(state=present)
+  type: list
+  elements: str
+refusals:
+  description: The addresses that the firewall has refused.
+  returned: if O(state=present)
+  type: list
+  elements: str
+"""
+
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_message import reports_errors
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_service import Firewall
+
+_TABLE = {
+    "members": {"type": "dict", "default": {}},
+    "kept": {"type": "list", "elements": "str", "default": []},
+    "tcp": {"type": "list", "elements": "int", "default": []},
+    "shared": {"type": "list", "elements": "int", "default": []},
+    "udp": {"type": "list", "elements": "int", "default": []},
+}
+_SPEC: dict[str, dict[str, Any]] = {
+    "host": {"type": "str", "required": True},
+    "state": {"type": "str", "choices": ["present", "absent", "extended", "guests"], "required": True},
+    "table": {"type": "dict", "default": {}, "options": _TABLE},
+    "unit": {"type": "str", "default": ""},
+    "mark": {"type": "str", "default": ""},
+    "on_error": {"type": "str", "choices": ["fail", "warn"], "default": "fail"},
+}
+
+
+@reports_errors
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(argument_spec=_SPEC, supports_check_mode=True)
+    module.exit_json(**getattr(Firewall(module), module.params["state"])())
+
+
+if __name__ == "__main__":
+    main()
