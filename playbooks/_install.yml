@@ -51,7 +51,6 @@
   strategy: ansible.builtin.free
   tags: [configure]
   vars:
-    __lambdafs_is_free_play: true
     # For each role whose preflight has run on the VM, whether it has nothing to install
     __complete: >-
       {{ [_zookeeper_plan.complete, _ndb_mgmd_plan.complete, _ndb_datanode_plan.complete, _ndb_sql_plan.complete,

@@ -58,8 +58,6 @@
   gather_facts: false
   strategy: ansible.builtin.free
   tags: [status, always]
-  vars:
-    __lambdafs_is_free_play: true
   roles:
     - role: lambdafs.cluster.members
   tasks:

@@ -34,8 +34,6 @@
   any_errors_fatal: false
   gather_facts: false
   strategy: ansible.builtin.free
-  vars:
-    __lambdafs_is_free_play: true
   roles:
     - role: lambdafs.cluster.members
   tasks:

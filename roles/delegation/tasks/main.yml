@@ -12,5 +12,5 @@
     file: bind.yml
     apply:
       tags: *tags
-  run_once: "{{ not __lambdafs_is_free_play | default(false) }}" # that strategy warns about it
+  run_once: true
   tags: *tags
