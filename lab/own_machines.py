@@ -203,7 +203,7 @@ def _start_machine(machines: Machines, name: str) -> None:
     lab, files, address = machines.lab, machines.lab.files, machines.control_addresses[name]
     lan, control = network.network_name(lab.name), network.network_name(f"{lab.name}.control")
     key = files.operator_public_key.read_text(encoding="ascii")
-    options = (f"--volume={shared_home.parent(files)}:{Path(HOME).parent}",)
+    options = (f"--volume={shared_home.parent(files)}:{Path(HOME).parent}", podman.mac_option(address))
     new = podman.NewContainer(lab.name, control, image.name(lab.vm), name, address, name, key, files.journals, options)
     podman.create(new)
     podman.start(new.name)

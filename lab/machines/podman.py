@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ipaddress
 import json
 import os
 import subprocess
@@ -199,7 +200,12 @@ def start(name: str) -> None:
 
 def connect(name: str, network: str, address: str) -> None:
     """Attach a container to a further network. This needs podman 4."""
-    podman("network", "connect", f"--ip={address}", network, name)
+    podman("network", "connect", f"--ip={address}", mac_option(address), network, name)
+
+
+def mac_option(address: str) -> str:
+    """The option for a MAC address that a restart keeps. Neighbors would send to the former one for up to a minute."""
+    return f"--mac-address=02:00:{ipaddress.IPv4Address(address).packed.hex(':')}"
 
 
 def in_network_of(name: str, *command: str) -> str:
