@@ -241,7 +241,7 @@ def test_a_new_kubernetes_node_is_admitted_also_with_tags_and_a_limit(user, stra
     """The stranger's machine joins the cluster."""
     with stranger.as_kubernetes_node():
         user.play("playbooks/verify.yml").rejected(stranger.address, *HOSTS)
-        user.play("site.yml --tags namenodes --limit localhost").succeeded()
+        user.play("site.yml --tags namenodes --limit localhost,node1").succeeded()
         assert {port for _host, port in stranger.served()} == CLUSTER_PORTS
     user.play("site.yml --tags install").succeeded()
     assert stranger.served() == set()

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import ssl
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
+from subprocess import CalledProcessError
 
 import pymysql
 import pytest
@@ -114,13 +116,20 @@ def test_the_management_server_alone_is_replaced_while_the_data_nodes_keep_runni
     assert sql(site, "SELECT node_id FROM ndbinfo.nodes ORDER BY node_id") == [[3], [4]]
 
 
+def started_data_nodes(site: Site) -> list[list[int]] | None:
+    """None if the query fails, as it does while it is sent to a node that has just died."""
+    with suppress(CalledProcessError):
+        return sql(site, "SELECT node_id FROM ndbinfo.nodes")
+    return None
+
+
 @pytest.mark.usefixtures("writers")
 def test_lost_vms_are_replaced_and_get_their_data_back(site: Site) -> None:
     """Also the only management server, whose disk is lost with it. It has to arbitrate the data node's loss first."""
     members = {"ndb-datanode-type2-1", "lambdafs-zookeeper-2"}
     before = {vm: site.instance(vm)[0] for vm in UNITS}
     site.client("ec2").terminate_instances(InstanceIds=[before[vm] for vm in members])
-    wait_for(lambda: sql(site, "SELECT node_id FROM ndbinfo.nodes") == [[3]], "the loss of data node 4")
+    wait_for(lambda: started_data_nodes(site) == [[3]], "the loss of data node 4")
     site.client("ec2").terminate_instances(InstanceIds=[before[MANAGER]])
     site.play("site.yml").succeeded()
     after = {vm: site.instance(vm)[0] for vm in UNITS}
