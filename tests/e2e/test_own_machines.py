@@ -215,7 +215,7 @@ def test_a_stranger_is_served_by_no_socket(user, stranger):
 def test_the_firewall_outlasts_the_owners_and_leaves_it_alone(user, stranger):
     """The owner has saved a ruleset with an outdated copy of the table."""
     tables = "nft list table inet lambdafs | grep -c version; nft list tables"
-    assert user.on("node2", "systemctl is-enabled nftables || true").strip() == "disabled"
+    assert user.on("node2", "systemctl show --value --property UnitFileState nftables").strip() == "disabled"
     user.on(
         "node2",
         "cp -p /etc/nftables.conf /run; printf 'table inet %s {}\\n' lambdafs theirs >> /etc/nftables.conf; "

@@ -26,7 +26,7 @@ def test_the_map_lists_what_runs_for_the_tag_ndb():
     assert [(playbook, file) for playbook, files in rows for file in re.findall(r"\w+/\w+", files)] == [
         (task.file.stem, short_name(file))
         for task, file in role_calls(ROOT / "playbooks/site.yml")
-        if "ndb" in task.play_tags.union(task.content.get("tags", []))
+        if "'ndb'" in str([*task.play_tags, *task.content.get("tags", [])])  # also in a template
     ]
 
 

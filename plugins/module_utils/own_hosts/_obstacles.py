@@ -11,9 +11,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
     HOPSFS_PORT,
     HOPSFS_WEB_PORT,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._recognition import is_same_deployment
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import UNIT_DIR
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import OWNER_FILE
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import OWNER_FILE, is_same_deployment
 
 
 class _Needs(NamedTuple):

@@ -26,11 +26,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._obstac
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._recognition import (
     has_recorded_address,
     has_recorded_keys,
-    is_same_deployment,
     recorded_names,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Host, Record, assign_indexes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._settings import Groups
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import is_same_deployment
 
 _NDB = frozenset(NDB_GROUPS)
 _SERVERS = _NDB | {"zookeeper"}

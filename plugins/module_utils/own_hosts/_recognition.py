@@ -8,13 +8,9 @@ from collections.abc import Callable, Collection, Mapping
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._record import Host
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import is_same_deployment
 
 Found = Mapping[str, Any]
-
-
-def is_same_deployment(mark: str, own: str) -> bool:
-    """Whether two marks have the same name and ID. Between the two stands the generation of the machines, if any."""
-    return bool(mark) and (mark.split()[0], mark.split()[-1]) == (own.split()[0], own.split()[-1])
 
 
 def has_recorded_keys(found: Found, host: Host) -> bool:

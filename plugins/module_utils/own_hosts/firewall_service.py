@@ -7,7 +7,6 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._recognition import is_same_deployment
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import FIREWALL_UNIT, UNIT_DIR
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_host import FirewallHost
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_table import (
@@ -17,7 +16,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewal
     Table,
     is_loaded,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import OWNER_FILE, remember
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import (
+    OWNER_FILE,
+    is_same_deployment,
+    remember,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import ensure
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import is_settled, parse_properties, read_text
 

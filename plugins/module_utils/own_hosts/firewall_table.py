@@ -115,4 +115,4 @@ def refused_ports(listing: str) -> dict[str, set[int]]:
 
 
 def _shown(network: IPv4Network) -> str:
-    return str(network).removesuffix("/32")
+    return str(network.network_address if network.num_addresses == 1 else network)

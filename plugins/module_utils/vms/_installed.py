@@ -112,3 +112,8 @@ def read_installed(root: Path = Path("/")) -> Installed:
                 if "stamp" in entry:
                     found.stamps[path] = entry["stamp"]
     return found
+
+
+def is_same_deployment(mark: str, own: str) -> bool:
+    """Whether two marks in OWNER_FILE have the same name and ID. The machines' generation may stand between them."""
+    return bool(mark) and (mark.split()[0], mark.split()[-1]) == (own.split()[0], own.split()[-1])
