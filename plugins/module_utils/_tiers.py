@@ -9,6 +9,8 @@ from typing import NamedTuple
 
 DATA_DEVICE = "/dev/sdf"
 """The first of the names that AWS recommends for EBS data volumes (sdf to sdp)."""
+HOPSFS_PORT, HOPSFS_WEB_PORT = 8020, 50070
+"""The ports of a HopsFS NameNode. No setting moves them."""
 
 
 class Tier(NamedTuple):

@@ -295,7 +295,8 @@ def test_another_state_directory_does_not_take_the_deployment_over(user):
         assert result.changed_hosts.keys() <= {"localhost"}
 
 
-def test_an_edit_of_the_inventory_changes_no_record_and_can_be_undone(user):
+def test_an_edit_of_the_inventory_changes_only_the_firewalls_and_can_be_undone(user, stranger):
+    """node4 is no longer a member, and the NameNode of node2 still runs."""
     recorded = (user.state_dir / "hosts.json").read_bytes()
     file = user.checkout / INVENTORY / "hosts.yml"
     listed = file.read_bytes()
@@ -303,8 +304,11 @@ def test_an_edit_of_the_inventory_changes_no_record_and_can_be_undone(user):
         del inventory["client_lambdafs"], inventory["namenode_hopsfs"]["hosts"]["node2"]
     result = user.play("site.yml --tags zookeeper")
     file.write_bytes(listed)
-    result.unchanged()
+    assert result.succeeded().changed_hosts == dict.fromkeys(HOSTS[:3], 1)
     assert (user.state_dir / "hosts.json").read_bytes() == recorded
+    assert stranger.served() == set()
+    user.play("site.yml --tags install").succeeded()
+    assert "/serverless" in root_entries(user, "node4")
 
 
 def test_the_state_of_other_machines_is_neither_taken_over_nor_deleted(user):

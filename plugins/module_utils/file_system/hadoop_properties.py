@@ -11,14 +11,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import HOPSFS_PORT, HOPSFS_WEB_PORT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.java_value import as_text
 
 KINDS = ("hdfs_site", "core_site", "ndb_config")
 ROLES = ("client", "namenode", "hopsfs")
 
 LAMBDAFS_PORT = 9000
-HOPSFS_PORT = 8020
-HOPSFS_WEB_PORT = 50070
 NDB_CONFIG = "ndb-config.properties"
 KEY_PROPERTY = "serverless.openwhisk.auth"
 # Paths in the image of the serverless NameNodes

@@ -8,8 +8,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
-from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import NDB_GROUPS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import HOPSFS_PORT
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import HOPSFS_PORT, NDB_GROUPS
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._plan import Plan
 
 

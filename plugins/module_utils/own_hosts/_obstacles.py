@@ -7,10 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import (
-    HOPSFS_PORT,
-    HOPSFS_WEB_PORT,
-)
+from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import HOPSFS_PORT, HOPSFS_WEB_PORT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import UNIT_DIR
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import OWNER_FILE, is_same_deployment
 
