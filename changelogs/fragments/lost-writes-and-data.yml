@@ -14,3 +14,4 @@ bugfixes:
     Data nodes that have lost their data no longer start an empty cluster when systemd restarts them, which ``site.yml`` took
     for a healthy one. Such a node now starts with the next ``site.yml``, and so does an SQL node that has lost its data
     directory. To apply this, ``site.yml`` does one rolling restart of the data nodes and SQL nodes.
+  - A ZooKeeper server that systemd keeps restarting is no longer mistaken for one that the deployment did not start.

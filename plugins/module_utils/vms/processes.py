@@ -30,12 +30,17 @@ def _open_files(process: Path) -> Iterator[str]:
                 yield str(descriptor.readlink())
 
 
-def _describe(process: Path, ports: Mapping[str, int]) -> dict[str, Any]:
+def unit_of(process: Path) -> str:
+    """The systemd unit of a process, given as its directory in /proc; empty if it has none."""
     unit = _UNIT.search((process / "cgroup").read_text(encoding="utf-8", errors="replace"))
+    return unit[1] if unit else ""
+
+
+def _describe(process: Path, ports: Mapping[str, int]) -> dict[str, Any]:
     return {
         "pid": int(process.name),
         "name": (process / "comm").read_text(encoding="utf-8", errors="replace").strip(),
-        "unit": unit[1] if unit else "",
+        "unit": unit_of(process),
         "ports": sorted({ports[target] for target in _open_files(process) if target in ports}),
     }
 

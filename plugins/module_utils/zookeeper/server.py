@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import asdict, dataclass
 from importlib.util import find_spec
 from pathlib import Path
@@ -13,6 +14,7 @@ from shutil import which
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._unit_drift import unit_drift
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.processes import unit_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import (
     changed_files,
     is_running,
@@ -192,18 +194,18 @@ def restart_reasons(started_dir: Path, zoo_cfg: Path, unit_file: Path) -> list[s
     return reasons + changed_files(started_dir, [unit_file])
 
 
-def foreign_pids(proc: Path, own_pid: int) -> list[int]:
-    """Processes that run a ZooKeeper server which the unit did not start."""
+def foreign_pids(proc: Path, own_pid: int, own_unit: str | None = None) -> list[int]:
+    """Processes that run a ZooKeeper server which the unit did not start.
+
+    A server that keeps failing gets a new PID every few seconds, so the processes of `own_unit` are skipped too.
+    """
     found: list[int] = []
-    for path in proc.glob("[0-9]*/cmdline"):
-        try:
-            words = path.read_bytes().split(b"\0")
-        except (FileNotFoundError, ProcessLookupError):
-            continue
-        names = {word.decode("utf-8", "replace").rpartition(".")[2] for word in words}
-        pid = int(path.parent.name)
-        if names & set(_SERVER_CLASSES) and pid != own_pid:
-            found.append(pid)
+    for process in proc.glob("[0-9]*"):
+        with suppress(FileNotFoundError, ProcessLookupError):  # ended meanwhile
+            words = (process / "cmdline").read_bytes().split(b"\0")
+            names = {word.decode("utf-8", "replace").rpartition(".")[2] for word in words}
+            if names & set(_SERVER_CLASSES) and int(process.name) != own_pid and unit_of(process) != own_unit:
+                found.append(int(process.name))
     return sorted(found)
 
 
@@ -257,7 +259,9 @@ def describe_server(
         "exporter_loaded": exporter.get("LoadState") == "loaded",
         "exporter_settled": is_settled(exporter),
         "foreign_unit": _foreign_unit(unit),
-        "foreign_pids": foreign_pids(Path("/proc"), int(unit.get("MainPID") or 0)),
+        "foreign_pids": foreign_pids(
+            Path("/proc"), int(unit.get("MainPID") or 0), None if _foreign_unit(unit) else UNIT
+        ),
         "memory_mb": memory_mb(),
         "java": which("java") or "",
         "kazoo": find_spec("kazoo") is not None,

@@ -133,4 +133,8 @@ def test_servers_that_the_unit_did_not_start_are_found(tmp_path: Path) -> None:
         9: "grep\0zookeeper\0",
     }.items():
         write(tmp_path / str(pid) / "cmdline", words)
+        write(tmp_path / str(pid) / "cgroup", f"0::/system.slice/{server.UNIT if pid == 8 else 'cron.service'}\n")
     assert server.foreign_pids(tmp_path, own_pid=8) == [7]
+    assert server.foreign_pids(tmp_path, own_pid=0) == [7, 8]
+    # systemd has restarted the server since it reported the PID
+    assert server.foreign_pids(tmp_path, own_pid=0, own_unit=server.UNIT) == [7]
