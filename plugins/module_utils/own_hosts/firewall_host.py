@@ -17,21 +17,26 @@ from typing import NamedTuple
 from ansible_collections.lambdafs.cluster.plugins.module_utils._addresses import is_public
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import (
+    FIREWALL_UNIT,
     NODE_EXPORTER_LINK,
     SIGNATURES,
     SQL_EXPORTER_FILE,
     SQL_EXPORTER_QUERY,
+    UNIT_DIR,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_table import (
     MEMBERS,
+    TABLE,
     TABLE_FILE,
     Table,
+    is_ours,
     refused_ports,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import read_installed
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.processes import server_processes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import read_text
 
+UNIT_FILE = f"{UNIT_DIR}/{FIREWALL_UNIT}"
 NODE_EXPORTER_PORT, SQL_EXPORTER_PORT = 9100, 9237
 _ESTABLISHED, _LISTEN = "01", "0A"
 # Anyone may start a λFS client, so it has no unit. In doubt, its port is closed
@@ -57,6 +62,16 @@ class FirewallHost:
     def text(self) -> str:
         """The content of TABLE_FILE; empty if the host has no firewall."""
         return read_text(self.root / TABLE_FILE[1:]) or ""
+
+    def foreign_parts(self, listing: str) -> list[str]:
+        """The files and the loaded table that have the firewall's names, but that the deployment did not write."""
+        unit = read_text(self.root / UNIT_FILE[1:])
+        parts = {
+            UNIT_FILE: unit and SIGNATURES[FIREWALL_UNIT] not in unit,
+            TABLE_FILE: self.text and not is_ours(self.text),
+            f"table {TABLE}": listing and not is_ours(listing) and not is_ours(self.text),
+        }
+        return [name for name, is_foreign in parts.items() if is_foreign]
 
     def wanted(self, given: Table, shared_ports: Collection[int], kept: Collection[str]) -> Table:
         """The table to load.

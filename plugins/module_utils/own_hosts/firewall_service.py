@@ -7,14 +7,15 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import FIREWALL_UNIT, UNIT_DIR
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_host import FirewallHost
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import FIREWALL_UNIT
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_host import UNIT_FILE, FirewallHost
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_table import (
     SETS,
     TABLE,
     TABLE_FILE,
     Table,
     is_loaded,
+    is_ours,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._installed import (
     OWNER_FILE,
@@ -26,8 +27,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import 
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
-
-_UNIT_FILE = f"{UNIT_DIR}/{FIREWALL_UNIT}"
 
 
 class Firewall:
@@ -45,10 +44,15 @@ class Firewall:
         """Write the table and the unit, and start or reload the unit."""
         wanted = self._host.wanted(self._given, self._options["shared"], self._options["kept"])
         listing, unit = self._listing(), self._unit()
+        if foreign := self._host.foreign_parts(listing):
+            self._module.fail_json(
+                msg=f"Found {' and '.join(foreign)}, which the deployment did not write; expected these names to be "
+                "free: rename yours, or set lambdafs_firewall to false"
+            )
         is_current = is_settled(unit) and is_loaded(wanted.text, listing)
         if not is_current:
             self._check(wanted)
-        table_diff, unit_diff = self._write(TABLE_FILE, wanted.text), self._write(_UNIT_FILE, self._options["unit"])
+        table_diff, unit_diff = self._write(TABLE_FILE, wanted.text), self._write(UNIT_FILE, self._options["unit"])
         changed = bool(table_diff or unit_diff) or not is_current
         if changed and not self._module.check_mode:
             self._systemctl("enable")  # this also reloads systemd's units
@@ -65,18 +69,21 @@ class Firewall:
         }
 
     def absent(self) -> dict[str, Any]:
-        """Stop the unit, and remove the table and both files."""
-        files = [path for path in (Path(_UNIT_FILE), Path(TABLE_FILE)) if path.exists()]
+        """Stop the unit, and remove the table and both files. What the deployment did not write stays."""
+        listing = self._listing()
+        foreign = self._host.foreign_parts(listing)
+        files = [Path(name) for name in (UNIT_FILE, TABLE_FILE) if name not in foreign and Path(name).exists()]
         diff = [{"before_header": str(path), "before": read_text(path), "after": ""} for path in files]
-        if files and not self._module.check_mode:
-            if Path(_UNIT_FILE) in files:
+        changed = bool(files) or is_ours(listing)
+        if changed and not self._module.check_mode:
+            if Path(UNIT_FILE) in files:
                 self._systemctl("disable", "--now")
-            if self._listing():
+            if is_ours(self._listing()):
                 self._module.run_command([self._nft, f"delete table {TABLE}"], check_rc=True)
             for path in files:
                 path.unlink()
             self._module.run_command(["systemctl", "daemon-reload"], check_rc=True)
-        return {"changed": bool(files), "diff": diff}
+        return {"changed": changed, "diff": diff}
 
     def extended(self) -> dict[str, Any]:
         """Add members and ports to the table of a host that has one."""
@@ -100,7 +107,7 @@ class Firewall:
     def _has_our_table(self) -> bool:
         """The run has not inspected a host that --limit excludes, so it may belong to another deployment by now."""
         mark, own = (read_text(Path(OWNER_FILE)) or "").strip(), self._options["mark"].strip()
-        return bool(self._host.text and mark) and is_same_deployment(mark, own)
+        return is_ours(self._host.text) and is_same_deployment(mark, own)
 
     def _listing(self) -> str:
         """The loaded table; empty if there is none."""

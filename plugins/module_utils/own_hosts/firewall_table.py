@@ -106,6 +106,11 @@ def is_loaded(text: str, listing: str) -> bool:
     return bool(found := _VERSION.findall(listing)) and found == _VERSION.findall(text)
 
 
+def is_ours(text: str) -> bool:
+    """Whether the deployment has written a table, given as its file or as the output of `nft list table`."""
+    return _VERSION.search(text) is not None
+
+
 def refused_ports(listing: str) -> dict[str, set[int]]:
     """The ports that each address was refused on, from the output of `nft list table`."""
     found: dict[str, set[int]] = {}

@@ -16,7 +16,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import ab
 from ansible_collections.lambdafs.cluster.plugins.module_utils._mounts import mount_rows
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._run_directory import RUN_DIR, run_paths
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import configured_home
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import UNIT_DIR
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts._units import FIREWALL_UNIT, UNIT_DIR
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_table import TABLE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown import _names, _unrecorded
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._host import Host, entries, text_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_teardown._remover import Remover
@@ -97,6 +98,7 @@ def tear_down(host: Host, options: Mapping[str, Any], check_mode: bool) -> dict[
         remover.delete_all(earlier.paths & software.paths)
         for content in servers.configuration:
             remover.clear(content)
+        staying += _remove_firewall(host, remover, servers)
         staying += _remove_units(host, remover, servers)
         remover.delete_all(software.paths)
         staying += _remove_volume(host, remover)
@@ -157,6 +159,14 @@ def _remove_volume(host: Host, remover: Remover) -> Iterator[str]:
     remover.run("systemctl", "daemon-reload")
     state = "now empty" if was_mounted else "which was not mounted and may hold data"
     yield f"the file system with the label {VOLUME_LABEL}, {state}"
+
+
+def _remove_firewall(host: Host, remover: Remover, servers: Servers) -> Iterator[str]:
+    """The unit deletes its table when it stops, unless it has failed."""
+    if FIREWALL_UNIT in servers.units and host.path("/usr/sbin/nft").exists():
+        remover.run("/usr/sbin/nft", f"table {TABLE}; delete table {TABLE}")  # the first lets the second succeed
+    if f"table {TABLE} " in text_of(saved := host.path("/etc/nftables.conf")):
+        yield f"the copy of the table {TABLE} in {saved}, which the deployment did not write"
 
 
 def _remove_units(host: Host, remover: Remover, servers: Servers) -> Iterator[str]:

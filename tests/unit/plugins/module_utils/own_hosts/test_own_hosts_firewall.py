@@ -9,7 +9,7 @@ from itertools import combinations
 
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts import _units
-from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_host import FirewallHost
+from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_host import UNIT_FILE, FirewallHost
 from ansible_collections.lambdafs.cluster.plugins.module_utils.own_hosts.firewall_plan import (
     firewall_plan,
     firewall_setting_problems,
@@ -164,6 +164,17 @@ def test_a_file_admits_exactly_its_members_and_has_no_overlap(seed):
 def test_only_the_table_of_the_file_counts_as_loaded():
     assert [is_loaded(GIVEN.text, listing) for listing in (GIVEN.text, Table(MEMBERS).text, "")] == [True, False, False]
     assert not is_loaded("", "")
+
+
+def test_the_owners_files_and_table_are_recognized_under_our_names(machine):
+    listing = "table inet lambdafs {\n}\n"
+    assert (machine.host.foreign_parts(""), machine.host.foreign_parts(GIVEN.text)) == ([], [])
+    machine.write(UNIT_FILE, "[Service]\n")
+    machine.write(TABLE_FILE, listing)
+    assert machine.host.foreign_parts(listing) == [UNIT_FILE, TABLE_FILE, "table inet lambdafs"]
+    machine.write(UNIT_FILE, _units.SIGNATURES[_units.FIREWALL_UNIT])
+    machine.write(TABLE_FILE, GIVEN.text)
+    assert machine.host.foreign_parts(listing) == []
 
 
 def test_a_shared_port_stays_open_only_for_a_program_of_the_owner(machine):
