@@ -422,7 +422,8 @@ def test_a_teardown_without_confirmation_or_in_check_mode_changes_nothing(user):
     user.play(TEARDOWN).rejected(LOSSES)
     result = user.play("playbooks/teardown.yml --check --diff").succeeded()
     assert ("lab.runs" in result.text, "runs.ibd" in result.text) == (True, False)
-    assert max((user.home / "lambdafs-backups/lambdafs").glob("2*")).name in result.text
+    (newest,) = (user.home / "lambdafs-backups/lambdafs").glob("before-restore-*")
+    assert newest.name in result.text
     assert [path for path in ("/scratch/sql", "/data/zookeeper", "ndb-datanode") if path not in result.output] == []
     # Running servers write to their data directories
     assert changes(user, deployed, ["/data/*", "/disk2/*", "/scratch/sql/*", "/var/lib/*", "/tmp/*"]) == {}
