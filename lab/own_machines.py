@@ -121,7 +121,10 @@ class Machines:
 
     def reboot(self, name: str) -> None:
         """Restart a machine, and wait until it has booted."""
+        (hosts,) = podman.hosts_files(self.container(name))
+        content = hosts.read_bytes()
         podman.restart(self.container(name))
+        hosts.write_bytes(content)  # podman generates the file again
         _route_by_control_network(self.lab, self.container(name))
         podman.podman("exec", self.container(name), "sh", "-c", f"{_AWAIT_BOOT}; true")
 
