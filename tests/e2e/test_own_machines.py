@@ -504,6 +504,9 @@ def test_a_takeover_names_a_connected_stranger_and_then_serves_none(user, strang
     shutil.copytree(
         user.checkout / INVENTORY, released / INVENTORY, dirs_exist_ok=True, ignore=lambda *_: ["00-groups.yml"]
     )
+    (released / INVENTORY / "host_vars").mkdir(exist_ok=True)
+    for host in HOSTS:  # that release does not support a template here
+        (released / INVENTORY / f"host_vars/{host}.yml").write_text(f"ansible_host: {host}.example.org\n", "ascii")
     environment = {**user.environment, "ANSIBLE_CONFIG": str(released / "ansible.cfg")}
     replace(user, checkout=released, environment=environment).play("site.yml").succeeded()
     assert {port for _host, port in stranger.served()} == CLUSTER_PORTS | WEB_PORTS
