@@ -22,6 +22,7 @@ from typing import Any
 from lab.errors import LabError
 from lab.files import exclusive, write_atomically
 from lab.hadoop.configuration import NDB, SITE, parse_xml
+from lab.kubernetes import action_pods
 from lab.machines import podman
 from lab.machines.network import network_name
 from lab.openwhisk.handlers import Invocation
@@ -167,6 +168,8 @@ class Containers:
             "LIBNDBPATH": "/native/",
             "LD_LIBRARY_PATH": "/native/",
         }
+        if options := action_pods.read_java_options(conf):
+            variables[action_pods.JAVA_OPTIONS] = options
         return [
             "--detach",
             "--pull=never",

@@ -1,4 +1,7 @@
-"""What distinguishes builds of the fake: the client's class and the NameNode's class can each delay every operation."""
+"""What distinguishes builds of the fake: the client's class and the NameNode's class can each delay every operation.
+
+The NameNode's class can also be missing, or throw an exception when it is loaded.
+"""
 
 from __future__ import annotations
 
@@ -14,11 +17,15 @@ from pathlib import Path
 from lab.hadoop import java
 
 CLIENT = "org.apache.hadoop.hdfs.DFSClient"
+_HEAP = re.compile(r"-Xm([sx])(\d+)([kmg]?)", re.IGNORECASE)
+_SHIFTS = {"": 0, "k": 10, "m": 20, "g": 30}
+_IMAGE_HEAP = {"s": 7500 << 20, "x": 7500 << 20}
 
 
-def class_file(name: str, delay_ms: int = 0) -> dict[str, bytes]:
-    """A fake class, as the member of a jar."""
-    return {_member(name): f"# A fake class\ndelay_ms = {delay_ms}\n".encode()}
+def class_file(name: str, delay_ms: int = 0, throws: str = "") -> dict[str, bytes]:
+    """A fake class, as the member of a jar. `throws` is an exception of its static initializer."""
+    failure = f"throws = {throws}\n" if throws else ""
+    return {_member(name): f"# A fake class\ndelay_ms = {delay_ms}\n{failure}".encode()}
 
 
 def run_client() -> None:
@@ -37,14 +44,39 @@ def client_delay(class_path: str) -> float:
     return _delay(java.find(java.entries(class_path), CLIENT) or b"")
 
 
-@cache
 def namenode_delay(code: Path, main_class: str) -> float:
-    """The seconds that a jar adds. `code` holds its base64, and is named after its hash."""
+    """The seconds that a jar adds."""
+    return _delay(_main_class(code, main_class) or b"")
+
+
+def start_failure(code: Path, main_class: str, java_options: str) -> str:
+    """What the image's runtime logs if it cannot start a NameNode; empty if it can."""
+    heap = _IMAGE_HEAP | {kind: int(size) << _SHIFTS[unit.lower()] for kind, size, unit in _HEAP.findall(java_options)}
+    if heap["s"] > heap["x"]:
+        return (
+            "Error occurred during initialization of VM\n"
+            "Initial heap size set to a larger value than the maximum heap size"
+        )
+    content = _main_class(code, main_class)
+    if content is None:
+        return f"java.lang.ClassNotFoundException: {main_class}\n\tat java.net.URLClassLoader.findClass()"
+    if thrown := re.search(rb"^throws = (.+)$", content, re.MULTILINE):
+        return (
+            'Exception in thread "pool-1-thread-1" java.lang.ExceptionInInitializerError\n'
+            "\tat java.lang.reflect.Method.invoke(Method.java)\n"
+            f"Caused by: {thrown[1].decode()}\n\tat {main_class}.<clinit>(Unknown Source)"
+        )
+    return ""
+
+
+@cache
+def _main_class(code: Path, name: str) -> bytes | None:
+    """The class in a jar. `code` holds the jar's base64, and is named after its hash."""
     try:
         with zipfile.ZipFile(io.BytesIO(base64.b64decode(code.read_bytes()))) as jar:
-            return _delay(jar.read(_member(main_class)))
-    except (OSError, ValueError, KeyError, zipfile.BadZipFile):  # the fake runs NameNodes for any code
-        return 0
+            return jar.read(_member(name))
+    except (OSError, ValueError, KeyError, zipfile.BadZipFile):
+        return None
 
 
 def _member(name: str) -> str:

@@ -36,6 +36,7 @@ from lab.software import image
 VARIABLE = "LAMBDAFS_NAMENODE_CONF"
 FAMILY = "generic-namenode"
 _POLL_SECONDS = 0.25
+_JVM_START_SECONDS = 5
 _JSON = {"Content-Type": "application/json"}
 
 
@@ -172,10 +173,22 @@ def handle(invocation: Invocation) -> dict[str, Any]:
         return _run(invocation, cluster, conf)
 
 
+def _start_runtime(invocation: Invocation, cluster: Path, pod: Path) -> None:
+    """Raise ActionFailed if the jar or the JVM options are broken. Only the log of the deleted pod has the cause."""
+    options = action_pods.read_java_options(pod)
+    if failure := behavior.start_failure(invocation.code, invocation.main, options):
+        node_logs.append(cluster, pod.name, failure)
+        threading.Event().wait(_JVM_START_SECONDS)
+        _delete_pod(cluster, pod)
+        raise ActionFailed("The action did not initialize and exited unexpectedly.")
+
+
 def _run(invocation: Invocation, cluster: str | None, conf: Path | None) -> dict[str, Any]:
     real = containers()
     if real is not None:
         return real.invoke(invocation, conf, node_logs.of_pod(Path(cluster), conf.name) if cluster and conf else [])
+    if cluster and conf:
+        _start_runtime(invocation, Path(cluster), conf)
     try:
         namenodes = _workers.current(conf)
         if "TERMINATE" in invocation.parameters and cluster and conf:

@@ -22,6 +22,8 @@ ACTION_CONTAINER = "user-action"
 NAMENODE_DIRECTORY = "LAMBDAFS_NAMENODE_CONF"
 NAMENODE_FILES = ("/conf/core-site.xml", "/conf/hdfs-site.xml", "/metadata-dal/ndb-config.properties")
 """Where the NameNodes' image has its configuration."""
+JAVA_OPTIONS = "_JAVA_OPTIONS"
+"""A variable of an action's pod, and the file with its value beside the pod's configuration."""
 INVOKER = "lab.local/invoker"
 """The annotation of an action's pod that holds the UID of its invoker's pod."""
 
@@ -96,7 +98,8 @@ def action_pod(invoker: Invoker, container: Object, action: str, number: int, im
         "labels": {"user-action-pod": "true", "release": invoker.release},
         "annotations": {INVOKER: invoker.uid},
     }
-    containers = [entry | {"image": image} for entry in spec["containers"]]
+    # The real invoker replaces the template's `env` with its own
+    containers = [entry | {"image": image, "env": []} for entry in spec["containers"]]
     spec |= {"containers": containers, "nodeName": invoker.node}
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
 
@@ -123,10 +126,32 @@ def start(cluster: Path, endpoint: str, invoker: Invoker, action: str, number: i
             log.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
             log.touch(mode=0o640)
             files = _configuration(api, invoker.namespace, pod)
+            if options := _java_options(api, invoker.namespace, pod):
+                files[JAVA_OPTIONS] = options
+                node_logs.append(cluster, directory.name, f"Picked up {JAVA_OPTIONS}: {options.decode()}")
             directory.mkdir(mode=0o700)
             for name, content in files.items():
                 (directory / name).write_bytes(content)
     return directory
+
+
+def read_java_options(directory: Path) -> str:
+    """The JVM options that the pod of this directory started with."""
+    try:
+        return (directory / JAVA_OPTIONS).read_text(encoding="utf-8")
+    except FileNotFoundError:
+        return ""
+
+
+def _java_options(api: Api, namespace: str, pod: Object) -> bytes:
+    """The JVM options that a pod's container gets from Secrets."""
+    wanted = [source["secretRef"]["name"] for one in pod["spec"]["containers"] for source in one.get("envFrom", [])]
+    path = path_of("api/v1/secrets", namespace)
+    secrets = (
+        one for name in wanted for one in api.request("GET", f"{path}?fieldSelector=metadata.name={name}")["items"]
+    )
+    values = (one.get("data", {}).get(JAVA_OPTIONS, "") for one in secrets)
+    return base64.b64decode(next(values, ""))
 
 
 def _configuration(api: Api, namespace: str, pod: Object) -> dict[str, bytes]:

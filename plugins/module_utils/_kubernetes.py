@@ -18,6 +18,8 @@ ACTION_LABEL = "user-action-pod"
 """OpenWhisk's invoker sets it to true on the pod of each action."""
 CONFIGURATION = "namenode-config"
 """Name of the volume with a NameNode's configuration, and the end of its Secret's name."""
+ENVIRONMENT = "namenode-env"
+"""The end of the name of the Secret with a NameNode's environment variables. It exists only if there are any."""
 KEEPER = "namenode-logs"
 """Name of the container that keeps NameNodes' logs, and the end of its DaemonSet's name."""
 

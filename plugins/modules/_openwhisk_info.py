@@ -45,6 +45,10 @@ tls_sha256:
   description: SHA-256 of the base64-encoded certificate and key in the TLS Secret.
   returned: success
   type: str
+jvm_options_sha256:
+  description: SHA-256 of the NameNodes' JVM options as one line.
+  returned: success
+  type: str
 services:
   description: The Service of the API, if it exists.
   returned: success

@@ -31,6 +31,7 @@ PASSED_THROUGH = (
     "benchmark_environment",
     "benchmark_java_options",
     "eks_openwhisk_invoker_options",
+    "eks_openwhisk_namenode_jvm_options",
     "eks_openwhisk_values",
     "file_system_namenode_properties",
 )

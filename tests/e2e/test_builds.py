@@ -20,6 +20,7 @@ pytestmark = pytest.mark.e2e
 DELAY_MS = 2000
 """Far more than a request takes on a busy machine."""
 SCALE = "playbooks/scale.yml"
+JAR = "playbooks/namenode_jar.yml"
 BENCHMARK = (
     *("playbooks/benchmark.yml", "-e", "benchmark_name=write benchmark_heap_gib=1"),
     *("-e", "benchmark_threads=1 benchmark_operations=2 benchmark_trials=1 benchmark_warmup_trials=0"),
@@ -53,7 +54,7 @@ def software_tags(site):
 
 
 def test_runs_that_would_deploy_only_a_part_of_a_bundle_are_rejected(site, slow_client):
-    for command in (("site.yml", "--tags", "namenodes"), (SCALE,), BENCHMARK):
+    for command in (("site.yml", "--tags", "namenodes"), (JAR,), (SCALE,), BENCHMARK):
         site.play(*command, "-e", f"lambdafs_software={slow_client}").rejected(DRIVER, "driver,namenodes")
 
 
@@ -104,10 +105,12 @@ def test_a_jar_from_the_control_node_and_the_bundle_stay_without_their_files(sit
     content = packing.jar(behavior.class_file(namenode_image.MAIN_CLASS, 2 * DELAY_MS))
     jar = tmp_path / "hadoop-hdfs.jar"
     jar.write_bytes(content)
-    site.shell(
-        "ansible-playbook site.yml --tags namenodes -e eks_openwhisk_namenode_jar=~/hadoop-hdfs.jar",
-        *("-e", f"eks_openwhisk_namenode_jar={jar}"),
-    ).succeeded()
+    given = ("-e", f"eks_openwhisk_namenode_jar={jar}")
+    site.play(JAR, "-e", f"eks_openwhisk_namenode_jars={jar}").rejected("eks_openwhisk_namenode_jars")
+    site.play(JAR, *given, "-e", "lambdafs_namenode_deployments=2").rejected("--tags namenodes")
+    assert site.play(JAR, *given, "--check", "--diff").succeeded().changed_hosts
+    site.play(JAR, *given, "-e", "eks_openwhisk_namenode_jvm_options=-Xmx1g").failed("Initial heap size")
+    site.play(JAR, *given).succeeded()
     for file in (jar, *slow_client.iterdir()):
         file.unlink()
     site.play("site.yml").unchanged()

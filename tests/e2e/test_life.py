@@ -233,6 +233,11 @@ def test_verify_keeps_the_files_of_a_file_system_in_use(site):
     assert root_entries(site) == before >= {"/kept"}
 
 
+def test_a_namenode_responds_with_the_deployed_jar(site):
+    result = site.shell("ansible-playbook playbooks/namenode_jar.yml").unchanged()
+    assert "namenode0" in result.of_task(Task("Report the jar that the NameNode runs"))
+
+
 def test_a_deleted_tree_can_be_created_again(site):
     create = "hdfs dfs -mkdir -p /reused/reused{1..3}/reused{1..2}"
     on_driver(site, f"{create} && hdfs dfs -rm -r /reused && {create}")

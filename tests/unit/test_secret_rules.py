@@ -43,6 +43,7 @@ HARMLESS = {
         "eks_openwhisk/capacity: openwhisk_capacity_info",
         "eks_openwhisk/chart: debug",
         "eks_openwhisk/prepare: k8s",
+        "eks_openwhisk/register: whisk_deployments",
         "eks_openwhisk/uninstall: _openwhisk_uninstall",
         "file_system/basic_test: hopsfs_namespace_info",
     },
@@ -57,8 +58,8 @@ HARMLESS = {
     },
     "a filter writes the message, and quotes no secret": {
         "eks_openwhisk/check_cluster: assert",
+        "eks_openwhisk/check_settings: assert",
         "eks_openwhisk/jar: assert",
-        "eks_openwhisk/preflight: assert",
         "eks_openwhisk/verify: assert",
         "experiment/main: assert",
         "ndb_common/apt_key: assert",
@@ -67,7 +68,7 @@ HARMLESS = {
         "preflight/main: assert",
     },
     "an action that returns no arguments": {
-        "eks_openwhisk/namenodes: _deployment_software",
+        "eks_openwhisk/register: _deployment_software",
         "ssh_access/main: ec2_ssh_access",
     },
     "the command in the plan is redacted": {"benchmark/fetch: benchmark_log_info", "benchmark/fetch: copy"},

@@ -73,14 +73,21 @@ def collect_cluster(release: Release, max_bytes: int, seconds: float) -> Evidenc
     return evidence
 
 
-def save_namenode_logs(release: Release, directory: Path, since: float, max_bytes: int, seconds: float) -> Evidence:
-    """Write each NameNode's lines since a time to a file, without secrets."""
+def redacted_namenode_logs(release: Release, since: float, max_bytes: int, seconds: float) -> Evidence:
+    """Each NameNode's lines since a time, by pod and without secrets."""
     evidence, deadline = Evidence(), monotonic() + seconds
     if _read_secrets(release, evidence, deadline) is not None:
         evidence.files = namenode_logs(release, evidence, since, max_bytes, deadline)
     redactor = Redactor(evidence.secrets)
+    evidence.files = {pod: redactor.text(text) for pod, text in evidence.files.items()}
+    return evidence
+
+
+def save_namenode_logs(release: Release, directory: Path, since: float, max_bytes: int, seconds: float) -> Evidence:
+    """Write those lines to a file for each pod."""
+    evidence = redacted_namenode_logs(release, since, max_bytes, seconds)
     for pod, text in evidence.files.items():
-        write(directory, f"{pod}.log", redactor.text(text).encode())
+        write(directory, f"{pod}.log", text.encode())
     return evidence
 
 

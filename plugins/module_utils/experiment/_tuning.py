@@ -52,6 +52,7 @@ UNLABELED: Mapping[str, Mapping[str, Any]] = {
         "benchmark_commander_executes": True,
         "eks_openwhisk_controller_replicas": 1,
         "eks_openwhisk_invoker_replicas": 1,
+        "eks_openwhisk_namenode_jvm_options": [],
         "eks_openwhisk_namenode_timeout_ms": 120000,
         "eks_openwhisk_nginx_replicas": 1,
         **_COMMON,

@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
     CONFIGURATION,
+    ENVIRONMENT,
     KubernetesError,
     Object,
     Release,
@@ -43,6 +44,7 @@ def inspect(release: Release, node_group: str | None, timeout: float) -> dict[st
     has_namespace = _has_namespace(release, timeout)
     components = read_components(release)
     tls = (release.get(f"secrets/{release.name}-nginx") or {}).get("data", {})
+    variables = (release.get(f"secrets/{release.name}-{ENVIRONMENT}") or {}).get("data", {})
     service = release.get(f"services/{release.name}-nginx")
     selector = f"!openwhisk-role,eks.amazonaws.com/nodegroup={node_group}"
     unlabeled = release.select("/api/v1/nodes", selector) if node_group else []
@@ -50,6 +52,7 @@ def inspect(release: Release, node_group: str | None, timeout: float) -> dict[st
         "has_namespace": has_namespace,
         "has_configuration": release.get(f"secrets/{release.name}-{CONFIGURATION}") is not None,
         "tls_sha256": hashlib.sha256((tls.get("tls.crt", "") + tls.get("tls.key", "")).encode()).hexdigest(),
+        "jvm_options_sha256": hashlib.sha256(base64.b64decode(variables.get("_JAVA_OPTIONS", ""))).hexdigest(),
         "services": [service] if service else [],
         "unlabeled_nodes": [name_of(node) for node in unlabeled],
         "has_scheduler": SCHEDULER in components.workloads,

@@ -12,6 +12,7 @@ from http import HTTPStatus
 from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import (
     ACTION_LABEL,
     CONFIGURATION,
+    ENVIRONMENT,
     KubernetesError,
     Object,
     Release,
@@ -66,7 +67,7 @@ class Found:
 
 def prepared_secrets(release: Release) -> tuple[str, ...]:
     """The names of the Secrets that the role writes without Helm. A first run requires them to be free."""
-    return f"{release.name}-nginx", f"{release.name}-{CONFIGURATION}", f"{release.name}-{NAMENODE_SECRET}"
+    return tuple(f"{release.name}-{end}" for end in ("nginx", CONFIGURATION, ENVIRONMENT, NAMENODE_SECRET))
 
 
 def list_objects(release: Release) -> tuple[list[Found], list[str]]:

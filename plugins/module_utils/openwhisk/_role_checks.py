@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import re
+import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
@@ -14,6 +15,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._proxy import
 _KEY = re.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}:[A-Za-z0-9]{64}$")
 # Prefixes of the chart's default keys
 _PUBLIC_KEYS = ("789c46b1-71f6-4ed5-8c54-816aa4f8c502", "23bc46b1-71f6-4ed5-8c54-816aa4f8c502")
+# Java 8 silently ignores a longer _JAVA_OPTIONS, and any further options in it
+_MOST_OPTION_BYTES = 1023
+_MOST_OPTIONS = 64
 
 
 def openwhisk_settings_problems(given: Mapping[str, Any]) -> Iterator[str]:
@@ -22,9 +26,11 @@ def openwhisk_settings_problems(given: Mapping[str, Any]) -> Iterator[str]:
     Args:
         given: the version of `helm`; the user's `values` and `keys`; `tls_files`; the NameNodes' `memory_mb` and
             `concurrency`, each with its limit; the `jar` and its `checksum`; the release's values for the `invoker`;
-            the name of the `secret` with the NameNodes' configuration; whether the `scheduler` is enabled.
+            the name of the `secret` with the NameNodes' configuration; whether the `scheduler` is enabled; the
+            NameNodes' `jvm_options` as one line, and the name of the Secret with their `environment`. `helm` is None
+            in a run that does not use it.
     """
-    if not re.match(r"v[34]\.", given["helm"]):
+    if given["helm"] is not None and not re.match(r"v[34]\.", given["helm"]):
         yield (
             f"helm is {given['helm'] or 'not on PATH'}, expected version 3 or 4; install it with make venv, or see "
             "https://helm.sh/docs/intro/install/"
@@ -55,6 +61,31 @@ def openwhisk_settings_problems(given: Mapping[str, Any]) -> Iterator[str]:
             "deployment's configuration, expected invoker.containerFactory.impl 'kubernetes' and a "
             f"whisk.kubernetes.pod-template with the Secret {given['secret']}; remove the override"
         )
+    if given["jvm_options"] and (problem := _jvm_options_problem(given["jvm_options"])):
+        yield f"eks_openwhisk_namenode_jvm_options has {problem}"
+    if given["jvm_options"] and given["environment"] not in str(given["invoker"]["options"]).split("pod-template=")[-1]:
+        yield (
+            "eks_openwhisk_namenode_jvm_options cannot reach the NameNodes, expected a whisk.kubernetes.pod-template "
+            f"with the Secret {given['environment']} in envFrom: add it to your own template"
+        )
+
+
+def _jvm_options_problem(line: str) -> str:
+    """The message has no option, because one may be secret."""
+    lexer = shlex.shlex(line, posix=True)
+    lexer.whitespace_split, lexer.commenters, lexer.escape = True, "", ""
+    try:
+        options = list(lexer)
+    except ValueError:
+        return "an unclosed quote, expected quotes in pairs: close it"
+    if not all(option.startswith("-") for option in options):
+        return 'a word without a leading hyphen, expected options such as -Xss1m or -Dname="two words": correct it'
+    if len(options) > _MOST_OPTIONS or len(line.encode()) > _MOST_OPTION_BYTES:
+        return (
+            f"{len(options)} options of {len(line.encode())} bytes, expected at most {_MOST_OPTIONS} of "
+            f"{_MOST_OPTION_BYTES} bytes, which Java 8 reads: remove some"
+        )
+    return ""
 
 
 def mounts_secret(invoker: Mapping[str, Any], secret: str) -> bool:

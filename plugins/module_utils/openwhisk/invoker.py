@@ -8,7 +8,7 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import CONFIGURATION
+from ansible_collections.lambdafs.cluster.plugins.module_utils._kubernetes import CONFIGURATION, ENVIRONMENT
 from ansible_collections.lambdafs.cluster.plugins.module_utils.helm._credentials import Credentials
 
 FILES = {
@@ -63,7 +63,9 @@ def pod_template(release: str, *, pinned: bool = False) -> dict[str, Any]:
     ]
     volume = {"name": CONFIGURATION, "secret": {"secretName": f"{release}-{CONFIGURATION}"}}
     policy = "IfNotPresent" if pinned else "Always"
-    container = {"name": ACTION_CONTAINER, "imagePullPolicy": policy, "volumeMounts": mounts}
+    # The invoker replaces the template's `env`, but keeps its `envFrom`
+    variables = [{"secretRef": {"name": f"{release}-{ENVIRONMENT}", "optional": True}}]
+    container = {"name": ACTION_CONTAINER, "imagePullPolicy": policy, "volumeMounts": mounts, "envFrom": variables}
     return {"apiVersion": "v1", "kind": "Pod", "spec": {"containers": [container], "volumes": [volume]}}
 
 

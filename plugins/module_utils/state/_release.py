@@ -15,7 +15,9 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records im
 
 TAG = "Release:lambdafs.cluster"
 _VERSION = re.compile(r"(\d+)\.(\d+)\.(\d+)(?:[-+]\S+)?")
-_CONFIGURING = frozenset({"experiment", "renew", "restore", "rolling_restart", "scale", "site", "start", "upgrade"})
+_CONFIGURING = frozenset(
+    {"experiment", "namenode_jar", "renew", "restore", "rolling_restart", "scale", "site", "start", "upgrade"}
+)
 """The playbooks that write configuration, which an older release would replace."""
 _INSPECTING_TAGS = frozenset({"drill", "health", "preflight", "state", "verify"})
 

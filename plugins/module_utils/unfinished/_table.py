@@ -50,6 +50,7 @@ _NO_STAGE: frozenset[Stage] = frozenset()
 _STOPPED_BY: Mapping[str, frozenset[Stage]] = {
     "site": _RESTORE,
     "scale": _RESTORE | {Stage.PASSWORD_PENDING},
+    "namenode_jar": _RESTORE | {Stage.PASSWORD_PENDING},
     "verify": _RESTORE | {Stage.PASSWORD_PENDING, Stage.GROUPS_STOPPED},
     "backup": frozenset({Stage.TABLES_INCOMPLETE}),
     "restore": _NO_STAGE,
@@ -90,7 +91,7 @@ def job(run: Run) -> str:
 
 def starts_namenodes(run: Run) -> bool:
     """Whether a run can format a file system or start NameNodes, and so needs proof that the tables are complete."""
-    return job(run) in ("site", "scale", "upgrade", "renew", "experiment") and _reaches_tables(run)
+    return job(run) in ("site", "scale", "namenode_jar", "upgrade", "renew", "experiment") and _reaches_tables(run)
 
 
 def installs_servers(run: Run) -> bool:

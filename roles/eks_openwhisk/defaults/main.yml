@@ -93,6 +93,7 @@ eks_openwhisk_namenode_jar_checksum: ""
 eks_openwhisk_namenode_main: org.apache.hadoop.hdfs.serverless.OpenWhiskHandler
 eks_openwhisk_namenode_kind: generic-namenode:10
 eks_openwhisk_namenode_memory_mb: "{{ __lambdafs_sized.namenode_memory_mb }}"
+eks_openwhisk_namenode_jvm_options: []
 eks_openwhisk_namenode_millicpus: "{{ __lambdafs_sized.namenode_millicpus }}"
 eks_openwhisk_namenode_concurrency: 0
 eks_openwhisk_namenode_limit: 0

@@ -386,8 +386,15 @@ argument_specs:
         type: int
         description:
           - Memory of a NameNode, in MB; it also becomes the parameter C(actionMemory).
-          - It does not change the Java heap, which is 7500 MB in the default image.
+          - It does not change the Java heap; O(eks_openwhisk_namenode_jvm_options) does.
           - V(20000) by default, V(10000) with C(lambdafs_size=trial).
+      eks_openwhisk_namenode_jvm_options:
+        type: list
+        elements: str
+        default: []
+        description:
+          - JVM options of the NameNodes. They override those of the image.
+          - To change the default image's heap of 7500 MB, set C(-Xms), C(-Xmx) and C(-XX:MaxNewSize) together.
       eks_openwhisk_namenode_millicpus:
         type: int
         description:

@@ -60,6 +60,10 @@ __eks_openwhisk_configuration: "{{ lambdafs_openwhisk_release }}-namenode-config
 __eks_openwhisk_configuration_version: >-
   {{ _file_system_kept.result.metadata.resourceVersion
      | default(__eks_openwhisk_configured.resources[0].metadata.resourceVersion) | default('') }}
+__eks_openwhisk_environment: "{{ lambdafs_openwhisk_release }}-namenode-env"
+__eks_openwhisk_environment_version: >-
+  {{ __eks_openwhisk_stored_environment.result.metadata.resourceVersion | default('') if __eks_openwhisk_jvm_options else '' }}
+__eks_openwhisk_jvm_options: "{{ [eks_openwhisk_namenode_jvm_options] | flatten | join(' ') | trim }}"
 __eks_openwhisk_service: "{{ lambdafs_openwhisk_release }}-nginx"
 __eks_openwhisk_names: >-
   {{ eks_openwhisk_tls_names

@@ -58,6 +58,17 @@
   register: __experiment_openwhisk
   when: driver_vm_system == 'lambdafs' and lambdafs_eks | bool
 
+- name: Check that λFS's NameNodes have the JVM options that the results are labeled with
+  ansible.builtin.assert:
+    that: >-
+      __experiment_openwhisk.jvm_options_sha256
+      == [eks_openwhisk_namenode_jvm_options | default([])] | flatten | join(' ') | trim | hash('sha256')
+    fail_msg: >-
+      The NameNodes have other JVM options, expected those of eks_openwhisk_namenode_jvm_options: run namenode_jar.yml
+      first, or pass the options that were deployed
+    quiet: true
+  when: __experiment_openwhisk is not skipped
+
 - name: Record the build and the free data memory
   ansible.builtin.set_fact:
     __experiment_inspection:

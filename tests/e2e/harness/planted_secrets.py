@@ -55,6 +55,7 @@ def passed_through(value=secret) -> dict[str, Any]:
         "zookeeper_extra_settings": {"site.license": value("zookeeper_extra_settings")},
         "ndb_sql_extra_settings": sql | {"report_user": value("ndb_sql_extra_settings")},
         "eks_openwhisk_invoker_options": f"{invoker} -Dsite.license={value('eks_openwhisk_invoker_options')}",
+        "eks_openwhisk_namenode_jvm_options": [f"-Dsite.license={value('eks_openwhisk_namenode_jvm_options')}"],
         "eks_openwhisk_values": {
             "docker": {"registry": {"username": "alice", "password": value("registry")}},
             "controller": {"options": f"-Dsite.license={value('eks_openwhisk_values')}"},

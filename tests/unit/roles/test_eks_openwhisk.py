@@ -195,3 +195,13 @@ def test_a_restart_of_the_namenodes_waits_for_invokers_that_this_run_has_replace
     replaced = yaml.safe_load((tasks / "restart_pod.yml").read_text(encoding="utf-8"))[1]["block"][0]["register"]
     assert last["ansible.builtin.include_tasks"] == "test_action.yml"
     assert [role(**given).value(last["when"]) for given in ({}, {replaced: {}})] == [False, True]
+
+
+@pytest.mark.parametrize(
+    ("given", "line"),
+    [([], ""), (None, ""), (["-Xss1m", "-Da=b,c"], "-Xss1m -Da=b,c"), (" -Da -Db=c,d", "-Da -Db=c,d")],
+)
+def test_the_jvm_options_are_one_line_in_the_secret_that_action_pods_read(given: object, line: str) -> None:
+    settings = role(eks_openwhisk_namenode_jvm_options=given)
+    assert settings.value("__eks_openwhisk_jvm_options") == line
+    assert settings.value("__eks_openwhisk_environment") in settings.value("__eks_openwhisk_values.invoker.options")

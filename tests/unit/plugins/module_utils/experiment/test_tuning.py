@@ -56,3 +56,9 @@ def test_a_run_that_was_stored_with_a_password_matches_the_redacted_setting(tmp_
     (result,) = read_results(tmp_path)
     redacted = label("lambdafs", benchmark_java_options=["-Dpassword=(hidden)", "-Db"])
     assert result.manifest["labels"]["tuning"] == redacted
+
+
+def test_the_jvm_options_of_the_serverless_namenodes_label_only_their_runs():
+    given = {"eks_openwhisk_namenode_jvm_options": ["-Xss1m"]}
+    assert label("lambdafs", **given) == label("lambdafs") | {"eks_openwhisk_namenode_jvm_options": '["-Xss1m"]'}
+    assert label("hopsfs", **given) == label("hopsfs")

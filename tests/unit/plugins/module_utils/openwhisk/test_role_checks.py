@@ -22,6 +22,8 @@ SETTINGS = {
     "invoker": {"containerFactory": {"impl": "kubernetes"}, "options": "pod-template={secretName: own}"},
     "secret": "own",
     "scheduler": False,
+    "jvm_options": "",
+    "environment": "own",
 }
 
 
@@ -35,6 +37,16 @@ SETTINGS = {
         ({"memory_mb": [11, 10], "concurrency": [3, 2]}, ["namenode_memory_mb", "namenode_concurrency"]),
         ({"jar": "https://example.org/a.jar"}, ["jar_checksum"]),
         ({"jar": "https://example.org/a.jar", "checksum": "a" * 64}, []),
+        ({"helm": None}, []),
+        ({"jvm_options": "-Xmx1g -Da='b c' -Dd=\"e's\" -Df=#\\"}, []),
+        ({"jvm_options": "-Xmx1g", "environment": "other"}, ["envFrom"]),
+        ({"jvm_options": f"-Da=b {SECRET}"}, ["hyphen"]),
+        ({"jvm_options": '["-Xmx1g"]'}, ["hyphen"]),
+        ({"jvm_options": "-Da='b"}, ["quote"]),
+        ({"jvm_options": "-Da " * 64}, []),
+        ({"jvm_options": "-Da " * 65}, ["65 options"]),
+        ({"jvm_options": "-D".ljust(1023, "a")}, []),
+        ({"jvm_options": "-D".ljust(1024, "a")}, ["1024 bytes"]),
         ({"secret": "other"}, ["eks_openwhisk_invoker_options"]),
     ],
 )

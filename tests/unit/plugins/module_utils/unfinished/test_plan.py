@@ -85,6 +85,7 @@ def advice(text):
         "site compute,eks": "PPPPPPPPPP",
         "scale": "SSSPPPPPPP",
         "scale scaling": "PPPPPPPPPP",
+        "namenode_jar": "SSSPPPPPPP",
         "verify": "SSSPPPPPSP",
         "verify ndb": "SSSPPPPPPP",
         "backup": "SPPPPPPPPP",

@@ -1,0 +1,47 @@
+---
+# Deploys only the jar and the JVM options of λFS's NameNodes, and invokes one of them
+- name: Check tags and limit
+  ansible.builtin.import_playbook: _scope.yml
+  vars:
+    __scope:
+      playbook: namenode_jar
+      hosts: [localhost]
+
+# A misspelled setting would leave the old jar in place, which starts too
+- name: Check the settings
+  <<: &on_control_node
+    hosts: localhost
+    connection: local
+    become: false
+    become_user: root
+    strategy: ansible.builtin.linear
+    gather_facts: false
+  roles:
+    - role: lambdafs.cluster.values
+  tasks:
+    - name: Check the settings
+      lambdafs.cluster.validate_settings:
+
+- name: Load the deployment state
+  ansible.builtin.import_playbook: state.yml
+
+- name: Load the inventory and host keys
+  ansible.builtin.import_playbook: vms.yml
+
+- name: Check for unfinished operations
+  ansible.builtin.import_playbook: _unfinished.yml
+
+- name: Check the software of the drivers, which may provide the jar
+  ansible.builtin.import_playbook: _software.yml
+  when: eks_openwhisk_namenode_jar | default('') | lambdafs.cluster._or_empty in ['', 'none']
+
+- name: Deploy the NameNode jar
+  <<: *on_control_node
+  tasks:
+    - name: Register the jar, and invoke a NameNode
+      ansible.builtin.import_role:
+        name: lambdafs.cluster.eks_openwhisk
+        tasks_from: deploy_jar.yml
+
+- name: Save the deployment state
+  ansible.builtin.import_playbook: share.yml
