@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.e2e.harness.packaging import COLLECTION, run
+from tests.e2e.harness.project import setup_commands
 from tests.repository import ROOT
 
 REPOSITORY_ONLY = {"Makefile", "lab", "molecule", "bench", "tools", ".ci", ".venv", ".cache", "build", "collections"}
@@ -47,6 +48,17 @@ def test_the_installed_playbooks_run_by_name(installed: Path, playbook: str) -> 
     run(installed, "ansible-playbook", f"lambdafs.cluster.{playbook}", "--syntax-check", **environment)
     listed = run(installed, "ansible-playbook", f"lambdafs.cluster.{playbook}", "--list-tasks", **environment)
     assert "tasks:" in listed
+
+
+def test_a_project_directory_has_the_configuration_of_a_checkout(installed: Path, tmp_path: Path) -> None:
+    run(tmp_path, "bash", "-ec", setup_commands(), collection=str(installed / COLLECTION))
+    project = tmp_path / "my-project"
+    dump = ("ansible-config", "dump", "--only-changed", "--type", "all")
+    dumped = run(project, *dump, ANSIBLE_COLLECTIONS_PATH=str(installed))
+    assert "pipelining" in dumped
+    assert dumped.replace(str(project), str(ROOT)) == run(ROOT, *dump, ANSIBLE_COLLECTIONS_PATH=str(installed))
+    assert (project / "inventory/lambdafs.aws_ec2.yml").is_file()
+    assert (project / "inventory/group_vars/aws_ec2.yml").is_file()
 
 
 def test_the_installed_modules_are_documented(installed: Path) -> None:

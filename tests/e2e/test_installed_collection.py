@@ -1,34 +1,51 @@
 """The installed collection deploys with the newest Ansible, by the steps of docs/installation.md.
 
+A researcher then tries a jar and sweeps a property, and a colleague repeats that from a copy of the results.
 The operator is not root, cannot write to the collection, and has a shell that was set up for other work.
 """
 
 from __future__ import annotations
 
+import csv
 import json
 import re
+import shlex
+import shutil
+import tarfile
 from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
 
+from lab.hadoop import behavior, namenode_image, packing
 from tests.e2e.harness import releases
+from tests.e2e.harness.journals import failing
 from tests.e2e.harness.packaging import COLLECTION, UNREACHABLE, run
+from tests.e2e.harness.project import Project
 from tests.e2e.harness.result import Result, Task
-from tests.e2e.harness.shell import as_typed
 from tests.e2e.harness.site import Site, program, running_site
 from tests.e2e.harness.takeover import CREATE_FILES, assert_serves_files, contents, volumes
-from tests.e2e.harness.unprivileged import Operator, unprivileged_operator
+from tests.e2e.harness.unprivileged import ACCOUNT, Operator, unprivileged_operator
 from tests.e2e.services.backups import BACKUP, insert
+from tests.e2e.services.builds import write_bundle
 from tests.e2e.services.database import sql
 from tests.e2e.services.drivers import DRIVER, on_driver
+from tests.e2e.services.experiments import FEW_FILES, ONE_SHORT_RUN, results, table
 from tests.e2e.services.links import ZOOKEEPER
 from tests.e2e.services.openwhisk import Platform
 from tests.e2e.services.writers import Writers
 from tests.ssh_agent import add_key
 
 SETTINGS = {"lambdafs_size": "trial", "lambdafs_zookeeper_count": 1}
+LAST_RELEASE = "1500f285"
 ROWS = 900
+EXCEPTION = "java.lang.IllegalStateException: serverless.my.knob"
+JVM_OPTION = "-Xss768k"
+SWEEP = (
+    "systems: [lambdafs, hopsfs]\nclients: 0\noperations: [write]\naxis: {serverless.my.knob: [1, 2, 4]}\n"
+    f"{ONE_SHORT_RUN}{FEW_FILES}"
+)
 OTHER_WORK = {"HELM_DRIVER": "configmap", "HELM_KUBECONTEXT": "another", "GIT_DIR": "another.git"}
 
 
@@ -39,12 +56,26 @@ def site(tmp_path: Path) -> Iterator[Site]:
         yield created
 
 
-@pytest.fixture
-def operator(site: Site) -> Iterator[Operator]:
-    with unprivileged_operator(site, **SETTINGS) as created:
+@contextmanager
+def with_ansible(site: Site, **settings: object) -> Iterator[Operator]:
+    with unprivileged_operator(site, **settings) as created:
         run(created.home, program("uv"), "venv", "--seed", "--python", str(created.python), str(created.venv))
         run(created.home, str(created.venv / "bin/pip"), "install", "ansible")
         yield created
+
+
+@pytest.fixture
+def operator(site: Site) -> Iterator[Operator]:
+    with with_ansible(site, **SETTINGS) as created:
+        yield created
+
+
+@pytest.fixture(scope="module")
+def published(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """What the researcher gives to a colleague: the bundle, and later the results in `copy`."""
+    directory = tmp_path_factory.mktemp("published")
+    write_bundle(directory / "bundle", namenode_ms=1)
+    return directory
 
 
 def install(operator: Operator, source: str, name: str) -> Path:
@@ -57,18 +88,8 @@ def install(operator: Operator, source: str, name: str) -> Path:
     return target
 
 
-def deploy(operator: Operator, collections: Path, log: Path, *arguments: str, **variables: str) -> Result:
-    command = as_typed(
-        'ansible-playbook -i "$collection/inventory/lambdafs.aws_ec2.yml" -e @settings.yml lambdafs.cluster.site',
-        after=arguments,
-    )
-    own = {"collection": str(collections / COLLECTION), "ANSIBLE_COLLECTIONS_PATH": str(collections)}
-    # A connection that an earlier run left open would keep the VM's earlier environment
-    own["ANSIBLE_SSH_CONTROL_PATH_DIR"] = str(operator.home / ".ssh" / log.stem)
-    own["ANSIBLE_PYTHON_INTERPRETER"] = "auto_silent"  # as in that page's ansible.cfg
-    result = operator.run(command, **own | variables)
-    log.write_text(result.output, encoding="utf-8")
-    return result.succeeded()
+def deploy(project: Project, *arguments: str, **variables: str) -> Result:
+    return project.shell("ansible-playbook lambdafs.cluster.site", *arguments, **variables).succeeded()
 
 
 def key_in_agent(operator: Operator) -> dict[str, str]:
@@ -81,11 +102,9 @@ def key_in_agent(operator: Operator) -> dict[str, str]:
     return settings
 
 
-@pytest.fixture(params=["1500f285", "8ae656e6", "755fcead", "11e569bb", "950276c2", "d2420cae", "53cfbba", "empty"])
+@pytest.fixture(params=[LAST_RELEASE, "8ae656e6", "755fcead", "11e569bb", "950276c2", "d2420cae", "53cfbba"])
 def earlier(request: pytest.FixtureRequest, site: Site, tmp_path: Path) -> object:
-    """The contents of a deployment of that release, with files and a backup; None for an empty account."""
-    if request.param == "empty":
-        return None
+    """The contents of a deployment of that release, with files and a backup."""
     # The permission check of 0.2.0 fails against the IAM policy simulator
     settings = json.dumps(SETTINGS | {"preflight_check_rights": request.param != "53cfbba"})
     released = releases.checked_out(site, request.param, tmp_path / "released")
@@ -105,32 +124,113 @@ def assert_backup_passes_the_drill(site: Site) -> None:
     assert sql(site, "SHOW DATABASES LIKE 'drill%'") == []
 
 
+def try_jars(project: Project, bundle: Path, openwhisk: Platform) -> None:
+    """Deploy a jar that throws an exception, and then that of the bundle with a JVM option."""
+    jar = project.operator.home / "hadoop-hdfs.jar"
+
+    def deploy_jar(content: bytes) -> Result:
+        jar.write_bytes(content)
+        return project.shell(
+            "ansible-playbook playbooks/namenode_jar.yml -e eks_openwhisk_namenode_jar=~/hadoop-hdfs.jar"
+        )
+
+    deploy_jar(packing.jar(behavior.class_file(namenode_image.MAIN_CLASS, throws=EXCEPTION))).failed(EXCEPTION)
+    project.configure(eks_openwhisk_namenode_jvm_options=[JVM_OPTION])
+    with tarfile.open(bundle / "hadoop-lambdafs.tar.gz") as archive:
+        (member,) = (one for one in archive if re.search(r"/hdfs/hadoop-hdfs-\d[^/]*\.jar$", one.name))
+        content = archive.extractfile(member)
+        assert content
+        deploy_jar(content.read()).succeeded()
+    assert JVM_OPTION in openwhisk.run("kubectl", "logs", "-n", "openwhisk", "-l", "user-action-pod=true", "--tail=-1")
+
+
+def assert_swept(site: Site) -> None:
+    rows = table(site, "knob")
+    points = sorted((row["system"], row["axis_value"]) for row in rows)
+    assert points == [("hopsfs", ""), ("lambdafs", "1"), ("lambdafs", "2"), ("lambdafs", "4")]
+    assert {row["system"] for row in rows if JVM_OPTION in row["settings"]} == {"lambdafs"}
+
+
+def sweep_and_draw(site: Site, project: Project, copy: Path) -> None:
+    (project.directory / "knob.yml").write_text(SWEEP, encoding="utf-8")
+    experiment = "ansible-playbook playbooks/experiment.yml -e experiment_file=knob.yml"
+    project.shell(experiment, "-e", '{"eks_openwhisk_namenode_jvm_options": []}').rejected("namenode_jvm_options")
+    project.shell(experiment).succeeded()
+    assert_swept(site)
+    shutil.copytree(results(site, "knob"), copy)
+    project.shell(f"cp -r {shlex.quote(str(results(site, 'knob').resolve()))} copy").succeeded()
+    run(project.directory, str(project.operator.venv / "bin/pip"), "install", "--no-compile", "matplotlib", "scipy")
+    project.shell("python scripts/draw.py copy --output paper").succeeded()
+    figure = (project.directory / "paper/figure.svg").read_text(encoding="utf-8")
+    assert all(name in figure for name in ("λFS", "HopsFS", "serverless.my.knob"))
+
+
 def test_site_deploys_or_takes_over(
-    site: Site, earlier: object, operator: Operator, tarball: Path, git_url: str, tmp_path: Path
+    request: pytest.FixtureRequest,
+    site: Site,
+    earlier: object,
+    operator: Operator,
+    tarball: Path,
+    git_url: str,
+    published: Path,
+    tmp_path: Path,
 ) -> None:
-    first = deploy(operator, install(operator, str(tarball), "from_tarball"), tmp_path / "first.log")
-    if earlier:
-        assert (contents(site), volumes(site)) == earlier
-        assert_serves_files(site)
-    else:
-        assert "[SUCCESS]" in first.output
+    """On the deployment of the last release, the operator also measures a change for the next test."""
+    measures = request.node.callspec.params["earlier"] == LAST_RELEASE
+    project = Project(operator, install(operator, str(tarball), "from_tarball"), tmp_path).create()
+    first = deploy(project)
+    assert (contents(site), volumes(site)) == earlier
+    assert_serves_files(site)
     openwhisk = Platform(site)
+    if measures:
+        try_jars(project, published / "bundle", openwhisk)
+        sweep_and_draw(site, project, published / "copy")
     actions = openwhisk.actions()
 
     for host in (ZOOKEEPER, DRIVER):
         site.ssh(site.instance(host), f"printf '%s_proxy={UNREACHABLE}\\n' http https | sudo tee -a /etc/environment")
         assert site.ssh(site.instance(host), "printenv https_proxy").strip() == UNREACHABLE
-    from_git = install(operator, git_url, "from_git")
-    second = deploy(operator, from_git, tmp_path / "second.log", **OTHER_WORK).unchanged()
+    project.collections = install(operator, git_url, "from_git")
+    second = deploy(project, **OTHER_WORK).unchanged()
     assert first.warnings_without_setting + second.warnings_without_setting == []
 
     # Helm loses its record, and the key is only in the agent. ZooKeeper's health is checked only after a change
     openwhisk.run("kubectl", "delete", "secrets", "--namespace=openwhisk", "--selector=owner=helm")
-    changes = ("--tags", "zookeeper,openwhisk", "-e", json.dumps({"zookeeper_sync_limit": 7} | key_in_agent(operator)))
-    third = deploy(operator, from_git, tmp_path / "third.log", *changes, **OTHER_WORK)
+    project.configure(zookeeper_sync_limit=7, **key_in_agent(operator))
+    third = deploy(project, "--tags", "zookeeper,openwhisk", **OTHER_WORK)
     assert "\nok: " in third.of_task(Task("Check the metrics endpoint"))
     assert openwhisk.revisions() == [(1, "deployed")]
     assert openwhisk.actions() == actions
 
-    if earlier:
-        assert_backup_passes_the_drill(site)
+    assert_backup_passes_the_drill(site)
+    if measures:
+        with failing("ndb-datanode"):
+            project.shell("ansible-playbook playbooks/teardown.yml -e confirm_teardown=lambdafs").succeeded()
+
+
+def test_a_colleague_repeats_the_experiment_in_an_empty_account(
+    site: Site, tarball: Path, published: Path, tmp_path: Path
+) -> None:
+    """The colleague has no setting but those of the lab."""
+    assert (published / "copy").is_dir(), f"run it after test_site_deploys_or_takes_over[{LAST_RELEASE}]"
+    with with_ansible(site) as colleague:
+        project = Project(colleague, install(colleague, str(tarball), "from_tarball"), tmp_path).create()
+        shutil.copytree(published / "bundle", colleague.home / "bundle")
+        shutil.copytree(published / "copy", project.directory / "copy")
+        run(colleague.home, "chown", "-R", str(ACCOUNT.pw_uid), "bundle", str(project.directory / "copy"))
+        first = project.shell("ansible-playbook site.yml -e @copy/repeat/settings.yml -e lambdafs_software=~/bundle")
+        assert "[SUCCESS]" in first.succeeded().output
+        assert first.warnings_without_setting == []
+        project.shell(
+            "ansible-playbook playbooks/experiment.yml -e @copy/repeat/settings.yml"
+            " -e experiment_file=copy/repeat/experiment.yml"
+        ).succeeded()
+        assert_swept(site)
+        assert conditions(results(site, "knob")) == conditions(published / "copy")
+
+
+def conditions(directory: Path) -> list[list[str]]:
+    """What each run of an experiment measured."""
+    columns = ("system", "operation", "axis", "axis_value", "clients", "threads", "settings", "namenode_limit")
+    with (directory / "results.csv").open(encoding="utf-8", newline="") as lines:
+        return sorted([row[name] for name in columns] for row in csv.DictReader(lines))
