@@ -30,10 +30,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.direct
     MANIFEST,
     TABLE,
     TIMELINE_TABLE,
-    replace_file,
     stored_manifest,
     stored_rows,
     table_rows,
+    write_result,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.figure import figure_problem, files_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
@@ -78,11 +78,11 @@ class Report:
     def write(self) -> str:
         """Bring the directory up to date. Returns a notice if summaries could not be stored."""
         for file, content in self.kept.items():
-            replace_file(file, content)
+            write_result(file, content)
         for file in self.outdated:
             file.unlink()
         for file in reversed(list(self.before)):  # the manifest first, which shows whose the others are
-            replace_file(file, self.files[file])
+            write_result(file, self.files[file])
         return store_summaries(self.summaries)
 
 

@@ -15,6 +15,7 @@ from typing import Any
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import file_advice
 from ansible_collections.lambdafs.cluster.plugins.module_utils._repeated_keys import repeated_key_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file import ExperimentError
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._replacement import replace_file
 
 RUNS = "runs"
 DEFINITION = "experiment.json"
@@ -100,9 +101,7 @@ def stored_rows(file: Path) -> list[Mapping[str, str]]:
     return table_rows(file.read_bytes()) if file.is_file() else []
 
 
-def replace_file(file: Path, content: bytes) -> None:
-    """Write a file atomically."""
+def write_result(file: Path, content: bytes) -> None:
+    """Write a file of the results atomically, with the mode that the roles give the others."""
     file.parent.mkdir(parents=True, exist_ok=True)
-    draft = file.with_name(f".{file.name}.new")
-    draft.write_bytes(content)
-    draft.replace(file)
+    replace_file(file, content, new_mode=0o644)

@@ -25,8 +25,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.direct
     experiment_directory,
     is_kept_report,
     read_definition,
-    replace_file,
     stored_rows,
+    write_result,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.earlier_formats import (
     upgraded_manifest,
@@ -184,7 +184,7 @@ def store_summaries(summaries: Mapping[Path, bytes]) -> str:
     errors = {}
     for file, content in summaries.items():
         try:
-            replace_file(file, content)
+            write_result(file, content)
         except OSError as error:
             errors[file] = error.strerror
     if not errors:

@@ -12,10 +12,10 @@ from contextlib import suppress
 from pathlib import Path
 
 
-def replace_file(path: Path, content: bytes | Iterable[bytes]) -> None:
+def replace_file(path: Path, content: bytes | Iterable[bytes], new_mode: int = 0o600) -> None:
     """An existing file keeps its owner, mode and extended attributes. A link is replaced, and not written through.
 
-    A new file is accessible only to its owner, who is that of its directory.
+    A new file gets `new_mode`, and the owner of its directory.
     """
     is_new = path.is_symlink() or not path.exists()
     model = (path.parent if is_new else path).stat()
@@ -26,8 +26,8 @@ def replace_file(path: Path, content: bytes | Iterable[bytes]) -> None:
             stream.flush()
             os.fsync(handle)
             _give(handle, model)
+            os.fchmod(handle, new_mode if is_new else stat.S_IMODE(model.st_mode))
             if not is_new:
-                os.fchmod(handle, stat.S_IMODE(model.st_mode))
                 _copy_attributes(path, handle)
         Path(name).replace(path)
     finally:

@@ -230,7 +230,7 @@ def test_read_only_results_are_drawn_elsewhere(originals, earlier, tmp_path, mon
     def read_only(_file, _content):  # root ignores a directory's mode
         raise OSError(30, "Read-only file system")
 
-    monkeypatch.setattr(results, "replace_file", read_only)
+    monkeypatch.setattr(results, "write_result", read_only)
     notice = draw_report([earlier], tmp_path / "output").write()
     assert ("8 of 8 summaries" in notice, cells(tmp_path / "output")) == (True, cells(originals[0]))
 
