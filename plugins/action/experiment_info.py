@@ -29,6 +29,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file i
     SETTINGS,
     ExperimentError,
     read_experiment,
+    repeated_file,
     setting_defaults,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import estimate, paths_of, plan_of
@@ -101,6 +102,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         return result | {
             "changed": False,
             "file": str(file),
+            "repeated_file": repeated_file(content, str(file), definition["name"]),
             "definition": definition,
             "folder": str(directory),
             "earlier_format": earlier,

@@ -68,7 +68,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._role_checks 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import node_stop_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._storage_class_plan import storage_class_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks.health import _small_node_groups
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import axis_problem, point_variables
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import axis_problem
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._build_parts import build_parts
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import (
     experiment_group_sizes,
@@ -304,7 +304,6 @@ FUNCTIONS: list[Callable[..., Any]] = [
     pending_sizing,
     plain_values,
     planned_size_report,
-    point_variables,
     queue_outcome,
     recorded_software,
     recorded_tags,

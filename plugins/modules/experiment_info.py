@@ -68,6 +68,11 @@ file:
   description: O(file).
   returned: success
   type: str
+repeated_file:
+  description: The content of O(file) as YAML with the key C(name), so that a copy may have any file name.
+  returned: success
+  type: str
+  version_added: 0.10.0
 figure_problem:
   description: Why no figure can be drawn, or an empty string.
   returned: success

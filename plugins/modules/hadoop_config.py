@@ -28,6 +28,12 @@ options:
     description: >-
       Maps property names to values. Booleans are written as V(true) or V(false), and lists as comma-separated values.
     type: dict
+  temporary_properties:
+    description:
+      - Properties that override those of each XML file, as for a point of an experiment.
+      - The next call for that file removes them, which restores the earlier values or their absence.
+    type: dict
+    version_added: 0.10.0
   files:
     description: Several files to edit in one call. Use instead of O(path), O(format) and O(properties).
     type: list
@@ -77,12 +83,12 @@ EXAMPLES = r"""
 
 RETURN = r"""
 properties:
-  description: Names of the properties that were added or changed.
+  description: Names of the properties that were added, changed or removed.
   returned: with O(path)
   type: list
   elements: str
 files:
-  description: Maps each file to the names of the properties that were added or changed.
+  description: Maps each file to the names of the properties that were added, changed or removed.
   returned: with O(files)
   type: dict
   sample: {/opt/hadoop-hopsfs/etc/hadoop/core-site.xml: [fs.default.name]}
@@ -110,6 +116,7 @@ def main() -> None:
             "path": {"type": "path"},
             "format": file_format,
             "properties": properties,
+            "temporary_properties": properties,
             "files": {
                 "type": "list",
                 "elements": "dict",
@@ -131,7 +138,7 @@ def main() -> None:
     )
     several = module.params["files"]
     wanted = [module.params] if several is None else several
-    hide_secrets_of(module, wanted)
+    hide_secrets_of(module, [*wanted, {"properties": module.params["temporary_properties"] or {}}])
     try:
         results = {file["path"]: write_file(module, file) for file in wanted}
     except ConfigError as error:

@@ -35,7 +35,7 @@ LAMBDAFS_ALONE = "systems: lambdafs\nclients: 0\n"
 FAULTS = """\
 repetitions: 1
 warmups: 0
-axis: {cache_entries: 1234}
+axis: {serverless.task.maxcachesize: 1234}
 operations:
   random_workload: {workload_threads: 2, workload_duration_ms: 30000, workload_kill_interval: 15}
 """
@@ -60,13 +60,20 @@ def manifests(site, name):
 
 def test_an_experiment_changes_a_setting_kills_namenodes_and_restores_the_deployment(site, platform):
     wanted = save_experiment(site, "faults", LAMBDAFS_ALONE + FAULTS)
-    capacity = "serverless.metadatacache.capacity"
-    before = platform.namenode_property(capacity), platform.versions()
-    site.play(EXPERIMENT, *wanted).succeeded()
+    unset = "serverless.task.maxcachesize"
+    before, versions, during = (platform.namenode_properties(), driver_properties(site)), platform.versions(), []
+    assert unset not in before[0] | before[1]
+
+    def observe(_pid):
+        during.append(platform.namenode_properties().get(unset))
+        return nullcontext()
+
+    play_with_fault(site, Task("Record the start time"), observe, EXPERIMENT, *wanted).succeeded()
+    assert during == ["1234"]
     (row,) = table(site, "faults")
-    assert (row["axis"], row["axis_value"]) == ("cache_entries", "1234")
+    assert (row["axis"], row["axis_value"]) == (unset, "1234")
     manifest = json.loads((results(site, "faults") / "runs" / row["run"] / "manifest.json").read_text(encoding="utf-8"))
-    assert manifest["outcome"]["properties"][capacity] == "1234"
+    assert manifest["outcome"]["properties"][unset] == "1234"  # as the client read it
     (kill,) = manifest["outcome"]["kills"]  # the second would be due at the end
     assert kill["left_second"] > kill["second"]
     assert len(manifest["outcome"]["live_namenodes"]) == 30
@@ -74,9 +81,9 @@ def test_an_experiment_changes_a_setting_kills_namenodes_and_restores_the_deploy
     first_kill = [second["killed_namenodes"] for second in timeline].index("1")
     assert sum(float(second["throughput_ops_per_s"]) for second in timeline[first_kill + 1 :]) > 0
     assert "lambdafs-kill-" in (results(site, "faults") / "timeline.svg").read_text(encoding="utf-8")
-    assert platform.namenode_property(capacity) == before[0]
-    assert platform.versions() != before[1]
-    assert "1234" not in driver_properties(site).values()
+    assert (platform.namenode_properties(), driver_properties(site)) == before
+    assert unset not in on_driver(site, "cat $HADOOP_CONF_DIR/core-site.xml")
+    assert platform.versions() != versions
 
 
 def test_an_interrupted_experiment_restores_the_release_of_openwhisk(site, platform):

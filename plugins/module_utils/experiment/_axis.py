@@ -2,21 +2,28 @@
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The axis of an experiment: the one setting that it varies, and what each value changes.
 
-A setting of the benchmarks only changes the runs. A setting of the deployment is a row of `DEPLOYMENT_AXES`.
+A setting of the benchmarks only changes the runs. A setting of the deployment is a row of `DEPLOYMENT_AXES`, or any
+Hadoop property. A system that the axis does not affect has one point, whose value is None.
 """
 
 from __future__ import annotations
 
+import math
+import re
 from collections.abc import Callable, Mapping
 from copy import deepcopy
 from dataclasses import dataclass
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import HOPSFS, LAMBDAFS
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.properties import is_property
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_properties import (
+    NAMENODE_CACHE,
     WRITE_ONLY_DEPLOYMENTS,
     deployment_properties,
+    random_http_properties,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.java_value import as_text
 
 Definition = Mapping[str, Any]
 
@@ -29,6 +36,36 @@ NAMENODE_MEMORY = "eks_openwhisk_namenode_memory_mb"
 SCHEDULER = "scheduler"
 CONCURRENCY, POOL_MEMORY = "eks_openwhisk_namenode_concurrency", "eks_openwhisk_pool_memory_mb"
 SCALE_OUT = "scale_out"
+WRITE_ONLY = "lambdafs_write_only_deployments"
+# The key in a point's `deployment` with the property that is the axis
+PROPERTIES = "properties"
+STRAGGLER_PROPERTY, HANDLERS_PROPERTY = "serverless.straggler.mitigation.enabled", "dfs.namenode.handler.count"
+_ALL_SYSTEMS = (LAMBDAFS, HOPSFS, HOPSFS_CACHE)
+# By the first part of a property's name. Any system may read the others
+_READERS = {"serverless": (LAMBDAFS,), "metadatacache": (HOPSFS_CACHE,)}
+_WORD = re.compile(r"[A-Za-z0-9_.,:/+$-]{1,200}")
+
+
+@dataclass(frozen=True)
+class Values:
+    """The values that an axis accepts, and how a message describes them."""
+
+    description: str
+    accepts: Callable[[Any], bool]
+
+
+def _is_property_value(value: Any) -> bool:
+    if isinstance(value, str):
+        return _WORD.fullmatch(value) is not None
+    return isinstance(value, int) or (isinstance(value, float) and math.isfinite(value))
+
+
+REALS = Values("numbers", lambda value: type(value) in (int, float))
+_COUNTS = Values("whole numbers of 1 or more", lambda value: type(value) is int and value >= 1)
+_WHOLE_NUMBERS = Values("whole numbers of 0 or more", lambda value: type(value) is int and value >= 0)
+_PERCENTAGES = Values("numbers from 0 to 100", lambda value: REALS.accepts(value) and 0 <= value <= 100)
+_BOOLEANS = Values("true or false without quotes", lambda value: isinstance(value, bool))
+_PROPERTY_VALUES = Values("numbers, booleans or words without spaces", _is_property_value)
 
 
 @dataclass(frozen=True)
@@ -39,16 +76,23 @@ class Axis:
         label: its name in figures.
         systems: the systems that it affects.
         place: the keys under which a definition holds its value. From there it reaches the labels of a run.
-        properties: the properties of hdfs-site.xml for a definition, a system and a value. They must be ones that the
-            roles manage, or they would not be restored.
+        properties: Hadoop's properties for a definition, a system and a value.
         is_variable: whether it is the variable of the role eks_openwhisk with the same name.
+        values: what it accepts.
+        is_for_clients: whether λFS's NameNodes keep their own values of the properties.
     """
 
     label: str
     systems: tuple[str, ...]
     place: tuple[str, ...]
-    properties: Callable[[Definition, str, int], Mapping[str, int]] = lambda _definition, _system, _value: {}
+    properties: Callable[[Definition, str, Any], Mapping[str, Any]] = lambda _definition, _system, _value: {}
     is_variable: bool = False
+    values: Values = _COUNTS
+    is_for_clients: bool = False
+
+
+def _property(name: str) -> Callable[[Definition, str, Any], dict[str, Any]]:
+    return lambda _definition, _system, value: {name: value}
 
 
 def _deployment_properties(definition: Definition, _system: str, count: int) -> dict[str, int]:
@@ -92,7 +136,40 @@ DEPLOYMENT_AXES: Mapping[str, Axis] = {
         "RPC handlers of a NameNode",
         (HOPSFS, HOPSFS_CACHE),
         ("deployment", "hopsfs_handlers"),
-        lambda _definition, _system, count: {"dfs.namenode.handler.count": count},
+        _property(HANDLERS_PROPERTY),
+    ),
+    "lambdafs_random_http_percent": Axis(
+        "requests sent over HTTP at random (%)",
+        (LAMBDAFS,),
+        ("deployment", "random_http_percent"),
+        lambda _definition, _system, percent: random_http_properties(percent),
+        values=_PERCENTAGES,
+        is_for_clients=True,
+    ),
+    "lambdafs_straggler_mitigation": Axis(
+        "straggler mitigation",
+        (LAMBDAFS,),
+        ("deployment", "straggler_mitigation"),
+        _property(STRAGGLER_PROPERTY),
+        values=_BOOLEANS,
+        is_for_clients=True,
+    ),
+    WRITE_ONLY: Axis(
+        "write-only deployments",
+        (LAMBDAFS,),
+        ("deployment", "write_only_deployments"),
+        _property("num.write-only.deployments"),
+        values=_WHOLE_NUMBERS,
+    ),
+    "lambdafs_access_time_precision_ms": Axis(
+        "precision of access times (ms; 0: none)",
+        _ALL_SYSTEMS,
+        ("deployment", "access_time_precision_ms"),
+        _property("dfs.namenode.accesstime.precision"),
+        values=_WHOLE_NUMBERS,
+    ),
+    "lambdafs_namenode_cache": Axis(
+        "metadata cache", (LAMBDAFS,), ("deployment", "namenode_cache"), _property(NAMENODE_CACHE), values=_BOOLEANS
     ),
 }
 _BENCHMARK_LABELS = {
@@ -102,8 +179,32 @@ _BENCHMARK_LABELS = {
 }
 
 
+def deployment_axis(name: str) -> Axis | None:
+    """The axis of this name; None for a setting of the benchmarks."""
+    if not is_property(name):
+        return DEPLOYMENT_AXES.get(name)
+    systems = _READERS.get(name.partition(".")[0], _ALL_SYSTEMS)
+    return Axis(name, systems, ("deployment", PROPERTIES, name), _property(name), values=_PROPERTY_VALUES)
+
+
+def affects(name: str, system: str) -> bool:
+    """Whether the axis of this name changes what a system measures."""
+    axis = deployment_axis(name)
+    return system in axis.systems if axis else bool(name)
+
+
+def reported_value(value: Any) -> float | str | None:
+    """A value of the axis as tables have it: a number, or a word as in Hadoop's files."""
+    return value if value is None or REALS.accepts(value) else as_text(value)
+
+
+def value_text(value: float | str | None) -> str:
+    """A result of `reported_value` for readers."""
+    return "any" if value is None else value if isinstance(value, str) else f"{value:.10g}"
+
+
 def axis_of(definition: Definition) -> tuple[str, list[Any]]:
-    """The name of the varied setting and its ascending values; both are empty if nothing is varied."""
+    """The name of the varied setting and its values in order; both are empty if nothing is varied."""
     # Stored definitions may be older than the key `axis`
     axis = definition.get("axis") or {DEPLOYMENTS: definition[DEPLOYMENTS]}
     ((name, values),) = axis.items()
@@ -115,17 +216,19 @@ def label_of(name: str) -> str:
     return DEPLOYMENT_AXES[name].label if name in DEPLOYMENT_AXES else _BENCHMARK_LABELS.get(name, name)
 
 
-def points_of(definition: Definition) -> list[tuple[Any, Definition]]:
-    """Each value of the axis with the definition that has this value. Without an axis, one point of value 0."""
+def points_of(definition: Definition, system: str = "") -> list[tuple[Any, Definition]]:
+    """Each value of the axis with the definition that has this value; one point if none affects the given system."""
     name, values = axis_of(definition)
-    return [(value, _with_value(definition, name, value)) for value in values] or [(0, definition)]
+    if not name or (system and not affects(name, system)):
+        return [(None, definition)]
+    return [(value, _with_value(definition, name, value)) for value in values]
 
 
 def _with_value(definition: Definition, name: str, value: Any) -> Definition:
-    if name not in DEPLOYMENT_AXES:
+    if not (axis := deployment_axis(name)):
         operations = {operation: {**own, name: value} for operation, own in definition["operations"].items()}
         return {**definition, "operations": operations}
-    *parents, key = DEPLOYMENT_AXES[name].place
+    *parents, key = axis.place
     target = point = {**definition, "deployment": deepcopy(definition.get("deployment", {}))}
     for parent in parents:
         target = target.setdefault(parent, {})
@@ -145,18 +248,21 @@ def changes_of(definition: Definition, system: str, value: Any) -> dict[str, Any
     """What the role applies before it measures a point.
 
     Returns:
-        `reconfigure`, whether the deployment changes at all; `properties` of hdfs-site.xml; `variables` of the
-        role eks_openwhisk; `load`, the deployments that share the room for NameNodes; `changes_release`, whether
-        those two apply; and `starts_namenodes`, whether each deployment needs its NameNode before the load.
+        `reconfigure`, whether the deployment changes at all; Hadoop's `properties` for the VMs, and
+        `namenode_properties` for λFS's NameNodes; `variables` of the role eks_openwhisk; `load`, the deployments that
+        share the room for NameNodes; `changes_release`, whether those two apply; and `starts_namenodes`, whether each
+        deployment needs its NameNode before the load.
     """
-    name, _values = axis_of(definition)
-    axis = DEPLOYMENT_AXES.get(name)
+    name = "" if value is None else axis_of(definition)[0]
+    axis = deployment_axis(name)
+    properties = dict(axis.properties(definition, system, value)) if axis else {}
     variables: dict[str, Any] = {name: value} if axis and axis.is_variable else {}
     scale_out = scales_out(definition, system)
     # With scale_out, only the deployments that an operation loads share the room
     load = {
         "is_mixed": not scale_out or "random_workload" in definition["operations"],
         "deployments": value if scale_out and name == DEPLOYMENTS else 0,
+        **({"write_only": value} if name == WRITE_ONLY else {}),
     }
     if name == TOTAL_LIMIT:
         # The scheduler does not count a paused container, but on Kubernetes its NameNode keeps serving over TCP
@@ -165,20 +271,13 @@ def changes_of(definition: Definition, system: str, value: Any) -> dict[str, Any
             variables["eks_openwhisk_scheduler"] = True
     return {
         "reconfigure": axis is not None or scale_out,
-        "properties": dict(axis.properties(definition, system, value)) if axis else {},
+        "properties": properties,
+        "namenode_properties": {} if axis and axis.is_for_clients else properties,
         "variables": variables,
         "load": load,
-        "changes_release": bool(variables) or scale_out,
+        "changes_release": bool(variables) or scale_out or name == WRITE_ONLY,
         "starts_namenodes": name == TOTAL_LIMIT or scale_out,
     }
-
-
-def point_variables(point: Mapping[str, Any], namenode_properties: Mapping[str, Any]) -> dict[str, Any]:
-    """The variables that apply a result of `changes_of`. Its properties are added to the deployment's own."""
-    if not point["properties"]:
-        return dict(point["variables"])
-    hdfs_site = {**(namenode_properties.get("hdfs_site") or {}), **point["properties"]}
-    return {**point["variables"], "file_system_namenode_properties": {**namenode_properties, "hdfs_site": hdfs_site}}
 
 
 def axis_problem(definition: Definition, deployments: int, allows_scheduler: bool, overrides_limit: bool) -> str:
@@ -189,6 +288,11 @@ def axis_problem(definition: Definition, deployments: int, allows_scheduler: boo
             "lambdafs_namenode_deployments and run site.yml, or remove that number"
         )
     name, values = axis_of(definition)
+    if name == WRITE_ONLY and max(values) >= deployments:
+        return (
+            f"The axis {name} has {max(values)}, expected less than the {deployments} deployments, because one must "
+            "serve reads: remove that number"
+        )
     if name == TOTAL_LIMIT and (min(values) < deployments or not allows_scheduler or overrides_limit):
         return (
             f"The axis {name} starts at {min(values)}, expected at least one NameNode for each of the {deployments} "

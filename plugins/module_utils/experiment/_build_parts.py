@@ -11,7 +11,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.manifest import without_secrets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_config import ENCODINGS, read_config
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import parse
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import parse, without_temporary
 
 File = Mapping[str, Any]
 
@@ -63,7 +63,7 @@ def _applied(files: Sequence[File], texts: Iterable[str | None]) -> dict[str, An
     """The properties once the desired ones are written, so the values of an interrupted experiment do not count."""
     found = {}
     for file, text in zip(files, texts, strict=True):
-        properties = {**(parse(text, file["format"]) if text else {}), **file["properties"]}
+        properties = {**(parse(without_temporary(text), file["format"]) if text else {}), **file["properties"]}
         found[Path(file["path"]).name] = without_secrets(
             {key: properties[key] for key in sorted({*properties} - _IGNORED)}
         )

@@ -20,6 +20,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
     LIMIT,
     NAMENODE_MEMORY,
     TOTAL_LIMIT,
+    value_text,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._saturation import (
     NOT_SATURATED,
@@ -129,10 +130,12 @@ def condition_notes(rows: Sequence[Row]) -> Iterator[str]:
         yield "The VMs were in several Availability Zones, so their placement affects latency."
     if {row.scheduler for row in rows} - {None} == {True}:
         yield "OpenWhisk ran with its scheduler."
+    if flat := dict.fromkeys(SYSTEM_NAMES[row.system] for row in rows if row.is_flat()):
+        yield f"The axis does not affect {' or '.join(flat)}, so the same runs stand for all of its values."
     yield from _resource_notes(rows)
     yield from _scaling_notes([row for row in rows if row.system == LAMBDAFS])
     if any(row.axis == NAMENODE_MEMORY for row in rows):
-        yield "A NameNode's memory does not change its Java heap, which the image sets: 7,500 MB in the default one."
+        yield "A NameNode's memory does not change its Java heap, which the image (7,500 MB) or its JVM options set."
     if len({row.namenode_concurrency is None for row in rows if row.system == LAMBDAFS}) > 1:
         yield "Some runs of λFS had the concurrency of an earlier release, at which it can thrash."
     yield from _limit_notes([row for row in rows if row.axis in (LIMIT, TOTAL_LIMIT)])
@@ -193,7 +196,7 @@ def _places(series: Sequence[Row], size: str, finding_of: Callable[[Sequence[Row
         points = grouped(line, attrgetter(size))
         for finding, adjacent in groupby(points, finding_of):
             values = [getattr(runs[0], size) for runs in adjacent]
-            span = " to ".join(dict.fromkeys(f"{value:.10g}" for value in (values[0], values[-1])))
+            span = " to ".join(dict.fromkeys(value_text(value) for value in (values[0], values[-1])))
             where = f" at {span}" if len(values) < len(points) else ""
             places.setdefault(finding, {}).setdefault(where, []).append(OPERATION_NAMES[line[0].operation])
     for finding, own in places.items():
@@ -257,7 +260,7 @@ def _limit_notes(rows: Sequence[Row]) -> Iterator[str]:
     """Yield a note with the mean number of live NameNodes at each limit, which shows whether the limit mattered."""
     live: dict[float, list[float]] = {}
     for row in rows:
-        if row.axis_value and row.live_namenodes is not None:
+        if isinstance(row.axis_value, int | float) and row.live_namenodes is not None:
             live.setdefault(row.axis_value, []).append(row.live_namenodes)
     if live:
         means = ", ".join(f"{fmean(counts):.1f} at {limit:g}" for limit, counts in sorted(live.items()))

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import abridged
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import axis_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import axis_of, value_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._builds import BASELINE, build_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._matching import (
     SERIES_LABELS,
@@ -87,10 +87,10 @@ def _baseline_notices(definition: Definition, results: Sequence[Result]) -> Iter
 
 
 def _missing_points(matches: Iterable[Match], series: str) -> str:
-    points: dict[str, dict[float, bool]] = {}
+    points: dict[str, dict[float | str | None, bool]] = {}
     for match in matches:
         value = match.run["axis_value"] if match.run["axis"] else match.run["labels"]["clients"]
         own = points.setdefault(match.run["benchmark"], {})
         own[value] = own.get(value) or any(_series_key(one.manifest["labels"]) == series for one in match.valid)
-    missing = {name: [str(value) for value, found in own.items() if not found] for name, own in points.items()}
+    missing = {name: [value_text(value) for value, found in own.items() if not found] for name, own in points.items()}
     return "; ".join(f"{name} at {', '.join(values)}" for name, values in missing.items() if values)

@@ -69,7 +69,8 @@ def _point(definition: Definition, labels: Mapping[str, Any]) -> str:
     parts = [labels["system"], labels["benchmark"]]
     key = _series_key(labels)
     if same := next((run for run in all_measurements(definition) if _series_key(run["labels"]) == key), None):
-        parts += [f"clients {labels['clients']}", *[f"{same['axis']} {same['axis_value']}"] * bool(same["axis"])]
+        value = same["axis_value"]
+        parts += [f"clients {labels['clients']}", *[f"{same['axis']} {value}"] * (value is not None)]
     return ", ".join([*parts, *[f"repetition {labels.get('repetition')}"] * bool(labels.get("repetition"))])
 
 

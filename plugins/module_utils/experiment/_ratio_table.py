@@ -12,7 +12,7 @@ from statistics import fmean
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import pip_install
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark._cpu_use import SATURATED_PERCENT
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of, value_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import (
     OPERATION_NAMES,
     SYSTEM_NAMES,
@@ -135,7 +135,7 @@ def _csv(comparisons: Sequence[Comparison], rows: Sequence[Row]) -> str:
     writer.writerow(_COLUMNS)
     for one in comparisons:
         figure, both = paper_figure(one.runs[0]), [*one.runs, *one.baseline]
-        point = (one.runs[0].operation, axis, getattr(one.runs[0], size), getattr(one.baseline[0], size))
+        point = (one.runs[0].operation, axis, one.runs[0].place(size), one.baseline[0].place(size))
         for column, ratio in one.ratios.items():
             numbers = (f"{number:.6g}" if number else "" for number in (ratio.value, *(ratio.interval or (None, None))))
             paper = (
@@ -155,7 +155,7 @@ def _lines(comparisons: Sequence[Comparison], rows: Sequence[Row], discarded: Ma
     for one in comparisons:
         series, baseline = _names(one, rows)
         if series == baseline:
-            baseline = f"itself at {getattr(one.baseline[0], size):.10g}"
+            baseline = f"itself at {value_text(one.baseline[0].place(size))}"
         tables.setdefault(f"{series} against {baseline}, by {axis}", []).append(one)
     if not comparisons:
         yield from ("No ratios: they need two systems or builds under the same load, or two values of an axis.", "")
@@ -183,7 +183,7 @@ def _other_points(rows: Sequence[Row], compared: Sequence[Runs], size: str) -> l
     """The runs of each point that is in no comparison."""
 
     def point(row: Row) -> Hashable:
-        return row.series(), row.operation, getattr(row, size)
+        return row.series(), row.operation, row.place(size)
 
     shown = {point(runs[0]) for runs in compared}
     return grouped((row for row in rows if point(row) not in shown), point)
@@ -195,7 +195,7 @@ def _point_table(points: Sequence[Runs], rows: Sequence[Row], size: str) -> Iter
     columns = [
         ["series", *(plain_series_name(runs[0], with_experiment=several, among=rows) for runs in points)],
         ["operation", *(OPERATION_NAMES[runs[0].operation] for runs in points)],
-        ["at", *(f"{getattr(runs[0], size):.10g}" for runs in points)],
+        ["at", *(value_text(runs[0].place(size)) for runs in points)],
         ["runs", *(str(len(runs)) for runs in points)],
     ]
     for column, title in {THROUGHPUT: "operations/s", LATENCY: "mean latency (ms)"}.items():
@@ -214,7 +214,7 @@ def _table(comparisons: Sequence[Comparison], size: str) -> Iterator[str]:
     ordered = sorted(comparisons, key=lambda one: operations.index(one.runs[0].operation))
     columns = [
         ["operation", *(OPERATION_NAMES[one.runs[0].operation] for one in ordered)],
-        ["at", *(f"{getattr(one.runs[0], size):.10g}" for one in ordered)],
+        ["at", *(value_text(one.place(size)) for one in ordered)],
         ["runs", *("{}/{}".format(*one.ratios[THROUGHPUT].runs) for one in ordered)],
     ]
     sides = [(one.runs, one.baseline) for one in ordered]

@@ -6,9 +6,10 @@ from __future__ import annotations
 
 import math
 import warnings
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Hashable, Iterator, Sequence
 from dataclasses import dataclass
 from statistics import fmean
+from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.testbeds import shared_parts
 
@@ -67,29 +68,45 @@ class Comparison:
     ratios: dict[str, Ratio]
     paper: dict[str, str]
 
+    def place(self, size: str) -> Any:
+        """Where on the axis the ratios hold; None if it affects neither side."""
+        own = self.runs[0].place(size)
+        return self.baseline[0].place(size) if own is None else own
+
 
 def comparisons_of(rows: Sequence[Row]) -> list[Comparison]:
     """Compare the series wherever they had the same load. One without a baseline is compared along its axis."""
     size = size_of(rows)
-    points = grouped(rows, lambda row: (row.operation, row.clients, getattr(row, size), *row.setup.load.items()))
-    by_series = [{runs[0].series(): runs for runs in grouped(point, Row.series)} for point in points]
+    by_series = [point for load in grouped(rows, _load) for point in _points(load, size)]
     baselines = _baselines(rows, by_series)
-    pairs = [
-        (runs, point[baseline])
+    # Two flat series meet at every point, and are compared once
+    pairs = {
+        (runs[0].run, series, point[baseline][0].run, baseline): (runs, point[baseline])
         for point in by_series
         for series, runs in point.items()
         for baseline in baselines[series]
         if baseline in point
-    ]
+    }.values()
     compared = {runs[0].series() for pair in pairs for runs in pair}
     found = [_compare(runs, baseline, has_paper=runs[0].system != baseline[0].system) for runs, baseline in pairs]
     alone = (row for row in rows if row.series() not in compared)
     for line in grouped(alone, lambda row: (row.series(), row.operation)):
-        first, *others = grouped(line, lambda row: getattr(row, size))
+        first, *others = grouped(line, lambda row: row.place(size))
         # The nearest to the paper's "no auto-scaling" and "auto-scaling" are these two limits
         lacks_scaling = (first[0].axis, first[0].axis_value) in ((LIMIT, 1), (TOTAL_LIMIT, first[0].namenodes))
         found += [_compare(runs, first, has_paper=lacks_scaling and runs is others[-1]) for runs in others]
     return found
+
+
+def _load(row: Row) -> Hashable:
+    return row.operation, row.clients, *row.setup.load.items()
+
+
+def _points(rows: Sequence[Row], size: str) -> Iterator[dict[Series, list[Row]]]:
+    """The runs of each series at each value of the axis. A flat series is at all of them."""
+    flat = [row for row in rows if row.place(size) is None]
+    for point in grouped((row for row in rows if row.place(size) is not None), lambda row: row.place(size)) or [[]]:
+        yield {runs[0].series(): runs for runs in grouped([*point, *flat], Row.series)}
 
 
 def _baselines(rows: Sequence[Row], points: Sequence[Collection[Series]]) -> dict[Series, list[Series]]:

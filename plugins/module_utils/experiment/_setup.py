@@ -9,7 +9,12 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils.benchmark.config import LAMBDAFS
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import POOL_MEMORY
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
+    HANDLERS_PROPERTY,
+    POOL_MEMORY,
+    PROPERTIES,
+    STRAGGLER_PROPERTY,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._namenode_prices import vm_size
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._tuning import (
     IDLE_CONTAINER,
@@ -118,7 +123,7 @@ def _lambdafs_scale(manifest: Mapping[str, Any]) -> Aspects:
         INVOKER_VCPUS: _vcpus(manifest, invokers.get("count", 0), invokers.get("instance_type", "")),
         NAMENODE_VCPUS: size["millicpus"] / 1000 if size else None,
         NAMENODE_GB: size["memory_mb"] / 1000 if size else None,
-        STRAGGLERS: {True: "on", False: "off"}.get(deployment.get("straggler_mitigation")),
+        STRAGGLERS: {True: "on", False: "off"}.get(_applied(deployment, "straggler_mitigation", STRAGGLER_PROPERTY)),
         IDLE_TIMEOUT: str(settings[IDLE_CONTAINER]),
         POOL: "what the nodes hold" if str(pool) == "0" else f"{pool} MB",
     }
@@ -129,8 +134,13 @@ def _hopsfs_scale(manifest: Mapping[str, Any]) -> Aspects:
     by_type = _vcpus(manifest, tier.get("count", 0), next(iter(tier.get("instance_types", [])), ""))
     return {
         HOPSFS_VCPUS: by_type or manifest.get("namenode_vcpus"),
-        HANDLERS: manifest["labels"]["deployment"].get("hopsfs_handlers"),
+        HANDLERS: _applied(manifest["labels"]["deployment"], "hopsfs_handlers", HANDLERS_PROPERTY),
     }
+
+
+def _applied(deployment: Mapping[str, Any], setting: str, name: str) -> Any:
+    """The value of a setting, unless its property was the axis."""
+    return deployment.get(PROPERTIES, {}).get(name, deployment.get(setting))
 
 
 def _vcpus(manifest: Mapping[str, Any], count: int, instance_type: str) -> float | None:

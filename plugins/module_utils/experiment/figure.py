@@ -27,7 +27,7 @@ else:
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._advice import pip_install
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment import _captions
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of, value_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import (
     bottleneck_notes,
     caveats_of,
@@ -45,7 +45,13 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._panel
     style_handles,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._paper import paper_notes
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import Row, grouped, size_of, values_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import (
+    Row,
+    grouped,
+    places_of,
+    size_of,
+    values_of,
+)
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -175,8 +181,16 @@ def _handles(rows: Sequence[Row]) -> dict[Series, Line2D]:
     for row in rows:
         series.setdefault(row.series(), []).append(row)
     several = len({row.experiment for row in rows}) > 1
+    size = size_of(rows)
+    lines = {row.series() for row in rows if row.place(size) is None} if len(places_of(rows, size)) > 1 else set()
     return {
-        one: Line2D([], [], color=colour, marker=marker, label=series_name(own, with_experiment=several, among=rows))
+        one: Line2D(
+            [],
+            [],
+            color=colour,
+            marker="" if one in lines else marker,
+            label=series_name(own, with_experiment=several, among=rows),
+        )
         for (one, own), colour, marker in zip(series.items(), colours_for(len(series)), cycle(MARKERS))
     }
 
@@ -186,7 +200,8 @@ def _panels(rows: Sequence[Row]) -> list[list[Panel | None]]:
     size, handles = size_of(rows), _handles(rows)
     looks = {one: (str(handle.get_color()), str(handle.get_marker())) for one, handle in handles.items()}
     operations = list(dict.fromkeys(row.operation for row in rows))
-    has_axis = len({getattr(row, size) for row in rows}) > 1
+    places = places_of(rows, size)
+    has_axis = len(places) > 1
 
     def panel(operation: str, label: str, name: str) -> Panel | None:
         own = [row for row in rows if operation in ("", row.operation)]
@@ -195,7 +210,7 @@ def _panels(rows: Sequence[Row]) -> list[list[Panel | None]]:
         shown = {row.series() for row in own if any(getattr(row, key) is not None for key in columns)}
 
         def plot(axes: Axes) -> None:
-            draw(axes, own, columns, looks, [] if has_axis else operations, size)
+            draw(axes, own, columns, looks, [] if has_axis else operations, size, _words(places))
             axes.set_ylabel(label)
             if has_axis:
                 _label_sizes(axes, rows, size)
@@ -207,6 +222,11 @@ def _panels(rows: Sequence[Row]) -> list[list[Panel | None]]:
         [panel(operation, label, name) for label, name in zip(PANELS, _PANEL_NAMES, strict=True)]
         for operation in (operations if has_axis else [""])
     ]
+
+
+def _words(places: Sequence[Any]) -> Sequence[Any]:
+    """The values of an axis that has categories; none if all are numbers."""
+    return places if any(isinstance(place, str) for place in places) else ()
 
 
 def _summary(rows: Sequence[Row]) -> str:
@@ -249,7 +269,11 @@ def _label_sizes(axes: Axes, rows: Sequence[Row], size: str) -> None:
         axes.set_xlabel(SIZES[size])
         return
     axes.set_xlabel(label_of(names.pop()))
-    values = sorted({getattr(row, size) for row in rows})
+    values = places_of(rows, size)
+    if _words(values):
+        axes.set_xticks(range(len(values)), list(map(value_text, values)))
+        axes.set_xlim(-0.5, len(values) - 0.5)
+        return
     if values[0] > 0 and values[-1] / values[0] > FACTOR_OF_LOGARITHM:
         axes.set_xscale("log")
         axes.xaxis.set_major_locator(LogLocator(subs=(1, 2, 5) if values[-1] / values[0] <= 1000 else (1,)))
@@ -302,6 +326,7 @@ def draw(
     looks: Mapping[Series, tuple[str, str]],
     operations: Sequence[str],
     size: str,
+    words: Sequence[Any] = (),
 ) -> None:
     """Draw columns of the table.
 
@@ -312,6 +337,7 @@ def draw(
         looks: colour and marker of each series.
         operations: the categories of the horizontal axis; none if it shows the sizes.
         size: the column on the horizontal axis.
+        words: the values of that column, if they are categories.
     """
     drawn: list[float] = []
     for number, (series, (colour, marker)) in enumerate(looks.items()):
@@ -319,11 +345,16 @@ def draw(
         shift = (number - (len(looks) - 1) / 2) * 0.6 / len(looks)
         for column, (style, fill, _name) in columns.items():
             points = {
-                operations.index(runs[0].operation) + shift if operations else getattr(runs[0], size): values
+                operations.index(runs[0].operation) + shift if operations else _position(runs[0], size, words): values
                 for runs in grouped(own, attrgetter("operation" if operations else size))
                 if (values := values_of(runs, column))
             }
             if not points:
+                continue
+            if flat := points.pop(None, None):
+                axes.axhline(fmean(flat), color=colour, linestyle=style, gid=f"{series[1]}-{column}")
+                axes.axhspan(min(flat), max(flat), color=colour, alpha=0.15, linewidth=0)
+                drawn.append(fmean(flat))
                 continue
             places = sorted(points)
             means = [fmean(points[place]) for place in places]
@@ -338,13 +369,19 @@ def draw(
                 yerr=spread if any(map(any, spread)) else None,  # their ends would show in hollow markers
                 color=colour,
                 marker=marker,
-                linestyle="none" if operations else style,
+                linestyle="none" if operations or words else style,
                 capsize=2,
                 fillstyle=fill,
             )
             bars[0].set_gid(f"{series[1]}-{column}")
             drawn += means
     finish(axes, drawn, operations)
+
+
+def _position(row: Row, size: str, words: Sequence[Any]) -> Any:
+    """Where a run is on the horizontal axis; None if it spans the axis."""
+    place = row.place(size)
+    return words.index(place) if place in words else place
 
 
 def finish(axes: Axes, values: Sequence[float], operations: Sequence[str]) -> None:

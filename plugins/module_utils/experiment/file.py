@@ -27,9 +27,17 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
     DEPLOYMENTS,
     HOPSFS_CACHE,
     HOPSFS_NAMENODES,
+    REALS,
     SCALE_OUT,
+    affects,
     axis_of,
+    deployment_axis,
     points_of,
+    reported_value,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.properties import (
+    is_property,
+    property_problem,
 )
 
 # System of an experiment: the file system whose VMs and utility it runs on
@@ -39,6 +47,8 @@ FORMAT = 3
 # A key that definitions up to release 0.8.0 lack: their runs without a warm-up inherited the NameNodes of the last run
 RESTARTS = "restarts"
 MAX_BYTES = 65_536
+# The directory of the results with what repeats the experiment, and its copy of the file
+REPEAT, REPEATED_FILE = "repeat", "experiment.yml"
 _MAX_DEPTH, _MAX_VALUES, _MAX_RUNS = 10, 10_000, 10_000
 _QUOTED_NUMBER = re.compile(r"\s*[0-9]{1,18}(\.[0-9]{1,18})?\s*")
 # hdfs dfs expands these, and would delete other directories than the experiment's
@@ -132,7 +142,7 @@ def read_experiment(content: bytes, file_name: str) -> dict[str, Any]:
     if not isinstance(operations, Mapping):
         operations = dict.fromkeys(listed(operations))
     axis = given.get("axis") or {DEPLOYMENTS: given.get(DEPLOYMENTS, [])}
-    axis = {name: sorted(listed(values)) for name, values in axis.items() if listed(values)}
+    axis = {name: _ordered(listed(values)) for name, values in axis.items() if listed(values)}
     definition = {
         "format": FORMAT,
         RESTARTS: True,
@@ -178,6 +188,11 @@ def parsed(content: bytes, file_name: str) -> Mapping[str, Any]:
         kind = "nothing" if found is None else f"a {type(found).__name__}"
         raise ExperimentError([f"{file_name} holds {kind}, expected keys such as operations and clients: see the docs"])
     return found
+
+
+def repeated_file(content: bytes, file_name: str, name: str) -> str:
+    """The text of a valid file with the experiment's name, so that it describes the same runs under any file name."""
+    return str(yaml.safe_dump({"name": name, **parsed(content, file_name)}, sort_keys=False, allow_unicode=True))
 
 
 def _excess(text: str) -> str:
@@ -226,6 +241,11 @@ def listed(value: Any) -> list[Any]:
     return list(value) if isinstance(value, (list, tuple)) else [value]
 
 
+def _ordered(values: list[Any]) -> list[Any]:
+    """Numbers ascend. Words and booleans keep the order of the file."""
+    return sorted(values) if all(map(REALS.accepts, values)) else values
+
+
 def is_number(value: object, least: int) -> bool:
     """Whether it is a whole number of at least this."""
     return isinstance(value, int) and not isinstance(value, bool) and value >= least
@@ -233,6 +253,9 @@ def is_number(value: object, least: int) -> bool:
 
 def form_problems(given: Mapping[str, Any]) -> Iterator[str]:
     """What keeps the file from being read as an experiment."""
+    if "deployment" in given and "prepare" in given:
+        yield f"this is the record of an experiment, expected its file: use {REPEAT}/{REPEATED_FILE} of the results"
+        return
     for key in given:
         if key not in KEYS:
             yield f"key {key!r} is unknown, expected some of {', '.join(KEYS)}: correct it"
@@ -292,21 +315,19 @@ def _axis_form_problems(given: Mapping[str, Any]) -> Iterator[str]:
         return
     ((name, values),) = ((key, listed(value)) for key, value in axis.items())
     keys = (*COMMON, *(key for need in SETTINGS if need != "subtree" for key in SETTINGS[need]))
-    known = [*(key for key in keys if key not in LIMITS and _is_real(setting_defaults()[key])), *DEPLOYMENT_AXES]
-    if name not in known:
-        yield f"axis has {name!r}, expected one of {', '.join(known)}: correct it"
-    elif not values or not all(is_number(one, 1) if name in DEPLOYMENT_AXES else _is_real(one) for one in values):
-        kind = "whole numbers of 1 or more" if name in DEPLOYMENT_AXES else "numbers"
-        yield f"axis.{name} is {axis[name]!r}, expected {kind}: correct it"
-    elif len(set(values)) < len(values):
-        yield f"axis.{name} is {values}, expected each number once: remove the duplicates"
+    known = [*(key for key in keys if key not in LIMITS and REALS.accepts(setting_defaults()[key])), *DEPLOYMENT_AXES]
+    expected = varied.values if (varied := deployment_axis(name)) else REALS
+    if name not in known and not is_property(name):
+        yield f"axis has {name!r}, expected one of {', '.join(known)}, or a Hadoop property: correct it"
+    elif is_property(name) and (problem := property_problem(name)):
+        yield problem
+    elif not values or not all(map(expected.accepts, values)):
+        yield f"axis.{name} is {axis[name]!r}, expected {expected.description}: correct it"
+    elif len(set(map(reported_value, values))) < len(values):
+        yield f"axis.{name} is {values}, expected each value once: remove the duplicates"
     for key in (DEPLOYMENTS, HOPSFS_NAMENODES):
         if key in given and key in (name, DEPLOYMENTS):
             yield f"both axis and {key} are given, expected one of them: remove {key}"
-
-
-def _is_real(value: object) -> bool:
-    return isinstance(value, (int, float)) and not isinstance(value, bool)
 
 
 def settings_of(name: str, given: Mapping[str, Any]) -> dict[str, Any]:
@@ -360,14 +381,14 @@ def _axis_problems(definition: Mapping[str, Any]) -> Iterator[str]:
         return
     if len(definition["clients"]) > 1:
         yield f"clients is {definition['clients']}, expected one number beside {name}: a figure has only one axis"
-    if name not in DEPLOYMENT_AXES:
+    if not (axis := deployment_axis(name)):
         for operation, settings in definition["operations"].items():
             if name not in settings:
                 yield f"{name} does not affect {operation}, expected operations that use it: remove that operation"
         return
-    affected = DEPLOYMENT_AXES[name].systems
-    if others := [system for system in definition["systems"] if system not in affected]:
-        yield f"{name} does not affect {' or '.join(others)}, expected systems: [{', '.join(affected)}]: correct it"
+    if not any(affects(name, system) for system in definition["systems"]):
+        found, expected = (" or ".join(systems) for systems in (definition["systems"], axis.systems))
+        yield f"{name} does not affect {found}, expected {expected} in systems: correct it"
 
 
 def path_problems(definition: Mapping[str, Any]) -> Iterator[str]:

@@ -17,6 +17,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis 
     axis_of,
     changes_of,
     points_of,
+    reported_value,
     scales_out,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import (
@@ -137,9 +138,9 @@ def measurements(definition: Definition, system: str, clients: int) -> Iterator[
         ]
 
 
-def sizes_of(definition: Definition) -> list[tuple[int, Any, Definition]]:
-    """Each point in ascending order: number of clients, value of the axis (0 without one), and its definition."""
-    points = points_of(definition)
+def sizes_of(definition: Definition, system: str = "") -> list[tuple[int, Any, Definition]]:
+    """Each point that `points_of` returns: number of clients, value of the axis or None, and its definition."""
+    points = points_of(definition, system)
     return [(clients, value, own) for clients in definition["clients"] for value, own in points]
 
 
@@ -147,9 +148,9 @@ def all_measurements(definition: Definition) -> Iterator[Run]:
     """Every run that is measured. In addition to what `run_of` returns, it has `axis` and `axis_value`."""
     name, _values = axis_of(definition)
     for system in definition["systems"]:
-        for clients, value, own in sizes_of(definition):
+        for clients, value, own in sizes_of(definition, system):
             for repetitions in measurements(own, system, clients):
-                yield from ({**run, "axis": name, "axis_value": value if name else None} for run in repetitions)
+                yield from ({**run, "axis": name, "axis_value": reported_value(value)} for run in repetitions)
 
 
 def _with_warmups(repetitions: Sequence[Run], warmups: int, starts: bool) -> list[Run]:
@@ -190,7 +191,7 @@ def plan_of(definition: Definition, results: Sequence[Result]) -> dict[str, Any]
     left_keys: set[str] = set()
     for system in definition["systems"]:
         sizes = []
-        for clients, value, own in reversed(sizes_of(definition)):
+        for clients, value, own in reversed(sizes_of(definition, system)):
             runs: list[Run] = []
             changes = changes_of(definition, system, value)
             for repetitions in measurements(own, system, clients):

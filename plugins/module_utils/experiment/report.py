@@ -80,7 +80,8 @@ class Row:
     `namenodes` are λFS's deployments, or HopsFS's VMs; `live_namenodes` is the mean number of running NameNodes.
     `servers_usd_per_hour` bills all VMs that serve the file system. The `lifetime` and `use` costs bill only NameNodes:
     each while it is alive, or at most while a request is in flight. A VM is billed in full in both.
-    `axis` is the setting that the experiment varies, and `axis_value` its value in this run.
+    `axis` is the setting that the experiment varies, and `axis_value` its value in this run: None if the axis
+    does not affect the system.
     `namespace_inodes` is the size of the whole file system before the run, and `zones` are those of its tiers.
     `scheduler` is whether OpenWhisk's scheduler placed λFS's NameNodes.
     `write_percent` is that of the Spotify workload's mix, and `paper_figure` the figure that the experiment names.
@@ -120,7 +121,7 @@ class Row:
     use_usd_per_million_ops: float | None = None
     caveat: str = ""
     axis: str = ""
-    axis_value: float | None = None
+    axis_value: float | str | None = None
     killed_namenodes: int = 0
     build: str = UNKNOWN
     build_label: str = ""
@@ -166,6 +167,14 @@ class Row:
     def series(self) -> tuple[str, ...]:
         """What the runs of one line in a figure share."""
         return self.experiment, self.system, self.build, str(self.scheduler), self.settings, self.testbed
+
+    def is_flat(self) -> bool:
+        """Whether the run stands for every value of its experiment's axis."""
+        return bool(self.axis) and self.axis_value is None
+
+    def place(self, size: str) -> Any:
+        """Its value in a column that `size_of` returns; None if it stands for every value."""
+        return None if self.is_flat() and size != "clients" else getattr(self, size)
 
 
 def values_of(runs: Sequence[Row], column: str) -> list[Any]:
@@ -411,6 +420,12 @@ def size_of(rows: Iterable[Row]) -> str:
             ]
         )
     return "namenodes" if numbers["namenodes"] else "clients"
+
+
+def places_of(rows: Iterable[Row], size: str) -> list[Any]:
+    """The values on a figure's horizontal axis. Numbers ascend, and words have the order of the rows."""
+    places = [place for place in dict.fromkeys(row.place(size) for row in rows) if place is not None]
+    return places if any(isinstance(place, str) for place in places) else sorted(places)
 
 
 def _unused_name(directory: Path, used: Collection[str]) -> str:

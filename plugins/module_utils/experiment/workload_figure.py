@@ -18,7 +18,7 @@ with suppress(ImportError):  # `render` builds no figure then
     from matplotlib.lines import Line2D
     from matplotlib.ticker import MaxNLocator
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import label_of, value_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._captions import (
     latency_notes,
     missing_notes,
@@ -125,7 +125,7 @@ def _series_of(runs: Sequence[WorkloadRun]) -> list[_Series]:
         _Series(
             series_name([run.row for run in own], with_experiment=several_experiments, among=rows)
             + (f", clients: {clients}" if several_clients else "")
-            + ("" if value is None else f", {label_of(own[0].row.axis)}: {value:.10g}"),
+            + ("" if value is None else f", {label_of(own[0].row.axis)}: {value_text(value)}"),
             colour,
             own,
         )

@@ -15,6 +15,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
     edit,
     is_secret,
     parse,
+    with_temporary,
+    without_temporary,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.java_value import as_text
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.files import put
@@ -48,7 +50,8 @@ def write_file(module: AnsibleModule, file: Mapping[str, Any]) -> dict[str, Any]
     """Set properties in a file, and its owner and mode, unless in check mode.
 
     Args:
-        module: the running module, whose owner, group and mode options are the defaults for the file.
+        module: the running module, whose owner, group and mode options are the defaults for the file. Its
+            temporary_properties replace those of an XML file.
         file: path, format (a key of ENCODINGS), properties, owner, group and mode.
 
     Returns:
@@ -59,10 +62,13 @@ def write_file(module: AnsibleModule, file: Mapping[str, Any]) -> dict[str, Any]
     """
     path, file_format = Path(file["path"]), file["format"]
     wanted = {name: as_text(value) for name, value in file["properties"].items()}
+    temporary = (module.params.get("temporary_properties") or {}) if file_format == "xml" else {}
     before_text = read_config(path, file_format)
     try:
         before = parse(before_text, file_format) if before_text else {}
-        after_text = edit(before_text, file_format, wanted)
+        lasting = edit(before_text and without_temporary(before_text), file_format, wanted)
+        after_text = with_temporary(lasting, {name: as_text(value) for name, value in temporary.items()})
+        after = parse(after_text, file_format)
     except UnreadableFile as error:
         raise ConfigError(f"{path} cannot be read: {error}; fix it or move it away") from error
     if not module.check_mode and not path.parent.is_dir():
@@ -78,8 +84,8 @@ def write_file(module: AnsibleModule, file: Mapping[str, Any]) -> dict[str, Any]
         put(module, path, after_text.encode(ENCODINGS[file_format]))
     return {
         "changed": module.set_fs_attributes_if_different(attributes, changed),
-        "properties": sorted(name for name, value in wanted.items() if before.get(name) != value),
-        "diff": _difference(path, before, {**before, **wanted}),
+        "properties": sorted(name for name in {*before, *after} if before.get(name) != after.get(name)),
+        "diff": _difference(path, before, after),
     }
 
 

@@ -16,6 +16,10 @@ HIDDEN = "(hidden)"
 
 _SECRET = re.compile(r"(?i)passw(?:or)?d|secret|\.auth$")
 _EMPTY_XML = '<?xml version="1.0" encoding="UTF-8"?>\n<configuration>\n</configuration>\n'
+_TEMPORARY = "<!-- temporary: lambdafs.cluster -->"
+_TEMPORARY_LINE = re.compile(
+    rf"^ *<property><name>[^<]*</name><value>[^<]*</value></property> {_TEMPORARY}\r?\n", re.MULTILINE
+)
 _ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "f": "\f"}
 # A key ends at the first unescaped whitespace, = or :
 _KEY = re.compile(r"[ \t\f]*((?:\\.|[^\\ \t\f=:])*)[ \t\f]*[=:]?[ \t\f]*", re.DOTALL)
@@ -59,6 +63,32 @@ def edit(text: str | None, file_format: str, wanted: Mapping[str, str]) -> str:
     return _edit_xml(text or _EMPTY_XML, wanted) if file_format == "xml" else _edit_properties(text or "", wanted)
 
 
+def with_temporary(text: str, properties: Mapping[str, str]) -> str:
+    """XML with properties that override its own, until `without_temporary` removes them.
+
+    Hadoop uses the last definition of a property. The earlier one stays in the file, so nothing else has to record it.
+
+    Raises:
+        UnreadableFile: the text is not XML, or one of the properties is final.
+    """
+    if not properties:
+        return text
+    reader = _read_xml(text)
+    if final := [found.name for found in reader.found if found.name in properties and found.final == "true"]:
+        raise UnreadableFile(f"it marks {final[0]} as final, expected a property that can be overridden")
+    lines = (
+        f"    <property><name>{escape(name)}</name><value>{escape(value)}</value></property> {_TEMPORARY}\n"
+        for name, value in properties.items()
+    )
+    start, end, addition = _addition(reader, "".join(lines).encode())
+    return (reader.source[:start] + addition + reader.source[end:]).decode("utf-8")
+
+
+def without_temporary(text: str) -> str:
+    """The text without what `with_temporary` has added."""
+    return _TEMPORARY_LINE.sub("", text)
+
+
 def diff_text(properties: Mapping[str, str], before: Mapping[str, str] | None = None) -> str:
     """Properties formatted for a diff, one per line, with secrets hidden.
 
@@ -84,6 +114,7 @@ class _Property:
     value_start: int = 0
     value_end: int = 0
     has_value: bool = False
+    final: str = ""
 
 
 @dataclass
@@ -113,6 +144,8 @@ class _Reader:
             self.current.name += data
         elif self.path[1:] == ["property", "value"]:
             self.current.value += data
+        elif self.path[1:] == ["property", "final"]:
+            self.current.final += data.strip()
 
     def end(self, _name: str) -> None:
         start = self.starts.pop()

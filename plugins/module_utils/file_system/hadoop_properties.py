@@ -184,12 +184,19 @@ def _hdfs_site(facts: Mapping[str, Any], role: str) -> dict[str, Any]:
 
 def _client(facts: Mapping[str, Any]) -> dict[str, Any]:
     """The properties that control how a λFS client sends its requests."""
-    properties = {"serverless.straggler.mitigation.enabled": facts.get("straggler_mitigation", False)}
-    if "random_http_percent" in facts:
-        probability = round(float(facts["random_http_percent"]) / 100, 10)
-        properties["serverless.invoker.randomhttp.enabled"] = probability > 0
-        properties["serverless.invoker.randomhttp.chance"] = str(probability)
-    return properties
+    return {
+        "serverless.straggler.mitigation.enabled": facts.get("straggler_mitigation", False),
+        **(random_http_properties(facts["random_http_percent"]) if "random_http_percent" in facts else {}),
+    }
+
+
+def random_http_properties(percent: float | str) -> dict[str, Any]:
+    """The properties with which a λFS client sends this share of its requests over HTTP."""
+    probability = round(float(percent) / 100, 10)
+    return {
+        "serverless.invoker.randomhttp.enabled": probability > 0,
+        "serverless.invoker.randomhttp.chance": str(probability),
+    }
 
 
 def _core_site(facts: Mapping[str, Any], role: str) -> dict[str, Any]:

@@ -2,6 +2,7 @@
 inputs:
   _eks_openwhisk_mixed_load: whether reading and write-only deployments can be busy at once; true by default
   _eks_openwhisk_used_deployments: the number of NameNode deployments that share the capacity; all by default
+  _eks_openwhisk_write_only_deployments: how many of them take the writes; lambdafs_write_only_deployments by default
 results:
   _eks_openwhisk_capacity: the result of the capacity check, with the pool memory, the limits and a NameNode's size
   _eks_openwhisk_certificate_info: the properties of the TLS certificate; defined after inspect_certificate.yml

@@ -22,7 +22,7 @@
     concurrency: "{{ eks_openwhisk_namenode_concurrency }}"
     limit: "{{ eks_openwhisk_namenode_limit }}"
     write_limit: "{{ eks_openwhisk_namenode_write_limit }}"
-    write_only_deployments: "{{ lambdafs_write_only_deployments }}"
+    write_only_deployments: "{{ _eks_openwhisk_write_only_deployments | default(lambdafs_write_only_deployments) }}"
     used_deployments: "{{ _eks_openwhisk_used_deployments | default(0) }}"
     mixed_load: "{{ _eks_openwhisk_mixed_load | default(true) }}"
     max_concurrency: "{{ eks_openwhisk_concurrency_limits.max }}"

@@ -24,9 +24,10 @@
 
 - name: Reconfigure λFS's clients
   lambdafs.cluster.hadoop_config:
-    path: "{{ driver_vm_conf_dir }}/hdfs-site.xml"
-    format: xml
-    properties: "{{ __experiment_size.properties }}"
+    files:
+      - {path: "{{ driver_vm_conf_dir }}/hdfs-site.xml", format: xml, properties: {}}
+      - {path: "{{ driver_vm_conf_dir }}/core-site.xml", format: xml, properties: {}}
+    temporary_properties: "{{ __experiment_size.properties }}"
   loop: "{{ [inventory_hostname] + groups['client_lambdafs'] | default([]) }}"
   delegate_to: "{{ item }}"
   become: true

@@ -2,21 +2,19 @@
 # Applies a point of the axis to HopsFS. Runs on its driver
 - name: Reconfigure HopsFS's clients and NameNodes
   lambdafs.cluster.hadoop_config:
-    path: "{{ __experiment_hopsfs_conf_dir }}/hdfs-site.xml"
-    format: xml
-    properties: >-
-      {{ __experiment_size.properties | combine({'dfs.namenodes.rpc.addresses': __experiment_hopsfs_addresses | join(',')}) }}
+    files:
+      - path: "{{ __experiment_hopsfs_conf_dir }}/hdfs-site.xml"
+        format: xml
+        properties:
+          dfs.namenodes.rpc.addresses: "{{ __experiment_hopsfs_addresses | join(',') }}"
+      # The clients need a NameNode that remains
+      - path: "{{ __experiment_hopsfs_conf_dir }}/core-site.xml"
+        format: xml
+        properties: >-
+          {{ {'fs.default.name': 'hdfs://' ~ __experiment_hopsfs_addresses | first}
+             if item in __experiment_hopsfs_clients else {} }}
+    temporary_properties: "{{ __experiment_size.properties }}"
   loop: "{{ __experiment_hopsfs_clients + groups['namenode_hopsfs'] }}"
-  delegate_to: "{{ item }}"
-  become: true
-
-- name: Point the clients at a NameNode that remains
-  lambdafs.cluster.hadoop_config:
-    path: "{{ __experiment_hopsfs_conf_dir }}/core-site.xml"
-    format: xml
-    properties:
-      fs.default.name: "hdfs://{{ __experiment_hopsfs_addresses | first }}"
-  loop: "{{ __experiment_hopsfs_clients }}"
   delegate_to: "{{ item }}"
   become: true
 

@@ -158,3 +158,21 @@
     content: "{{ __experiment.definition | to_nice_json(sort_keys=false, ensure_ascii=false) }}\n"
     dest: "{{ __experiment.folder }}/experiment.json"
     mode: "0644"
+
+- name: Create the directory for the files that repeat the experiment
+  ansible.builtin.file:
+    path: "{{ __experiment.folder }}/repeat"
+    state: directory
+    mode: "0755"
+
+- name: Save the experiment's file
+  ansible.builtin.copy:
+    content: "{{ __experiment.repeated_file }}"
+    dest: "{{ __experiment.folder }}/repeat/experiment.yml"
+    mode: "0644"
+
+- name: Save the settings that repeat the experiment
+  ansible.builtin.copy:
+    content: "{{ lookup('lambdafs.cluster._experiment_settings', definition=__experiment.definition) }}"
+    dest: "{{ __experiment.folder }}/repeat/settings.yml"
+    mode: "0644"

@@ -8,4 +8,6 @@
       connection: local
       delegate_to: localhost
       become: false
+  vars:
+    _file_system_temporary_properties: "{{ __experiment_size.namenode_properties }}"
   when: lambdafs_eks | bool

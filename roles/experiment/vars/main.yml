@@ -96,9 +96,6 @@ _experiment_wanted: "{{ __experiment.plan.systems | dict2items | selectattr('val
 
 # One point, on the driver. The control node keeps the deployment's own values
 __experiment_capacity: "{{ _eks_openwhisk_capacity | default(hostvars['localhost']._eks_openwhisk_capacity) | default({}) }}"
-__experiment_variables: >-
-  {{ __experiment_size
-     | lambdafs.cluster._point_variables(hostvars['localhost'].file_system_namenode_properties | default({})) }}
 __experiment_sizes_wanted: >-
   {{ __experiment_size
      | lambdafs.cluster._experiment_group_sizes(_experiment_system, hostvars['localhost'].__experiment_groups) }}

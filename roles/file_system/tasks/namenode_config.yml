@@ -13,6 +13,7 @@
 - name: Write the NameNode configuration files
   lambdafs.cluster.hadoop_config:
     files: "{{ __file_system_namenode_files }}"
+    temporary_properties: "{{ _file_system_temporary_properties | default({}) }}"
     mode: "0600"
   register: __file_system_written
   tags: [driver, configure, namenodes]

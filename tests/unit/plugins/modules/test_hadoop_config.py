@@ -6,10 +6,11 @@ from __future__ import annotations
 import json
 from pathlib import Path
 from typing import Any
+from xml.etree import ElementTree
 
 import pytest
 from ansible.module_utils import basic
-from ansible_collections.lambdafs.cluster.plugins.modules import hadoop_config
+from ansible_collections.lambdafs.cluster.plugins.modules import hadoop_config, hadoop_config_info
 
 from tests.unit.plugins.modules import running
 
@@ -124,3 +125,26 @@ def test_several_files_are_written_at_once(tmp_path: Path, capsys: pytest.Captur
     assert "hunter2" not in json.dumps(created)
     again = run(capsys, files=files, mode="0644")
     assert (again["changed"], again["diff"], list(again["files"].values())) == (False, [], [[], []])
+
+
+def test_the_next_call_removes_temporary_properties(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    path = tmp_path / "hdfs-site.xml"
+    original = "<configuration>\n<property><name>own</name><value>1</value></property>\n</configuration>\n"
+    path.write_text(original, encoding="utf-8")
+    file = {"path": str(path), "format": "xml", "properties": {}}
+    for value in ("a<b", "c"):
+        assert run(capsys, **file, temporary_properties={"own": value, "new": True})["changed"]
+        as_hadoop = {one.findtext("name"): one.findtext("value") for one in ElementTree.parse(path).iter("property")}  # noqa: S314
+        assert as_hadoop == {"own": value, "new": "true"}
+    assert not run(capsys, **file, temporary_properties={"own": "c", "new": True})["changed"]
+    assert running.run(hadoop_config_info, capsys, files=[file])["differing"] == [str(path)]
+    assert run(capsys, **file)["properties"] == ["new", "own"]
+    assert path.read_text(encoding="utf-8") == original
+
+
+def test_a_final_property_cannot_be_overridden(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    path = tmp_path / "hdfs-site.xml"
+    final = "<property><name>own</name><value>1</value><final>true</final></property>"
+    path.write_text(f"<configuration>{final}</configuration>", encoding="utf-8")
+    result = run(capsys, path=str(path), format="xml", properties={}, temporary_properties={"own": 2})
+    assert (result["failed"], "marks own as final" in result["msg"]) == (True, True)

@@ -13,7 +13,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.file i
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.plan import all_measurements, plan_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.report import read_definition, report_of
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.results import read_results
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import edit
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_files import edit, with_temporary
 
 from tests.unit.plugins.module_utils.experiment.test_plan import definition, leave, runs
 from tests.unit.plugins.module_utils.experiment.test_report import LOG, texts
@@ -117,6 +117,13 @@ def test_each_part_changes_the_identity_of_a_run(change):
 )
 def test_an_interrupted_axis_a_new_address_and_a_new_secret_do_not(name):
     assert parts(live={name: "other"}) == parts()
+
+
+def test_the_temporary_property_of_an_interrupted_axis_does_not_either(tmp_path):
+    file = {"path": str(tmp_path / "hdfs-site.xml"), "format": "xml", "properties": {"capacity": "1"}}
+    text = with_temporary(edit(None, "xml", {"capacity": "1"}), {"serverless.mine": "2"})
+    (tmp_path / "hdfs-site.xml").write_text(text, encoding="utf-8")
+    assert parts(files=[file]) == parts()
 
 
 def with_libraries(hadoop, common, image):

@@ -89,8 +89,8 @@ def test_another_encoding_is_reported() -> None:
             "clients is [1, 2], expected one number beside namenode_deployments",
         ),
         (
-            "operations: write\nclients: 1\nnamenode_deployments: 2",
-            "namenode_deployments does not affect hopsfs, expected systems: [lambdafs]",
+            "operations: write\nclients: 1\nsystems: hopsfs\nnamenode_deployments: 2",
+            "namenode_deployments does not affect hopsfs, expected lambdafs in systems",
         ),
         ("operations: write\nclients: 1\nrepetitions: 0", "repetitions is 0, expected a whole number of 1 or more"),
         ("operations: write\nclients: 1\nwarmups: yes", "warmups is True, expected a whole number"),

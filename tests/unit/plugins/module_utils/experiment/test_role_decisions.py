@@ -4,7 +4,6 @@ import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._axis import (
     TOTAL_LIMIT,
     axis_problem,
-    point_variables,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._capacity import experiment_group_sizes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment._forecast import experiment_forecast
@@ -20,13 +19,12 @@ def test_a_point_scales_only_the_groups_of_its_system(system, expected):
     )
 
 
-def test_a_point_keeps_the_other_properties_of_the_deployment():
-    own = {"core_site": {"a": 1}, "hdfs_site": {"b": 1, "c": 1}}
-    assert point_variables({"variables": {"v": 1}, "properties": {}}, own) == {"v": 1}
-    assert point_variables({"variables": {"v": 1}, "properties": {"c": 2}}, own) == {
-        "v": 1,
-        "file_system_namenode_properties": {"core_site": {"a": 1}, "hdfs_site": {"b": 1, "c": 2}},
-    }
+def test_an_axis_leaves_a_deployment_for_reads():
+    definition = {"namenode_deployments": [], "axis": {"lambdafs_write_only_deployments": [0, 3]}}
+    assert axis_problem(definition, 4, allows_scheduler=True, overrides_limit=False) == ""
+    assert "has 3, expected less than the 3" in axis_problem(
+        definition, 3, allows_scheduler=True, overrides_limit=False
+    )
 
 
 def test_an_axis_cannot_add_deployments():

@@ -1,0 +1,71 @@
+# Copyright: (c) 2026, lambdafs.cluster developers
+# GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Lookup of the settings file that repeats an experiment."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: _experiment_settings
+version_added: 0.10.0
+short_description: The settings that repeat an experiment (internal)
+description:
+  - This lookup is internal to the collection's roles and may change in any release.
+options:
+  definition:
+    description: The definition that M(lambdafs.cluster.experiment_info) returns.
+    type: dict
+    required: true
+author:
+  - lambdafs.cluster developers (@lambdafs)
+"""
+
+EXAMPLES = r"""
+- name: Print the settings
+  ansible.builtin.debug:
+    msg: "{{ lookup('lambdafs.cluster._experiment_settings', definition=experiment.definition) }}"
+"""
+
+RETURN = r"""
+_raw:
+  description: YAML with the sizes and the tuning that the user has set, or that the deployment remembers.
+  type: list
+  elements: str
+"""
+
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.plugins.lookup import LookupBase
+from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import Secret
+from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.shared_settings import (
+    settings_file,
+    shared_names,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import SETTINGS
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._operator_settings import OperatorSettings
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import ROLES, read_role_options
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import for_sharing
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import encrypted_names
+
+
+class LookupModule(LookupBase):  # type: ignore[misc] # ansible-core has no types
+    """Read the variables of the current host."""
+
+    def run(self, terms: list[str], variables: Any = None, **options: Any) -> list[str]:
+        """Return the text of the file."""
+        specs = {name: spec for role in read_role_options(ROLES).values() for name, spec in role.items()}
+        hidden = {name for name, spec in specs.items() if spec.get("no_log")}
+        hidden |= encrypted_names(self._loader, variables.get("ansible_inventory_sources", []))
+        operator = OperatorSettings(variables, self._templar, (), hidden)
+        # Unlike operator.names, these include the sizes that the deployment remembers
+        given = variables["hostvars"].raw_get(variables["inventory_hostname"])
+        settings = {}
+        for name in shared_names(specs, plain(options["definition"])):
+            upstream = [old for old, new in SETTINGS.items() if new == name and old in given]
+            if name in given or upstream:
+                try:
+                    settings[name] = operator.portable(name if name in variables else upstream[0])
+                except AnsibleError:  # its template needs the variables of a VM
+                    settings[name] = Secret(None)
+        return [settings_file(settings, for_sharing(self._templar, self._loader))]
