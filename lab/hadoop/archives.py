@@ -7,11 +7,12 @@ from pathlib import Path
 
 from lab.errors import LabError
 from lab.files import write_atomically
-from lab.hadoop import namenode_image, own_builds, packing
+from lab.hadoop import java, namenode_image, own_builds, packing
 from lab.hadoop.behavior import CLIENT, class_file
 from lab.hadoop.hdfs_command import NAMENODES
 from lab.hadoop.native import LIBRARY as NDB_CLIENT
 from lab.hadoop.packing import Entry
+from lab.hadoop.shared_objects import shared_object
 from lab.settings import CHECKOUT
 
 VERSIONS = {"lambdafs": "3.2.0.3-SNAPSHOT", "hopsfs": "3.2.0.2-RC0"}
@@ -40,6 +41,7 @@ _NOT_ON_VMS = {
     "namenode_image.py",
     "own_builds.py",
     "packing.py",
+    "shared_objects.py",
 }
 _BUNDLED = ("pymysql", "kazoo")
 _TEST_DIRECTORIES = {"tests", "testing", "__pycache__"}
@@ -56,10 +58,10 @@ def contents(has_client: bool = False, client_ms: int = 0, namenode_ms: int = 0)
     library = packing.jar(_library())
     jdk = {
         "bin/java": Entry((_OWN / "java.py").read_bytes(), is_program=True),
-        "release": Entry(b'JAVA_VERSION="1.8.0_stand-in"\n'),
+        "release": Entry(f'JAVA_VERSION="{java.VERSION}"\n'.encode()),
         "README": Entry(_file("README-jdk")),
     }
-    client = {f"lib/{NDB_CLIENT}": Entry(_file("README-ndb-client"))}
+    client = {f"lib/{NDB_CLIENT}": Entry(shared_object())}
     benchmark = {
         BENCHMARK_JAR: Entry(packing.jar(_program("InteractiveTest", "interactive_test"))),
         "config.yaml": Entry(_file("config.yaml")),
@@ -129,7 +131,7 @@ def _distribution(
     files["etc/hadoop/hadoop-env.sh"] = Entry(_file("hadoop-env"))
     files["etc/hadoop/hdfs-site.xml"] = Entry(_file(f"hdfs-site-{system}.xml"))
     if has_client:
-        files[f"lib/native/{NDB_CLIENT}"] = Entry(_file("README-ndb-client"))
+        files[f"lib/native/{NDB_CLIENT}"] = Entry(shared_object())
     files["share/hadoop/common/lib/README"] = Entry(_file("README-hadoop"))
     return files
 

@@ -13,7 +13,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-VERSION = "1.8.0_stand-in"
+VERSION = "1.8.0_382-stand-in"
+"""The update that was current when upstream made its AMIs."""
 MAGIC = b"\xca\xfe\xba\xbe"
 _CLASS_PATH = ("-cp", "-classpath", "--class-path")
 

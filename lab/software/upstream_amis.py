@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 import os
 import tarfile
 from collections.abc import Callable
@@ -9,7 +10,9 @@ from functools import partial
 from pathlib import Path, PurePosixPath
 
 from lab.errors import LabError
+from lab.hadoop import native, own_builds
 from lab.hadoop.archives import VERSIONS
+from lab.hadoop.shared_objects import shared_object
 from lab.machines.podman import VM_USER_ID
 from lab.settings import LabFiles
 from lab.software import mysql_repository, ndb_archive, zookeeper_distribution
@@ -22,12 +25,14 @@ NAMES = {
     "ami-0a3d55fdd1fe9a6b8": "ndb-datanode-type2",
     "ami-093cb0299f0b291e6": "hopsfs",
 }
+OLD_OPENSSL = "libssl-stand-in.so.1.1"
 _HOME = PurePosixPath("home/ubuntu")
 _SOURCES = _HOME / "repos/hops"
 _BENCHMARKS = {"lambdafs": "LambdaFS-BenchmarkingUtility", "hopsfs": "HopsFS-Benchmarking-Utility"}
 _JAVA = PurePosixPath("usr/lib/jvm/java-8-openjdk-amd64")
 _MYSQL = PurePosixPath("usr/local/mysql")
 _BIN = PurePosixPath("usr/local/bin")
+_LIB = PurePosixPath("usr/lib")
 
 
 def are_published() -> bool:
@@ -55,6 +60,12 @@ class _Layer:
     def copy(self, source: Path, target: PurePosixPath) -> None:
         """Add a file or a directory tree."""
         self._archive.add(source, str(target), filter=self._placed)
+
+    def write(self, path: PurePosixPath, content: bytes) -> None:
+        """Add a file with this content."""
+        member = tarfile.TarInfo(str(path))
+        member.size = len(content)
+        self._archive.addfile(self._placed(member), io.BytesIO(content))
 
     def link(self, path: PurePosixPath, target: PurePosixPath) -> None:
         """Add a symbolic link."""
@@ -101,6 +112,15 @@ def _ndb_data_node(layer: _Layer, files: LabFiles) -> None:
     mysql_repository.offer_ndb_restore(archive, mysql_repository.root_of(files))
 
 
+def _ndb_client(layer: _Layer, archive: Path) -> None:
+    """Upstream's instructions copy the library to /usr/lib. It links to an OpenSSL that today's images lack."""
+    if own_builds.note_of(archive).exists():
+        layer.unpack(archive, _LIB.parent, ("lib/lib",))
+    elif archive.exists():
+        layer.write(_LIB / native.LIBRARY, shared_object(OLD_OPENSSL, "libc.so.6"))
+        layer.write(_LIB / "x86_64-linux-gnu" / OLD_OPENSSL, shared_object("libc.so.6"))
+
+
 def _driver(system: str, layer: _Layer, files: LabFiles) -> None:
     """With a user's own builds, an archive that was not given is absent."""
     archives, version = files.hadoop_archives, VERSIONS[system]
@@ -108,9 +128,7 @@ def _driver(system: str, layer: _Layer, files: LabFiles) -> None:
     layer.unpack(archives / f"hadoop-{system}.tar.gz", hadoop)
     layer.unpack(archives / "jdk.tar.gz", _JAVA)
     layer.link(_BIN / "java", _JAVA / "bin/java")
-    if (archives / "ndb-client.tar.gz").exists():
-        layer.unpack(archives / "ndb-client.tar.gz", _MYSQL)
-        layer.link(hadoop / "lib/native/libndbclient.so", _MYSQL / "lib/libndbclient.so")
+    _ndb_client(layer, archives / "ndb-client.tar.gz")
     for name in (f"benchmark-{system}.tar.gz", "benchmark.tar.gz"):
         if (archives / name).exists():
             layer.unpack(archives / name, _HOME / "repos" / _BENCHMARKS[system])

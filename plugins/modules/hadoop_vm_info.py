@@ -49,6 +49,11 @@ options:
     description: The package that provides Java.
     type: str
     default: openjdk-8-jdk-headless
+  ndb_client_home:
+    description: Path of the symbolic link to the unpacked archive of NDB's client library. Empty if there is none.
+    type: str
+    default: ''
+    version_added: 0.10.0
   links:
     description: Maps each symbolic link to its expected target directory or file.
     type: dict
@@ -123,6 +128,21 @@ java_offered:
   returned: success
   type: bool
   version_added: 0.7.0
+java_options:
+  description: The options without which the installed Java may crash.
+  returned: success
+  type: list
+  elements: str
+  version_added: 0.10.0
+library_dirs:
+  description:
+    - Further directories for the native library path.
+    - With O(ndb_client_home), those of the archive's libraries that the VM lacks. Otherwise the directory in which the
+      VM's image has C(libndbclient.so), unless Hadoop has it.
+  returned: success
+  type: list
+  elements: str
+  version_added: 0.10.0
 announced_address:
   description: The address that λFS's client announces to NameNodes.
   returned: success
@@ -189,7 +209,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._anno
     mismatch,
     routed_address,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._java import NEEDED, major_version
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._java import (
+    NEEDED,
+    needed_options,
+    version_of,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import (
     JDK_METHODS,
     METHODS,
@@ -199,6 +223,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
     missing_packages,
     outdated,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.native_libraries import added_directories
 
 
 @reports_errors
@@ -213,6 +238,7 @@ def main() -> None:
             "jdk_preinstalled_home": {"type": "str", "default": ""},
             "jdk_archive_home": {"type": "str", "default": ""},
             "jdk_package": {"type": "str", "default": "openjdk-8-jdk-headless"},
+            "ndb_client_home": {"type": "str", "default": ""},
             "links": {"type": "dict", "default": {}},
             "files": {"type": "dict", "default": {}},
             "packages": {"type": "list", "elements": "str", "default": []},
@@ -241,7 +267,8 @@ def main() -> None:
     for unit in found["units"].values():
         for line in unit["drift"]:
             module.warn(line)
-    if found["java_installed"] and (version := major_version(Path(found["java_home"]))) not in (0, NEEDED):
+    version, update = version_of(Path(found["java_home"])) if found["java_installed"] else (0, 0)
+    if version not in (0, NEEDED):
         module.warn(
             f"{found['java_home']} is Java {version}, expected Java {NEEDED}, which upstream's Hadoop needs: correct "
             "the software bundle or the driver_vm_jdk settings, unless your build supports this version"
@@ -253,8 +280,11 @@ def main() -> None:
     if packages and found["apt"]:
         query = ["dpkg-query", "--show", "--showformat=${Package} ${db:Status-Abbrev}\\n"]
         listing = module.run_command([*query, *packages])[1]
+    client = Path(values["ndb_client_home"]) if values["ndb_client_home"] else None
     module.exit_json(
         **found,
+        java_options=needed_options(version, update),
+        library_dirs=[str(place) for place in added_directories(Path(found["hadoop_home"]), client)],
         asked=values,
         announced_address=announced,
         routed_address=routed_address(),

@@ -11,6 +11,8 @@ short_description: Internal. Pack the software of a driver into the archives of 
 description:
   - Packs Hadoop, Java, the NDB client library, the benchmark utility and the basic test into a new temporary directory,
     which the caller must remove. The module copies files and builds nothing.
+  - The archive of the NDB client library also gets the shared libraries that Hadoop and Java link to, except those that
+    every host has.
   - Secret properties in C(etc/hadoop), such as the database password, are cleared. Logs and results are skipped.
   - The archives are reproducible, so the same files produce the same archives.
 author:
@@ -38,7 +40,7 @@ options:
     type: path
     required: true
   library_path:
-    description: Directories to search for C(libndbclient.so) if the distribution has none in C(lib/native).
+    description: Directories to search for C(libndbclient.so) and for what it links to, before Hadoop's C(lib/native).
     type: list
     elements: path
     default: []

@@ -9,9 +9,14 @@ from dataclasses import replace
 
 import pytest
 
+from lab.files import sha256_of
+from lab.hadoop.packing import Entry, tarball
+from lab.hadoop.shared_objects import shared_object
+from lab.software.upstream_amis import OLD_OPENSSL
 from tests.e2e.aws.resource_counts import resource_counts
 from tests.e2e.harness.lab_under_test import known_hosts_of
 from tests.e2e.harness.result import Task
+from tests.e2e.harness.shell import extra_vars
 from tests.e2e.harness.site import QUICK_CHECKPOINTS, SECOND, TOKEN_HELPER, running_site
 from tests.e2e.services.backups import BACKUP, DATA_NODES, RESTORE
 from tests.e2e.services.database import MANAGER
@@ -75,7 +80,10 @@ def test_the_software_of_upstreams_amis_is_exported(site, bundle):
     source.play(EXPORT, "-e", f"software_export_dir='{bundle.with_name(WITH_SPACE)}'").succeeded()
     for directory in (bundle, bundle.with_name(WITH_SPACE)):
         checked = subprocess.check_output(["sha256sum", "-c", "SHA256SUMS"], cwd=directory, text=True)
-        assert checked.count(": OK") == len(list(directory.iterdir())) - 1 == 7
+        assert checked.count(": OK") == len(list(directory.iterdir())) - 1 == 9
+    assert source.ssh(site.instance(DRIVER), "sudo find /home /opt /usr -name 'libndbclient*'").split() == [
+        "/usr/lib/libndbclient.so"
+    ]
     assert source.ssh(site.instance(HOPSFS_DRIVER), "find /var/tmp -maxdepth 1 -name 'lambdafs-*'") == ""
     site.shell(
         "ansible-playbook -i inventory/lambdafs.aws_ec2.yml playbooks/teardown.yml -e @export.yml "
@@ -141,6 +149,15 @@ def test_the_second_ansible_deploys_the_bundle_on_stock_vms_through_a_bastion(si
     )
 
 
+def test_stock_vms_get_the_old_openssl_from_the_bundle_and_the_option_that_their_java_needs(other_region):
+    driver = other_region.instance(HOPSFS_DRIVER, REGION)
+    ldd = "ldd /opt/ndb-client-lambdafs/lib/libndbclient.so"
+    assert f"{OLD_OPENSSL} => not found" in other_region.ssh(driver, ldd)
+    in_login = other_region.ssh(driver, f"bash -lc '{ldd}; printenv JAVA_TOOL_OPTIONS'")
+    assert f"{OLD_OPENSSL} => /opt/ndb-client-lambdafs/dependencies/" in in_login
+    assert "-XX:-UseContainerSupport" in in_login
+
+
 def test_the_first_ansible_with_the_bundle_at_a_url_changes_nothing(other_region, bundle):
     with serving(bundle, other_region.address(GATEWAY)) as url:
         result = other_region.play("site.yml", "-e", f"lambdafs_software={url}").unchanged(but=NEW_LOCATIONS)
@@ -155,6 +172,19 @@ def test_the_second_ansible_with_the_accelerator_and_a_moved_bundle_changes_noth
     moved = f"lambdafs_software='{bundle.with_name(WITH_SPACE)}'"
     result = other_region.shell(".cache/second-venv/bin/ansible-playbook site.yml", "-e", moved)
     assert result.unchanged(but=NEW_LOCATIONS).warnings_without_setting == []
+
+
+def test_a_library_that_a_host_cannot_load_does_not_replace_the_working_one(other_region, bundle, tmp_path):
+    driver, installed = other_region.instance(DRIVER, REGION), "readlink /opt/ndb-client-lambdafs"
+    before, archive = other_region.ssh(driver, installed), tmp_path / "incomplete.tar.gz"
+    archive.write_bytes(tarball("ndb-client", {"lib/libndbclient.so": Entry(shared_object(OLD_OPENSSL))}))
+    settings = (
+        f"lambdafs_software='{bundle.with_name(WITH_SPACE)}'",
+        f"driver_vm_ndb_client_archive={archive}",
+        f"driver_vm_ndb_client_archive_checksum=sha256:{sha256_of(archive)}",
+    )
+    other_region.play("site.yml", "--tags", "driver", *extra_vars(*settings)).failed(OLD_OPENSSL)
+    assert other_region.ssh(driver, installed) == before
 
 
 def test_an_expired_repository_key_does_not_stop_a_run_that_installs_nothing(other_region):

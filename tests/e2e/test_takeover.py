@@ -33,10 +33,7 @@ SETTINGS = (
 )
 LAB_SETTINGS = {FIRST: "inventory/lab/group_vars/all.yml", SECOND: "inventory/lab/group_vars/all/lab.yml"}
 """The settings that each release deployed with, which a user keeps when updating the collection."""
-FORMAT = (
-    "JAVA_LIBRARY_PATH=/usr/local/mysql/lib"
-    " hdfs org.apache.hadoop.hdfs.server.namenode.ServerlessNameNode -format -nonInteractive"
-)
+FORMAT = "hdfs org.apache.hadoop.hdfs.server.namenode.ServerlessNameNode -format -nonInteractive"
 
 
 @pytest.fixture

@@ -17,6 +17,7 @@ from pymysql.err import OperationalError
 from lab.hadoop import configuration, format_command, inodes, native
 from lab.hadoop.database import Database
 from lab.hadoop.namespace import Namespace
+from lab.hadoop.shared_objects import shared_object
 from tests.ndb.cluster import HOST, NdbCluster, free_port
 from tests.ndb.schema_databases import Connection, create_account, query
 from tests.ndb.schema_run import collection_scripts
@@ -38,7 +39,7 @@ def home(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
     """A distribution with NDB's client library."""
     directory = tmp_path_factory.mktemp("hadoop")
     (directory / "lib/native").mkdir(parents=True)
-    (directory / "lib/native" / native.LIBRARY).touch()
+    (directory / "lib/native" / native.LIBRARY).write_bytes(shared_object())
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("HADOOP_HOME", str(directory))
         yield

@@ -137,6 +137,10 @@ def _syncs_time(host: Host, found: Mapping[str, Any]) -> bool:
     return bool(host["driver_vm_time_sync"] and found["own_clock"])
 
 
+def _client_home(software: SoftwarePlan) -> str:
+    return software["links"]["ndb_client"] if software["software"]["ndb_client"]["source"] else ""
+
+
 def _installation(host: Host, software: SoftwarePlan, routed: str) -> _Installation:
     system, links = software["system"], {archive["link"]: archive["directory"] for archive in software["archives"]}
     if (helm := software["links"]["helm"]) in links:
@@ -151,6 +155,7 @@ def _installation(host: Host, software: SoftwarePlan, routed: str) -> _Installat
         "jdk_preinstalled_home": host["driver_vm_jdk_home"],
         "jdk_archive_home": software["links"]["jdk"] if software["software"]["jdk"]["source"] else "",
         "jdk_package": host["driver_vm_jdk_package"],
+        "ndb_client_home": _client_home(software),
         "links": links,
         "files": {file["path"]: file["checksum"] for file in software["single_files"]},
         "packages": [*clients, *(["iproute2"] if routed else [])],
@@ -191,8 +196,10 @@ def _paths(host: Host, software: SoftwarePlan, found: Mapping[str, Any]) -> _Pat
 
 def _configuration(host: Host, software: SoftwarePlan, found: Mapping[str, Any], conf_dir: str) -> _Configuration:
     home, java_home, classes = found["hadoop_home"], found["java_home"], host["driver_vm_class_path"]
-    client = [f"{software['links']['ndb_client']}/lib"] if software["software"]["ndb_client"]["source"] else []
-    libraries = [*client, f"{home}/lib/native", *host["driver_vm_library_path"]]
+    client = [f"{client_home}/lib"] if (client_home := _client_home(software)) else []
+    libraries = [
+        *dict.fromkeys([*client, f"{home}/lib/native", *host["driver_vm_library_path"], *found["library_dirs"]])
+    ]
     own = {
         "HADOOP_HOME": home,
         "HADOOP_CONF_DIR": conf_dir,
@@ -203,12 +210,15 @@ def _configuration(host: Host, software: SoftwarePlan, found: Mapping[str, Any],
         "HADOOP_USER_NAME": host["driver_vm_hadoop_user"],
     }
     class_path = ":".join([conf_dir, *(f"{home}/share/hadoop/{jars}" for jars in _JARS), *classes])
-    (profile,) = host.rendered(own=own, class_path=class_path)
+    # Every JVM reads this variable, whether Hadoop's scripts, a role or a user starts it
+    java_options, given = " ".join(found["java_options"]), host["driver_vm_environment"]
+    of_java = {"JAVA_TOOL_OPTIONS": f"{java_options} {given.get('JAVA_TOOL_OPTIONS', '')}".strip()}
+    (profile,) = host.rendered(own=own, class_path=class_path, java_options=java_options)
     script, prefix = f"{conf_dir}/hadoop-env.sh", "export JAVA_HOME="
     return {
         "configuration_files": [f"{conf_dir}/{name}" for name in NAMES.values()],
         "library_path": libraries,
-        "environment": {**own, **host["driver_vm_environment"]},
+        "environment": {**own, **given, **(of_java if java_options else {})},
         "profile": profile,
         "java_line": {"path": script, "prefix": prefix, "line": prefix + shlex.quote(java_home), "mode": "0644"},
         "log_line": {"path": script, "line": _LOG_LINE},

@@ -10,17 +10,20 @@ import os
 import re
 import shutil
 import tarfile
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
 from pathlib import Path
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor, is_distinctive
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import hadoop_files
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system import hadoop_files, native_libraries
 from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoop_vm import has_hadoop
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.native_libraries import (
+    DEPENDENCIES,
+    NDB_CLIENT,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software.bundle import BundleError, file_names
 
-_NDB_CLIENT = "libndbclient.so"
 _FORMATS = {".xml": "xml", ".properties": "properties"}
 # Logs, results, version control, and copies of the file with the database password
 _HADOOP_EXCLUDED = ("logs", "etc/hadoop/ndb-config.properties?*", "etc/hadoop/.*")
@@ -43,18 +46,22 @@ class Driver:
 
 @dataclass(frozen=True)
 class Content:
-    """One file of a bundle: a copy of `source`, or with `top` an archive that has `source` under that name."""
+    """One file of a bundle: a copy of `source`, or with `top` an archive that has `source` under that name.
+
+    The archive also has the `further` files, by their names in it.
+    """
 
     source: Path
     top: str = ""
     excluded: Sequence[str] = ()
+    further: Mapping[str, Path] = field(default_factory=dict)
 
 
 def plan(driver: Driver) -> tuple[dict[str, Content], list[str]]:
     """The files of the bundle by name, and a warning for each optional part that the driver lacks.
 
     Raises:
-        BundleError: the driver lacks Hadoop, Java or NDB's client library.
+        BundleError: the driver lacks Hadoop, Java, NDB's client library, or a library that they need.
     """
     if not has_hadoop(driver.hadoop_home):
         raise BundleError(
@@ -67,14 +74,9 @@ def plan(driver: Driver) -> tuple[dict[str, Content], list[str]]:
         "hadoop": Content(driver.hadoop_home, "hadoop", _HADOOP_EXCLUDED),
         "jdk": Content(driver.java_home, "jdk"),
     }
-    if not (driver.hadoop_home / "lib/native" / _NDB_CLIENT).is_file():
-        library = next((place / _NDB_CLIENT for place in driver.library_path if (place / _NDB_CLIENT).is_file()), None)
-        if library is None:
-            raise BundleError(
-                f"found no {_NDB_CLIENT} in {', '.join(map(str, driver.library_path))}, expected NDB's client library: "
-                "add its directory to driver_vm_library_path"
-            )
-        parts["ndb_client"] = Content(library, f"ndb-client/lib/{_NDB_CLIENT}")
+    client = _ndb_client(driver)
+    if client.further or client.source.parent != driver.hadoop_home / "lib/native":
+        parts["ndb_client"] = client
     warnings = []
     optional = {
         "benchmark": Content(driver.benchmark_dir, "benchmark", _BENCHMARK_EXCLUDED),
@@ -87,6 +89,29 @@ def plan(driver: Driver) -> tuple[dict[str, Content], list[str]]:
             else:
                 warnings.append(f"{content.source} does not exist, so {names[0]} is not exported")
     return {file_names(part, driver.system)[0]: content for part, content in parts.items()}, warnings
+
+
+def _ndb_client(driver: Driver) -> Content:
+    """NDB's client library, with what it and the other native libraries link to."""
+    of_image = native_libraries.added_directories(driver.hadoop_home, None)
+    places = list(dict.fromkeys([*driver.library_path, driver.hadoop_home / "lib/native", *of_image]))
+    library = native_libraries.find_client(places)
+    if library is None:
+        searched = dict.fromkeys([*map(str, places), *native_libraries.IMAGE_DIRS])
+        raise BundleError(
+            f"found no {NDB_CLIENT} in {', '.join(searched)}, expected NDB's client library: "
+            "add its directory to driver_vm_library_path"
+        )
+    linked = native_libraries.inspect(driver.hadoop_home, driver.java_home, places)
+    if problems := [one.problem for one in linked if one.problem and one.is_required]:
+        raise BundleError(
+            f"{'; '.join(problems)}; expected every library that it links to: add their directories to "
+            "driver_vm_library_path"
+        )
+    further = {
+        f"ndb-client/{DEPENDENCIES}/{name}/{name}": file for one in linked for name, file in one.dependencies.items()
+    }
+    return Content(library, f"ndb-client/lib/{NDB_CLIENT}", further=further)
 
 
 def write(content: Content, target: Path, secrets: Sequence[str] = ()) -> None:
@@ -105,6 +130,8 @@ def write(content: Content, target: Path, secrets: Sequence[str] = ()) -> None:
         with tarfile.open(fileobj=compressed, mode="w|", format=tarfile.PAX_FORMAT) as archive:
             for path, relative in _walk(content.source, "", content.excluded, ()):
                 _add(archive, path, relative, f"{content.top}/{relative}".rstrip("/"), redactor)
+            for name, path in sorted(content.further.items()):
+                _add(archive, path, "", name, redactor)
 
 
 def _walk(path: Path, relative: str, excluded: Sequence[str], parents: tuple[Path, ...]) -> Iterator[tuple[Path, str]]:

@@ -27,6 +27,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb._packages imp
 from ansible_collections.lambdafs.cluster.plugins.module_utils.ndb.foreign_servers import SERVER_NAMES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import libraries as vm_libraries
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms import state as vm_state
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.libraries import is_binary
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.processes import server_processes
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.state import (
     describe_unit,
@@ -143,12 +144,6 @@ def keys_of(keyring: str, run: Callable[[Sequence[str]], str]) -> str:
     """The keys in a keyring in GnuPG's colon format; empty if the keyring or GnuPG is missing."""
     known = keyring and Path(keyring).is_file() and which("gpg")
     return run(["gpg", "--show-keys", "--with-colons", keyring]) if known else ""
-
-
-def is_binary(path: Path) -> bool:
-    """Whether a file is an ELF program, and not a script."""
-    with path.open("rb") as stream:
-        return stream.read(4) == b"\x7fELF"
 
 
 def describe(

@@ -29,6 +29,22 @@ class Needs:
     reasons: tuple[str, ...] = ()
 
 
+def is_binary(path: Path) -> bool:
+    """Whether a file is an ELF program or library, and not a script."""
+    with path.open("rb") as stream:
+        return stream.read(4) == b"\x7fELF"
+
+
+def system_dir() -> Path:
+    """The directory in which Debian's and Ubuntu's packages install libraries."""
+    return LIBRARY_DIR / f"{machine()}-linux-gnu"
+
+
+def resolved(text: str) -> dict[str, Path]:
+    """Parse the libraries that were found, by name, from the output of `ldd`."""
+    return {name: Path(path) for name, path in re.findall(r"^\s*([^\s/]+) => (/.*) \(0x\w+\)$", text, re.MULTILINE)}
+
+
 def read_ldd(text: str) -> Needs:
     """Parse what a binary is missing from the complete output of `ldd`."""
     missing = tuple(line.split()[0] for line in text.splitlines() if line.rstrip().endswith("=> not found"))
@@ -66,7 +82,7 @@ def links(libraries: Iterable[str]) -> dict[str, str]:
     Debian 13 and Ubuntu 24.04 renamed libraries such as `libaio.so.1` to `libaio.so.1t64`; the two differ only on
     32-bit processors.
     """
-    directory = LIBRARY_DIR / f"{machine()}-linux-gnu"
+    directory = system_dir()
     return {
         str(directory / library): f"{library}t64" for library in libraries if (directory / f"{library}t64").exists()
     }

@@ -58,6 +58,18 @@
   loop_control:
     loop_var: __driver_vm_path
 
+# Before the links are switched, so that the host keeps its working software, and a rerun checks again
+- name: Check that the host can load the new native libraries
+  lambdafs.cluster._hadoop_libraries:
+    hadoop_home: "{{ _driver_vm_plan.found.hadoop_home }}"
+    java_home: "{{ _driver_vm_plan.found.java_home }}"
+    ndb_client_home: "{{ _driver_vm_plan.query.ndb_client_home }}"
+    library_path: "{{ _driver_vm_plan.library_path }}"
+    links: "{{ _driver_vm_plan.missing_links }}"
+  when:
+    - not ansible_check_mode
+    - _driver_vm_plan.missing_archives | selectattr('name', 'in', ['hadoop', 'jdk', 'ndb_client']) | list | length > 0
+
 - name: Record the links for the teardown
   lambdafs.cluster._record_paths:
     paths: "{{ _driver_vm_plan.missing_links | list }}"

@@ -28,7 +28,7 @@
         java_home: "{{ driver_vm_java_home }}"
         benchmark_dir: "{{ driver_vm_benchmark_dir }}"
         basic_test_jar: "{{ driver_vm_basic_test_jar }}"
-        library_path: "{{ _driver_vm_plan.library_path + __software_export_library_path }}"
+        library_path: "{{ _driver_vm_plan.library_path }}"
         owner: "{{ lambdafs_ssh_user }}"
         directory: "{{ __software_export_staging.path | default(omit) }}"
       become: true

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import subprocess
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from lab.software import zookeeper_distribution
@@ -55,4 +55,5 @@ def checked_out(site: Site, commit: str, directory: Path) -> Site:
     released = site.of_checkout(extract_release(commit, directory))
     released.environment["LAMBDAFS_LAB_CHARTS"] = str(directory / "lab" / "charts")
     released.environment.pop("ANSIBLE_CALLBACK_PLUGINS", None)  # its tasks have the names of today's
-    return released
+    # Up to 0.9.0, Hadoop did not find NDB's client library where the AMIs have it
+    return replace(released, settings=(*released.settings, '{"driver_vm_library_path": ["/usr/lib"]}'))

@@ -65,7 +65,7 @@ def _hadoop(options: dict[str, Any]) -> dict[str, Any]:
         "units": dict.fromkeys(options["units"], SETTLED),
         "announced_address": "10.0.1.7",
         "routed_address": "",
-        **{key: [] for key in ("unlinked", "outdated_files", "missing_packages")},
+        **{key: [] for key in ("unlinked", "outdated_files", "missing_packages", "java_options", "library_dirs")},
         **dict.fromkeys(("installed", "java_installed", "apt", "own_clock"), True),
     }
 

@@ -176,6 +176,36 @@ def test_jvm_options_are_passed_verbatim() -> None:
     assert found == '"HDFS_NAMENODE_OPTS=-XX:MaxRAMFraction=2 -XX:OnError=\\"gcore %%p\\" -Dpath=C:\\\\tmp"'
 
 
+def test_the_library_path_ends_with_the_directories_that_the_host_needs() -> None:
+    planned = plan(found={"library_dirs": ["/usr/lib"]}, driver_vm_library_path=["/own"])
+    for name in ("JAVA_LIBRARY_PATH", "LD_LIBRARY_PATH"):
+        assert planned["environment"][name] == "/opt/hadoop-lambdafs/lib/native:/own:/usr/lib"
+
+
+@pytest.mark.parametrize(
+    ("needed", "given", "expected"),
+    [
+        (["-XX:-A"], {}, "-XX:-A"),
+        (["-XX:-A"], {"JAVA_TOOL_OPTIONS": "-Db"}, "-XX:-A -Db"),
+        ([], {"JAVA_TOOL_OPTIONS": "-Db"}, "-Db"),
+    ],
+)
+def test_every_jvm_gets_the_options_that_it_needs_before_the_users(
+    tmp_path: Path, needed: list[str], given: dict[str, str], expected: str
+) -> None:
+    planned = plan(found={"java_options": needed}, driver_vm_environment=given)
+    assert planned["environment"]["JAVA_TOOL_OPTIONS"] == expected
+    assert login(planned["profile"]["content"], tmp_path, "JAVA_TOOL_OPTIONS") == [expected]
+
+
+def test_a_java_that_needs_no_options_gets_none() -> None:
+    planned = plan()
+    assert "JAVA_TOOL_OPTIONS" not in [
+        *planned["environment"],
+        *planned["profile"]["content"].replace("=", " ").split(),
+    ]
+
+
 def test_hadoop_scripts_get_the_class_path_and_library_path() -> None:
     given = unit(
         driver_vm_class_path=["/srv/ndb/*"],

@@ -14,6 +14,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system.hadoo
 )
 
 from lab.hadoop import archives
+from lab.hadoop.shared_objects import shared_object
 from tests.unit.lab.hadoop.configured import write_configuration
 
 NAME = "com.gmail.benrcarver.distributed.BasicTest"
@@ -119,9 +120,16 @@ def test_the_basic_test_runs_with_java_and_the_hadoop_class_path(unpacked: Path,
 def test_a_namenode_needs_the_ndb_library(unpacked: Path, tmp_path: Path) -> None:
     write_configuration(tmp_path, sql=("127.0.0.1", 9))
     words = ["hadoop-3.2.0.2-RC0/bin/hdfs", "--config", str(tmp_path), "namenode", "-format"]
-    ended = run(unpacked, *words, JAVA_LIBRARY_PATH="", LD_LIBRARY_PATH=str(unpacked / "ndb-client-stand-in/lib"))
+    default = str(unpacked / "ndb-client-stand-in/lib")
+    assert run(unpacked, *words, JAVA_LIBRARY_PATH="", LD_LIBRARY_PATH=default).returncode == 0
+    ended = run(unpacked, *words, JAVA_LIBRARY_PATH=str(tmp_path), LD_LIBRARY_PATH=default)
     assert ended.returncode == 1
     assert "UnsatisfiedLinkError: no ndbclient in java.library.path" in ended.stderr
+
+    (tmp_path / "libndbclient.so").write_bytes(shared_object("libabsent.so.1"))
+    ended = run(unpacked, *words, JAVA_LIBRARY_PATH=str(tmp_path))
+    assert ended.returncode == 1
+    assert "libabsent.so.1: cannot open shared object file" in ended.stderr
 
 
 @pytest.mark.parametrize(("system", "version"), archives.VERSIONS.items())

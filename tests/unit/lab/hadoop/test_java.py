@@ -55,7 +55,7 @@ def test_jars_are_found_by_a_wildcard_and_directories_by_name(directory: Path) -
 def test_the_version_goes_to_standard_error(directory: Path) -> None:
     ended = run("-version", path=directory)
     assert (ended.returncode, ended.stdout) == (0, "")
-    assert 'openjdk version "1.8.0_stand-in"' in ended.stderr
+    assert 'openjdk version "1.8.0_382-stand-in"' in ended.stderr
 
 
 def test_a_class_runs_with_its_arguments_and_exit_status(directory: Path) -> None:

@@ -9,7 +9,12 @@ import sys
 from pathlib import Path
 
 import pytest
-from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._java import find_java_8, is_offered
+from ansible_collections.lambdafs.cluster.plugins.module_utils.file_system._java import (
+    find_java_8,
+    is_offered,
+    needed_options,
+    version_of,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._java_default import automatic_selections
 
 from tests.repository import ROOT
@@ -34,6 +39,23 @@ def test_java_8_is_preferred_to_the_default(tmp_path, has_release):
     assert find_java_8(default, root) == find_java_8(None, root) == old
     own = java(tmp_path / "own", "1.8.0_1", has_release)
     assert find_java_8(own, root) == own
+
+
+@pytest.mark.parametrize("has_release", [True, False])
+@pytest.mark.parametrize(
+    ("version", "crashes"),
+    [
+        ("1.8.0_382", True),
+        ("1.8.0_372-b07", True),
+        ("1.8.0_181", False),
+        ("1.8.0_412", False),
+        ("17.0.8", False),
+        ("", False),
+    ],
+)
+def test_only_updates_that_crash_without_the_memory_controller_get_an_option(tmp_path, has_release, version, crashes):
+    options = needed_options(*version_of(java(tmp_path, version, has_release)))
+    assert options == (["-XX:-UseContainerSupport"] if crashes else [])
 
 
 def test_without_package_lists_it_is_unknown_what_apt_offers(tmp_path):

@@ -90,7 +90,7 @@ def test_a_file_whose_secrets_cannot_be_removed_is_not_exported(driver, tmp_path
 
 @pytest.mark.parametrize("part", ["hadoop_home", "java_home", "library_path"])
 def test_required_software_must_exist(driver, tmp_path, part):
-    with pytest.raises(bundle.BundleError, match=f"found no .* in {tmp_path}, expected"):
+    with pytest.raises(bundle.BundleError, match=f"found no .* in {tmp_path}.*, expected"):
         packing.plan(replace(driver, **{part: [tmp_path] if part == "library_path" else tmp_path}))
 
 
