@@ -48,9 +48,7 @@
         region: "{{ lambdafs_region }}"
         vpc_id: "{{ __aws_network_plan.vpc.id }}"
         internet_gateway_id: "{{ __aws_network_resources.internet_gateways | map(attribute='id') | first | default(omit) }}"
-        tags: >-
-          {{ omit if __aws_network_plan.vpc.is_external and not __aws_network_resources.internet_gateways
-             else __lambdafs_tags | combine({'Name': lambdafs_cluster_name ~ '-igw'}) }}
+        tags: "{{ __lambdafs_tags | combine({'Name': lambdafs_cluster_name ~ '-igw'}) }}"
         purge_tags: false
       register: __aws_network_internet_gateway
       when: _aws_network_steps.internet_gateway

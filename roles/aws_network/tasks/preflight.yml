@@ -26,6 +26,14 @@
   register: __aws_network_named
   when: lambdafs_vpc_id is falsy and __aws_network_known.vpcs | length == 0
 
+- name: Find the internet gateway of an existing VPC
+  amazon.aws.ec2_vpc_igw_info:
+    region: "{{ lambdafs_region }}"
+    filters:
+      attachment.vpc-id: "{{ __aws_network_plan.vpc.id }}"
+  register: __aws_network_vpc_gateways
+  when: __aws_network_plan.vpc.is_external
+
 # The modules that create subnets and security groups would take over one with the same CIDR or name
 - name: List all subnets of the VPC
   amazon.aws.ec2_vpc_subnet_info:

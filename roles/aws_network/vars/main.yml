@@ -22,6 +22,7 @@ __aws_network_wanted:
   nat_gateway: "{{ lambdafs_nat_gateway | bool }}"
   zones: "{{ __lambdafs_availability_zones }}"
   vpc_subnets: "{{ __aws_network_vpc_subnets.subnets | default([]) }}"
+  vpc_gateways: "{{ __aws_network_vpc_gateways.internet_gateways | default([]) | map(attribute='internet_gateway_id') }}"
 __aws_network_created:
   vpc: "{{ __aws_network_vpc | default({}) }}"
   internet_gateway: "{{ __aws_network_internet_gateway | default({}) }}"

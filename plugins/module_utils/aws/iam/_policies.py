@@ -233,11 +233,8 @@ def _general(scope: Scope) -> list[Statement]:
 
 
 def _existing_vpc(scope: Scope) -> list[Statement]:
-    """A gateway that such a VPC lacks is created without tags, because it belongs to the VPC."""
-    actions = """ec2:AttachInternetGateway CreateInternetGateway CreateNatGateway CreateRouteTable CreateSecurityGroup
-        CreateSubnet"""
-    resources = (scope.arn("ec2", f"vpc/{scope.vpc_id}"), scope.arn("ec2", "internet-gateway/*"))
-    return [allow(actions, *resources)] if scope.vpc_id else []
+    actions = "ec2:CreateNatGateway CreateRouteTable CreateSecurityGroup CreateSubnet"
+    return [allow(actions, scope.arn("ec2", f"vpc/{scope.vpc_id}"))] if scope.vpc_id else []
 
 
 def _kubernetes(scope: Scope) -> list[Statement]:

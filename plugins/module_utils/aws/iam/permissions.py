@@ -48,7 +48,6 @@ _OPTIONAL = frozenset(
 # The simulator denies an action on an ARN of another resource type, even to administrators. These actions apply to
 # another type than the first one of their statement
 _RESOURCE_TYPES = {
-    "ec2:CreateInternetGateway": "internet-gateway",
     "eks:*Access*": "access-entry",
     "eks:*Addon": "addon",
 }

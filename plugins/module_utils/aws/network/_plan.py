@@ -31,7 +31,8 @@ def network_plan(
         resources: the deployment's resources at the start of the run, from aws_deployment_info.
         vpcs: the VPCs that were found by ID, by the deployment's tags or by name.
         wanted: `cluster_name`, `region`, `tags`, `vpc_id`, `vpc_name`, `vpc_cidr`, `public_cidrs`, `private_cidrs`
-            and `nat_gateway`; and `vpc_subnets`, all subnets of the VPC, if one of the deployment's is missing.
+            and `nat_gateway`; `vpc_subnets`, all subnets of the VPC, if one of the deployment's is missing; and
+            `vpc_gateways`, the IDs of the internet gateways of an external VPC.
         created: the results of this run's tasks for the `vpc`, `internet_gateway`, `subnets` and `nat_gateway`.
     """
     vpc = _vpc(vpcs, wanted, created["vpc"])
@@ -43,11 +44,7 @@ def network_plan(
         ),
     ]
     public_ids, private_ids = (subnet_ids(wanted[key], subnets) for key in ("public_cidrs", "private_cidrs"))
-    attached = [
-        gateway["id"]
-        for gateway in resources["internet_gateways"]
-        if has_tags(gateway, wanted["tags"]) and [one["vpc_id"] for one in gateway["attachments"]] == [vpc["id"]]
-    ]
+    attached = wanted["vpc_gateways"] if vpc["is_external"] else _own_gateways(resources, vpc["id"], wanted["tags"])
     available = [
         gateway["id"]
         for gateway in resources["nat_gateways"]
@@ -68,14 +65,31 @@ def network_plan(
     ]
     return {
         "vpc": vpc,
-        "internet_gateway": {"id": internet_id, "is_current": bool(attached)},
+        "internet_gateway": {"id": internet_id, "is_current": vpc["is_external"] or bool(attached)},
         "nat_gateway": {"id": nat_id, "is_current": bool(available)},
         "public": public,
         "private": private,
         "problems": vpc["problems"]
         or [*fixed_setting_problems(resources["subnets"], wanted)]
+        or ([_private_vpc_problem(vpc["id"])] if vpc["is_external"] and not attached else [])
         or [*overlaps, *public["problems"], *private["problems"]],
     }
+
+
+def _own_gateways(resources: Mapping[str, Sequence[Resource]], vpc_id: str, tags: Mapping[str, str]) -> list[str]:
+    return [
+        gateway["id"]
+        for gateway in resources["internet_gateways"]
+        if has_tags(gateway, tags) and [one["vpc_id"] for one in gateway["attachments"]] == [vpc_id]
+    ]
+
+
+def _private_vpc_problem(vpc_id: str) -> str:
+    return (
+        f"Found no internet gateway in the existing VPC {vpc_id}, expected one for the deployment's public subnets. "
+        "The collection never connects a VPC of others to the internet: set lambdafs_subnet_ids to deploy into its "
+        "private subnets, or use another VPC."
+    )
 
 
 def _vpc(vpcs: Sequence[Resource], wanted: Mapping[str, Any], created: Resource) -> dict[str, Any]:

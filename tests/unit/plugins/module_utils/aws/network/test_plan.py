@@ -15,6 +15,7 @@ WANTED = {
     "private_cidrs": ["10.0.3.0/24"],
     "nat_gateway": True,
     "vpc_subnets": [],
+    "vpc_gateways": ["igw-2"],
 }
 VPC = {
     "id": "vpc-1",
@@ -177,6 +178,14 @@ def test_check_mode_uses_placeholders():
 def test_an_external_vpc_is_used_as_it_is(vpc_id):
     found = plan(vpcs=[EXTERNAL | {"enable_dns_support": False}], vpc_id=vpc_id)["vpc"]
     assert found == {"id": "vpc-2", "exists": True, "is_external": True, "is_current": True, "problems": []}
+
+
+@pytest.mark.parametrize("vpc_id", ["", "vpc-2"])
+def test_an_external_vpc_never_gets_an_internet_gateway(vpc_id):
+    connected, private = (plan(EMPTY, [EXTERNAL], vpc_id=vpc_id, vpc_gateways=ids) for ids in (["igw-2"], []))
+    assert (connected["internet_gateway"], connected["problems"]) == ({"id": "igw-2", "is_current": True}, [])
+    (problem,) = private["problems"]
+    assert (private["internet_gateway"]["is_current"], "lambdafs_subnet_ids" in problem) == (True, True)
 
 
 def test_the_vpc_of_another_deployment_is_not_selected_by_name():
