@@ -3,3 +3,8 @@ security_fixes:
   - >-
     aws_network - an existing VPC without an internet gateway is rejected. Earlier releases attached one without tags, which the
     teardown left behind. If you have deployed into such a VPC, delete that gateway after the teardown.
+  - >-
+    A run without the settings file no longer creates a second VPC, security group, EKS cluster or OpenWhisk release, opens SSH or
+    the Kubernetes API, adds a NAT gateway or a load balancer, or turns off the control plane's logs. To return to the default of
+    such a setting, set it explicitly. Run ``site.yml`` once with your settings, so that the deployment remembers
+    ``lambdafs_nat_gateway`` and OpenWhisk's namespace and release.

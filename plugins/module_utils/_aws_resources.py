@@ -36,6 +36,11 @@ def select_security_group(groups: Iterable[Resource], name: str, cluster_name: s
     return next((by_name[one] for one in group_names(name, cluster_name) if one in by_name), {})
 
 
+def vm_groups(groups: Iterable[Resource]) -> list[Resource]:
+    """Return the groups that a deployment has created for its VMs. Those of Kubernetes can have the same tags."""
+    return [group for group in groups if group["description"].startswith("Members of cluster ")]
+
+
 def tagged(resources: Sequence[Resource], tags: Mapping[str, str]) -> list[Resource]:
     """Return the resources that have these tags."""
     return [resource for resource in resources if has_tags(resource, tags)]

@@ -141,6 +141,20 @@ options:
     elements: str
     default: []
     version_added: 0.2.0
+  settings:
+    description:
+      - Settings of the collection to compare with an existing deployment, by name. If empty, none is compared.
+      - They are C(lambdafs_security_group_name), C(lambdafs_operator_cidrs), C(lambdafs_eks_logging),
+        C(lambdafs_eks_authentication_mode) and the three that begin with C(lambdafs_eks_endpoint_).
+    type: dict
+    default: {}
+    version_added: 0.10.0
+  omitted_settings:
+    description: Names of the O(settings) that the user has not set. A default that weakens the deployment is a problem.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.10.0
   policy:
     description:
       - IAM policy whose permissions the principal must have, checked with the IAM policy simulator. If empty, no
@@ -301,6 +315,8 @@ ARGUMENT_SPEC = {
     "eks_version": {"type": "str", "default": ""},
     "eks_authentication_mode": {"type": "str", "default": ""},
     "eks_public_cidrs": {"type": "list", "elements": "str", "default": []},
+    "settings": {"type": "dict", "default": {}},
+    "omitted_settings": {"type": "list", "elements": "str", "default": []},
     "policy": {"type": "dict", "default": {}},
     "fail": {"type": "bool", "default": True},
     "defer_vcpu_quota": {"type": "bool", "default": False},
@@ -325,6 +341,8 @@ def examine_account(module: AnsibleAWSModule) -> Report:
         eks_version=params["eks_version"],
         eks_authentication_mode=params["eks_authentication_mode"],
         eks_public_cidrs=params["eks_public_cidrs"],
+        settings=params["settings"],
+        omitted_settings=params["omitted_settings"],
         policy=params["policy"],
         project=params["project"],
     )

@@ -125,8 +125,9 @@ def test_an_account_without_load_balancers_fails_fast_and_continues_with_a_node_
     refused = site.play(*OPENWHISK)
     assert monotonic() - began < 120
     refused.failed("does not support creating load balancers", "support case", "eks_openwhisk_ingress_type: NodePort")
+    site.play("site.yml", "-e", "eks_openwhisk_ingress_type=NodePort").succeeded()
+    site.play(*OPENWHISK).rejected("eks_openwhisk_ingress_type")
     site.settings += ("eks_openwhisk_ingress_type=NodePort",)
-    site.play("site.yml").succeeded()
     site.play("playbooks/verify.yml").succeeded()
     assert site.client("elb").describe_load_balancers()["LoadBalancerDescriptions"] == []
 

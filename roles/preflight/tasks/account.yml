@@ -28,6 +28,8 @@
     eks_version: "{{ lambdafs_eks_version }}"
     eks_authentication_mode: "{{ lambdafs_eks_authentication_mode }}"
     eks_public_cidrs: "{{ __lambdafs_eks_endpoint_cidrs if lambdafs_eks_endpoint_public | bool else [] }}"
+    settings: "{{ __preflight_protected }}"
+    omitted_settings: "{{ __preflight_protected | reject('in', hostvars[inventory_hostname]) }}" # hostvars has no defaults
     policy: "{{ __preflight_policy }}"
     fail: false
   register: _preflight_account

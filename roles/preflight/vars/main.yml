@@ -35,6 +35,16 @@ __preflight_context:
   images: "{{ preflight_images | default({}) }}"
   groups: "{{ groups }}"
 
+# The settings whose default would move an existing deployment or widen its exposure
+__preflight_protected:
+  lambdafs_security_group_name: "{{ lambdafs_security_group_name }}"
+  lambdafs_operator_cidrs: "{{ __lambdafs_operator_cidrs }}"
+  lambdafs_eks_endpoint_public: "{{ lambdafs_eks_endpoint_public | bool }}"
+  lambdafs_eks_endpoint_private: "{{ lambdafs_eks_endpoint_private | bool }}"
+  lambdafs_eks_endpoint_cidrs: "{{ __lambdafs_eks_endpoint_cidrs }}"
+  lambdafs_eks_logging: "{{ __lambdafs_eks_logging }}"
+  lambdafs_eks_authentication_mode: "{{ lambdafs_eks_authentication_mode }}"
+
 __preflight_policy: >-
   {{ (__lambdafs_policy_settings | lambdafs.cluster._iam_policies).permissions if preflight_check_rights | bool else {} }}
 

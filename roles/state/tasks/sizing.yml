@@ -13,4 +13,5 @@
     __state_sizing_names: >-
       {{ query('ansible.builtin.varnames',
                '^lambdafs_(size|eks|single_zone|spot|namenode_deployments|ndb_replicas)$',
+               '^lambdafs_(nat_gateway|openwhisk_namespace|openwhisk_release)$',
                '^lambdafs_.+_(count|instance_type|gib|iops|throughput)$') }}

@@ -14,6 +14,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import select_security_group, vm_groups
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account import (
     HOME_REGIONS,
     Account,
@@ -38,6 +39,11 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._spot_
     role_creation,
     role_warning,
     spot_vcpu_problem,
+)
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.omitted_settings import (
+    cluster_problems,
+    group_problems,
+    renamed_problem,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.preflight import (
     ELASTIC_IP_QUOTA,
@@ -68,6 +74,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.prefli
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     KINDS_BY_NAME,
     Owner,
+    Resource,
     Resources,
     to_resources,
 )
@@ -121,6 +128,8 @@ class Wanted:
     project: str = "LambdaFS"
     eks_public_cidrs: Sequence[str] = ()
     operator_keys: Sequence[str] = ()
+    settings: Answer = field(default_factory=dict)
+    omitted_settings: Sequence[str] = ()
 
 
 @dataclass
@@ -186,6 +195,7 @@ def examine(account: Account, wanted: Wanted, offers: Mapping[str, Any] | None =
 def _report(account: Account, wanted: Wanted, account_id: str) -> Report:
     report = Report(account_id=account_id)
     for step in (
+        _examine_settings,
         _examine_permissions,
         _examine_zones,
         _examine_vms,
@@ -199,6 +209,32 @@ def _report(account: Account, wanted: Wanted, account_id: str) -> Report:
         except AwsCallError as failure:
             report.add(str(failure))
     return report
+
+
+def _examine_settings(account: Account, wanted: Wanted, report: Report) -> None:
+    """Compare the settings with an existing deployment."""
+    if not wanted.settings:
+        return
+    owner = Owner(wanted.cluster_name, wanted.project)
+    filters = _filters({f"tag:{key}": [value] for key, value in owner.items()})
+    found = account.read("ec2", "describe_security_groups", "SecurityGroups", Filters=filters)
+    groups = vm_groups(to_resources(KINDS_BY_NAME["security_groups"], found, owner))
+    if not groups:
+        return
+    report.problems += group_problems(groups, wanted.cluster_name, wanted.settings, wanted.omitted_settings)
+    if not wanted.eks_cluster:
+        return
+    if named := _own_clusters(account, owner, [wanted.eks_cluster]):
+        group = select_security_group(groups, wanted.settings["lambdafs_security_group_name"], wanted.cluster_name)
+        report.problems += cluster_problems(named[0], group, wanted.settings, wanted.omitted_settings)
+    elif others := _own_clusters(account, owner, account.read("eks", "list_clusters", "clusters")):
+        report.add(renamed_problem("lambdafs_eks_cluster_name", others[0]["cluster_name"], wanted.eks_cluster))
+
+
+def _own_clusters(account: Account, owner: Owner, names: Sequence[str]) -> list[Resource]:
+    found = {name: account.find("eks", "describe_cluster", "cluster", name=name) for name in names}
+    items = [with_tags({**one, "clusterName": name}, {}) for name, one in found.items() if one]
+    return to_resources(KINDS_BY_NAME["eks_clusters"], items, owner)
 
 
 def _examine_permissions(account: Account, wanted: Wanted, report: Report) -> None:

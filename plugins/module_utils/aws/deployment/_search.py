@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import vm_groups
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import TITLES
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     KIND_NAMES,
@@ -22,9 +23,6 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.li
     owner_of,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._nodes import NODE_COMPONENTS
-
-_GROUP_DESCRIPTION = "Members of cluster "
-"""Starts the description of a deployment's security group. Other software also uses the tags Cluster and Project."""
 
 
 def search_deployment(task: Any) -> dict[str, Any]:
@@ -51,7 +49,7 @@ def _running_instances(clients: Clients) -> dict[tuple[str, str], int]:
     )
     running: Counter[tuple[str, str]] = Counter()
     for resource in (
-        *(one for one in groups if one["description"].startswith(_GROUP_DESCRIPTION)),
+        *vm_groups(groups),
         *(one for one in instances if one["tags"].get("Component") in {*TITLES, *NODE_COMPONENTS}),
     ):
         if (project := resource["tags"].get("Project")) and resource.get("state") != "terminated":

@@ -13,13 +13,14 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources im
 _ADVICE = "restore the setting, or deploy with another lambdafs_cluster_name."
 
 
-def fixed_setting_problems(subnets: Sequence[Resource], wanted: Mapping[str, Any]) -> Iterator[str]:
-    """Compare the deployment's subnets with `vpc_id`, `public_cidrs`, `private_cidrs`, and the user's `zones`."""
+def fixed_setting_problems(subnets: Sequence[Resource], vpc_id: str, wanted: Mapping[str, Any]) -> Iterator[str]:
+    """Compare the deployment's subnets with the selected VPC, `public_cidrs`, `private_cidrs` and `zones`."""
     existing = {subnet["cidr_block"]: subnet for subnet in subnets}
-    if wanted["vpc_id"] and subnets and wanted["vpc_id"] not in (vpcs := {subnet["vpc_id"] for subnet in subnets}):
+    if subnets and vpc_id not in (vpcs := {subnet["vpc_id"] for subnet in subnets}):
+        expected = f"lambdafs_vpc_id {vpc_id}" if wanted["vpc_id"] else f"the VPC named {wanted['vpc_name']}"
         yield (
-            f"Found the deployment in {', '.join(sorted(vpcs))}, expected lambdafs_vpc_id {wanted['vpc_id']}, but it "
-            f"cannot move to another VPC: {_ADVICE}"
+            f"Found the deployment in {', '.join(sorted(vpcs))}, expected {expected}, but it cannot move to another "
+            f"VPC: pass the deployment's settings file, or set lambdafs_vpc_id to {min(vpcs)}."
         )
     cidrs = {*wanted["public_cidrs"], *wanted["private_cidrs"]}
     if (dropped := existing.keys() - cidrs) and (added := cidrs - existing.keys()):

@@ -70,7 +70,7 @@ def network_plan(
         "public": public,
         "private": private,
         "problems": vpc["problems"]
-        or [*fixed_setting_problems(resources["subnets"], wanted)]
+        or [*fixed_setting_problems(resources["subnets"], vpc["id"], wanted)]
         or ([_private_vpc_problem(vpc["id"])] if vpc["is_external"] and not attached else [])
         or [*overlaps, *public["problems"], *private["problems"]],
     }

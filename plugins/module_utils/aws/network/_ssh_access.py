@@ -46,6 +46,11 @@ def ssh_rules(group: Mapping[str, Any]) -> Rules:
     }
 
 
+def configured_ranges(group: Mapping[str, Any]) -> list[str]:
+    """The ranges that came from lambdafs_operator_cidrs. Their rules have no date."""
+    return sorted(cidr for cidr, description in ssh_rules(group).items() if description == DESCRIPTION)
+
+
 def _age(description: str, day: date) -> int | None:
     with suppress(ValueError):
         if dated := _DATED.fullmatch(description):
@@ -73,7 +78,7 @@ def rules_with_address(rules: Rules, address: str, day: date, *, dates_all: bool
 def allow_ssh(task: Any, warn: Callable[[str], None]) -> dict[str, Any]:
     """The result of the ec2_ssh_access module. Errors are only warnings, because SSH may work anyway."""
     try:
-        return _allow_ssh(task)
+        return _allow_ssh(task, warn)
     except (AnsibleAWSError, HTTPException, OSError, ValueError) as error:
         warn(
             f"Could not maintain the SSH rule of security group {task.params['group_name']} ({error}). If SSH times "
@@ -83,7 +88,7 @@ def allow_ssh(task: Any, warn: Callable[[str], None]) -> dict[str, Any]:
         return {"changed": False}
 
 
-def _allow_ssh(task: Any) -> dict[str, Any]:
+def _allow_ssh(task: Any, warn: Callable[[str], None]) -> dict[str, Any]:
     ec2 = task.client("ec2")
     group = own_group(ec2, task.params)
     if group is None:
@@ -91,6 +96,12 @@ def _allow_ssh(task: Any) -> dict[str, Any]:
     before = ssh_rules(group)
     if task.params["cidrs"]:
         after = dict.fromkeys(task.params["cidrs"], DESCRIPTION) | before
+    elif ranges := configured_ranges(group):
+        warn(
+            f"Security group {group['id']} allows SSH from {', '.join(ranges)}, and this run lacks "
+            "lambdafs_operator_cidrs, so it adds no address. If SSH times out, pass the deployment's settings."
+        )
+        after = before
     else:
         after = rules_with_address(before, _own_address(task.params["address_url"]), today())
     changes = {

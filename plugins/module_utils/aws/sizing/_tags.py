@@ -25,13 +25,15 @@ _EKS = "lambdafs_eks"
 _SINGLE_ZONE = "lambdafs_single_zone"
 _SPOT = "lambdafs_spot"
 _DEPLOYMENTS = "lambdafs_namenode_deployments"
+_NAT_GATEWAY = "lambdafs_nat_gateway"
+_RELEASE_DEFAULTS = {"lambdafs_openwhisk_namespace": "openwhisk", "lambdafs_openwhisk_release": "owdev"}
 _NODE_GROUPS = ("eks_core", "eks_invoker")
 _VALUE = re.compile(r"[a-z0-9.-]+")
 _PERFORMANCE = ("root_volume_iops", "root_volume_throughput", "data_volume_iops", "data_volume_throughput")
 _SCALING_FIELDS = ("max_count", "instance_type", "root_volume_gib")
 _FIELDS = {
-    "deployment": ("size", "eks", *_PERFORMANCE, "single_zone"),
-    "metadata": ("namenode_deployments", "ndb_replicas"),
+    "deployment": ("size", "eks", *_PERFORMANCE, "single_zone", "nat_gateway"),
+    "metadata": ("namenode_deployments", "ndb_replicas", "openwhisk_namespace", "openwhisk_release"),
     **dict.fromkeys(TIERS, ("count", "instance_type", "root_volume_gib", "data_volume_gib")),
     **dict.fromkeys(SCALING_GROUPS, _SCALING_FIELDS),
     # One value for all Auto Scaling groups. It shares a tag, because a security group has at most 50
@@ -104,6 +106,9 @@ def changed_tags(
     sizing[_EKS] = boolean(settings[_EKS]) or stored.get(_EKS, False)
     for name in (_SINGLE_ZONE, _SPOT):
         sizing[name] = boolean(settings.get(name, False)) or None  # stored only if it is set
+    # These are stored only if they differ from their defaults
+    sizing[_NAT_GATEWAY] = None if boolean(settings.get(_NAT_GATEWAY, True)) else False
+    sizing |= {name: None for name, default in _RELEASE_DEFAULTS.items() if sizing.get(name) == default}
     for group in _NODE_GROUPS:
         if int(settings[f"lambdafs_{group}_max_count"]) == int(settings[f"lambdafs_{group}_count"]):
             del sizing[f"lambdafs_{group}_max_count"]  # it follows the count

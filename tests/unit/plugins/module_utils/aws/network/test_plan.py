@@ -214,6 +214,8 @@ def test_problems(given, problem):
         ({"zones": ["b", "a"]}, "lambdafs_availability_zones"),
         ({"private_cidrs": ["10.0.9.0/24"]}, "lambdafs_private_subnet_cidrs"),
         ({"vpc_id": "vpc-2", "vpcs": [EXTERNAL]}, "lambdafs_vpc_id"),
+        ({"vpcs": []}, "set lambdafs_vpc_id to vpc-1"),
+        ({"vpcs": [EXTERNAL]}, "set lambdafs_vpc_id to vpc-1"),
     ],
 )
 def test_a_setting_that_cannot_take_effect_is_rejected(wanted, setting):

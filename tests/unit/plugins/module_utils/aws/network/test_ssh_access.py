@@ -51,6 +51,19 @@ def test_a_failed_address_lookup_is_a_warning_with_its_cause(monkeypatch, tmp_pa
     assert "did not return this machine's IPv4 address" in warnings[0]
 
 
+def test_a_run_without_the_configured_ranges_adds_no_address(monkeypatch):
+    ranges = [{"cidr_ip": OTHER, "description": DESCRIPTION}]
+    group = {
+        "id": "sg-1",
+        "ip_permissions": [{"ip_protocol": "tcp", "from_port": 22, "to_port": 22, "ip_ranges": ranges}],
+    }
+    monkeypatch.setattr(_ssh_access, "own_group", lambda _ec2, _params: group)
+    monkeypatch.setattr(_ssh_access, "_own_address", lambda _url: "192.0.2.1")
+    task, warnings = SimpleNamespace(params={"cidrs": [], "address_url": ""}, client=str, check_mode=True), []
+    assert allow_ssh(task, warnings.append)["changed"] is False
+    assert OTHER in warnings[0]
+
+
 ALONE = {"cluster_name": "ours", "others": [], "instances": []}
 
 

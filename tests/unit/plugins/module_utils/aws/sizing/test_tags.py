@@ -48,6 +48,14 @@ def test_the_first_record_has_every_part_with_typed_values():
     assert [changed_tags(stage, SETTINGS, TAGS) for stage in STAGES] == [{}] * len(STAGES)
 
 
+def test_a_missing_nat_gateway_and_the_place_of_openwhisk_are_remembered_unless_they_are_the_defaults():
+    names = ("lambdafs_nat_gateway", "lambdafs_openwhisk_namespace", "lambdafs_openwhisk_release")
+    defaults = yaml.safe_load((ROOT / "roles/settings/defaults/main.yml").read_text(encoding="utf-8"))
+    assert changed_tags("compute", SETTINGS | {name: defaults[name] for name in names}, {}) == TAGS
+    stored = decode(changed_tags("compute", SETTINGS | dict(zip(names, ("no", "faas", "ow-2"), strict=True)), {}))
+    assert [stored[name] for name in names] == [False, "faas", "ow-2"]
+
+
 def test_every_count_type_and_volume_of_the_settings_is_remembered():
     names = yaml.safe_load((ROOT / "roles/settings/defaults/main.yml").read_text(encoding="utf-8"))
     sizing = {name: 7 if "max" in name else 1 for name in names if name.endswith(("count", "instance_type", "gib"))}
