@@ -8,3 +8,9 @@ security_fixes:
     the Kubernetes API, adds a NAT gateway or a load balancer, or turns off the control plane's logs. To return to the default of
     such a setting, set it explicitly. Run ``site.yml`` once with your settings, so that the deployment remembers
     ``lambdafs_nat_gateway`` and OpenWhisk's namespace and release.
+bugfixes:
+  - >-
+    The connection modes ``private`` and ``bastion`` work with the security group. Set ``lambdafs_operator_cidrs`` to the private
+    range of the control node or the bastion; preflight now asks for it. Private ranges reach the private Kubernetes endpoint,
+    and are no longer sent to EKS for the public one, which refused them after the VMs existed.
+  - A connection that a bastion drops because of sshd's ``MaxStartups`` is repeated, so 20 forks no longer lose hosts.

@@ -15,4 +15,6 @@ ansible_ssh_common_args: >-
        lambdafs_ssh_public_key_file | lambdafs.cluster._local_path,
        lambdafs_ssh_public_key | lambdafs.cluster._or_empty) }}
   -o StrictHostKeyChecking={{ 'yes' if lambdafs_host_keys == 'console' else 'accept-new' }}
-  {{ ('-o ProxyJump=' ~ lambdafs_bastion | lambdafs.cluster._or_empty) if lambdafs_connection == 'bastion' else '' }}
+  {{ lambdafs_bastion | lambdafs.cluster._or_empty | lambdafs.cluster._bastion_options(
+       lookup('ansible.builtin.config', 'ssh_args', plugin_type='connection', plugin_name='ssh'))
+     if lambdafs_connection == 'bastion' else '' }}

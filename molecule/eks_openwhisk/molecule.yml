@@ -26,6 +26,7 @@ provisioner:
         lambdafs_state_dir: "{{ lab_environment.LAMBDAFS_LAB_STATE }}/cluster"
         lambdafs_vpc_cidr: "{{ lab_subnet }}"
         lambdafs_operator_cidrs: [10.79.0.1/32]
+        lambdafs_eks_endpoint_public: false
         lambdafs_nat_gateway: false
         lambdafs_eks_core_count: 1
         lambdafs_eks_invoker_count: 2

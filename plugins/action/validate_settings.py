@@ -30,6 +30,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.rules im
     operator_cidr_warnings,
     settings_problems,
     shared_database_warnings,
+    ssh_source_warnings,
     unknown_name_problems,
     value_problem,
 )
@@ -120,6 +121,7 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
                 problems += operator_key_problems(keys, public.text)
         problems = [in_terms_of_groups(one) if is_own else name_upstream_sources(one, sources) for one in problems]
         warnings += operator_cidr_warnings(settings) + _aws_limit_warnings(settings) + unused_names_warnings(names)
+        warnings += ssh_source_warnings(settings)
         warnings += shared_database_warnings(settings, len(variables.get("groups", {}).get("namenode_hopsfs", [])))
         if problems:
             problems = Redactor(secrets_in(self._templar, self._loader)).values(problems)

@@ -164,6 +164,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._outputs
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._paths import local_path, local_source
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.control_node import missing_requirements
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.endpoint_ranges import endpoint_ranges
 from ansible_collections.lambdafs.cluster.plugins.module_utils.software._builds import build_report, client_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._records import recorded_tags
 from ansible_collections.lambdafs.cluster.plugins.module_utils.state._renewal_plan import renewal_plan
@@ -181,6 +182,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._operator_key
     operator_user_data,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._ssh_config import login_commands
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._ssh_options import bastion_options
 from ansible_collections.lambdafs.cluster.plugins.module_utils.zookeeper._checks import (
     zookeeper_ensemble_problems,
     zookeeper_join_problems,
@@ -209,6 +211,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     apparmor_rules,
     aws_teardown_losses,
     axis_problem,
+    bastion_options,
     benchmark_failure,
     build_parts,
     build_report,
@@ -233,6 +236,7 @@ FUNCTIONS: list[Callable[..., Any]] = [
     eks_ingress_plan,
     eks_role_binding_problems,
     eks_role_ownership_problems,
+    endpoint_ranges,
     excluded_hosts,
     experiment_forecast,
     experiment_group_sizes,

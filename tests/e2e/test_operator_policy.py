@@ -14,7 +14,7 @@ from botocore.exceptions import ClientError
 
 from lab.aws.api import LIMITED_KEY
 from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, changed, play, settled_resources, uninspected
-from tests.e2e.aws.api_operator import client
+from tests.e2e.aws.api_operator import OFFICE, client
 from tests.e2e.aws.policies import attached, generated_policy, released_policy
 from tests.e2e.aws.teardown_account import Account, cluster_tags, spec
 from tests.e2e.harness.result import Result
@@ -75,7 +75,7 @@ def test_the_operator_policy_covers_the_lifecycle_of_a_deployment(
     settings = {
         "lambdafs_ssh_private_key_file": str(key),
         "lambdafs_host_keys": "first_contact",
-        "lambdafs_operator_cidrs": "203.0.113.7/32",
+        "lambdafs_operator_cidrs": OFFICE,
         "lambdafs_eks_logging": "api",
         "preflight_check_software": "false",
     }
@@ -102,7 +102,7 @@ def test_the_operator_policy_covers_the_lifecycle_of_a_deployment(
         (group,) = account.ec2.describe_security_groups(Filters=filters)["SecurityGroups"]
         by_hand = {"IpProtocol": "tcp", "FromPort": 22, "ToPort": 22, "IpRanges": [{"CidrIp": "203.0.113.8/32"}]}
         account.ec2.authorize_security_group_ingress(GroupId=group["GroupId"], IpPermissions=[by_hand])
-        assert changed(live(*later, "-e", "lambdafs_operator_cidrs=203.0.113.7/32,203.0.113.8/32")) == 1
+        assert changed(live(*later, "-e", f"lambdafs_operator_cidrs={OFFICE},203.0.113.8/32")) == 1
     live(*later, "-e", "lambdafs_client_count=1", "-e", "lambdafs_client_root_volume_gib=80")
 
     colleague = iam.create_user(UserName="colleague")["User"]["Arn"]

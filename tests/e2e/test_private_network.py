@@ -6,9 +6,10 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.aws.api_only import settled_resources
-from tests.e2e.aws.api_operator import client, run
+from tests.e2e.aws.api_only import EKS_CLUSTER, settled_resources
+from tests.e2e.aws.api_operator import OFFICE, client, run
 from tests.e2e.aws.policies import generated_policy
+from tests.e2e.aws.reachability import admits, reaches_kubernetes
 from tests.e2e.aws.teardown_account import Account
 
 __all__ = ["client", "run"]
@@ -17,6 +18,7 @@ pytestmark = pytest.mark.e2e
 
 LIFECYCLE = "tests/e2e/playbooks/account_lifecycle.yml"
 NETWORK = {"playbook": LIFECYCLE, "options": ("--tags", "network")}
+WITH_CLUSTER = {"playbook": LIFECYCLE, "options": ("--tags", "network,eks")}
 SMALL = ("aws_prices_ask=false", "lambdafs_eks=false")
 
 
@@ -38,11 +40,50 @@ def test_a_run_that_forgets_a_setting_changes_nothing(run: Any, client: Any, acc
         "lambdafs_zookeeper_private_ips=[] lambdafs_ndb_mgmd_private_ips=[] lambdafs_nat_gateway=false",
         "aws_prices_ask=false",
     )
-    cluster = {"playbook": LIFECYCLE, "options": ("--tags", "network,eks")}
     with generated_policy(client("iam"), vpc_id=vpc, eks_cluster="ours"):
-        run(*rest, *moving, *closing, **cluster).succeeded()
+        run(*rest, *moving, *closing, **WITH_CLUSTER).succeeded()
         before = settled_resources(account)
-        run(*rest, *moving[:1], **cluster).rejected("lambdafs_security_group_name", "lambdafs_eks_cluster_name")
-        run(*rest, *moving, **cluster).rejected("lambdafs_eks_endpoint_public", "lambdafs_eks_logging")
-        run(*rest, *moving[1:], "lambdafs_eks=false lambdafs_vpc_cidr=10.9.0.0/16", **cluster).rejected(vpc)
+        run(*rest, *moving[:1], **WITH_CLUSTER).rejected("lambdafs_security_group_name", "lambdafs_eks_cluster_name")
+        run(*rest, *moving, **WITH_CLUSTER).rejected("lambdafs_eks_endpoint_public", "lambdafs_eks_logging")
+        run(*rest, *moving[1:], "lambdafs_eks=false lambdafs_vpc_cidr=10.9.0.0/16", **WITH_CLUSTER).rejected(vpc)
     assert account.everything() == before
+
+
+PUBLIC, NEIGHBOUR, BASTION, VPN = OFFICE.removesuffix("/32"), "10.0.0.77", "10.0.0.10", "172.16.5.5"
+OUTSIDER = "11.0.0.8"
+# The settings, the source of SSH, and the control node as reaches_kubernetes() takes it
+MODES = {
+    "public": ((), PUBLIC, (PUBLIC,)),
+    "bastion": (
+        ("lambdafs_connection=bastion lambdafs_bastion=jump", f"lambdafs_operator_cidrs={BASTION}/32,{OFFICE}"),
+        BASTION,
+        (PUBLIC,),
+    ),
+    "private, in the VPC": (
+        ("lambdafs_connection=private", f"lambdafs_operator_cidrs={BASTION}/32,{OFFICE}"),
+        BASTION,
+        (OUTSIDER, BASTION, True),
+    ),
+    "private, over a VPN": (
+        ("lambdafs_connection=private lambdafs_eks_endpoint_public=false", f"lambdafs_operator_cidrs={VPN}/32"),
+        VPN,
+        (PUBLIC, VPN),
+    ),
+}
+
+
+def test_the_rules_admit_the_real_sources_of_each_connection_mode_and_no_other(
+    run: Any, client: Any, account: Account
+) -> None:
+    ec2, eks = account.ec2, client("eks")
+    for mode, (settings, ssh_source, control_node) in MODES.items():
+        with generated_policy(client("iam"), eks_cluster=EKS_CLUSTER):
+            run("aws_prices_ask=false lambdafs_nat_gateway=false", *settings, **WITH_CLUSTER).succeeded()
+        eks.get_waiter("cluster_active").wait(name=EKS_CLUSTER, WaiterConfig={"Delay": 1})
+        cluster = eks.describe_cluster(name=EKS_CLUSTER)["cluster"]
+        vms = cluster["resourcesVpcConfig"]["securityGroupIds"]
+        assert admits(ec2, vms, 22, ssh_source), mode
+        assert reaches_kubernetes(ec2, cluster, *control_node), mode
+        assert not any(admits(ec2, vms, 22, stranger) for stranger in (OUTSIDER, NEIGHBOUR)), mode
+        assert not admits(ec2, vms, 2181, ssh_source), mode
+        assert not any(reaches_kubernetes(ec2, cluster, OUTSIDER, NEIGHBOUR, inside) for inside in (False, True)), mode

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import os
 import re
 import shlex
+import shutil
 import subprocess
 from pathlib import Path
 
@@ -56,3 +58,21 @@ def test_a_key_in_the_agent_is_named_by_its_public_key(tmp_path: Path) -> None:
 
 def test_the_agent_is_used_if_the_key_file_is_missing(tmp_path: Path) -> None:
     assert configured("identitiesonly", lambdafs_ssh_private_key_file=tmp_path / "none") == ["no"]
+
+
+@pytest.mark.parametrize(("drops", "attempts"), [(0, 1), (1, 2)])
+def test_a_connection_that_the_bastion_drops_is_repeated(tmp_path: Path, drops: int, attempts: int) -> None:
+    """The real ssh runs the ProxyCommand, in which a script takes the place of the connection to the bastion."""
+    log, fake = tmp_path / "log", tmp_path / "ssh"
+    fake.write_text(
+        f'#!/bin/sh\necho "$@" >> {log}\n[ $(wc -l < {log}) -gt {drops} ] || exit 255\necho SSH-2.0-vm; read version\n',
+        encoding="utf-8",
+    )
+    fake.chmod(0o700)
+    given = {"lambdafs_connection": "bastion", "lambdafs_bastion": "me@jump:2", "ansible_ssh_args": "-C -F '100% mine'"}
+    options = Roles("settings", instance_id="i-1", **CONNECTION, **given).value("ansible_ssh_common_args")
+    command = [str(shutil.which("ssh")), "-v", "-F", "none", *shlex.split(options), "vm"]
+    variables = os.environ | {"PATH": f"{tmp_path}{os.pathsep}{os.environ['PATH']}"}
+    done = subprocess.run(command, env=variables, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    assert "remote software version vm" in done.stderr
+    assert log.read_text(encoding="utf-8").splitlines() == ["-F 100% mine -W vm:22 ssh://me@jump:2"] * attempts

@@ -256,6 +256,8 @@ def _network(call: Call, requested: dict[str, Any]) -> dict[str, Any]:
     is_public = True if is_public is None else bool(is_public)
     if not (is_public or is_private):
         raise invalid_parameter("Private and public endpoint access cannot both be disabled")
+    if reserved := [cidr for cidr in requested.get("publicAccessCidrs") or [] if not _is_routable(cidr)]:
+        raise invalid_parameter(f"The following CIDRs are not allowed in publicAccessCidrs: [{', '.join(reserved)}]")
     return {
         "subnetIds": subnet_ids,
         "securityGroupIds": list(requested.get("securityGroupIds") or []),
@@ -264,6 +266,12 @@ def _network(call: Call, requested: dict[str, Any]) -> dict[str, Any]:
         "endpointPrivateAccess": is_private,
         "publicAccessCidrs": list(requested.get("publicAccessCidrs") or ["0.0.0.0/0"]) if is_public else [],
     }
+
+
+def _is_routable(cidr: str) -> bool:
+    """Whether a range has public IPv4 addresses, judged by its middle."""
+    network = ipaddress.ip_network(cidr)
+    return network.version == 4 and network[network.num_addresses // 2].is_global
 
 
 def _service_range(requested: dict[str, Any], call: Call, vpc_id: str) -> str:

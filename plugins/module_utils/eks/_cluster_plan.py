@@ -18,12 +18,13 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources im
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._versions import keeps_version
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._eks_rules import AUTO
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.endpoint_ranges import public_endpoint_problem
 
 
 def eks_cluster_plan(
     subnets: Sequence[Resource], groups: Sequence[Resource], clusters: Sequence[Resource], wanted: Mapping[str, Any]
 ) -> dict[str, Any]:
-    """Return the `control_subnets`, the `node_subnets`, the `vm_group` and the `problem` with an existing cluster.
+    """Return the `control_subnets`, the `node_subnets`, the `vm_group` and a `problem`.
 
     `version` is the one to request. If it is empty, an existing cluster keeps its own and a new one gets AWS's default.
 
@@ -32,7 +33,8 @@ def eks_cluster_plan(
         groups: the deployment's security groups.
         clusters: the EKS cluster with the wanted name, if there is one.
         wanted: `name`, `version`, `upgrade_confirmed`, `cluster_name`, `project`, `region`, `public_cidrs`,
-            `private_cidrs`, `nat_gateway` and `security_group`; and the `selected_version`, if preflight has run.
+            `private_cidrs`, `nat_gateway` and `security_group`; the `endpoint_cidrs`, or None without a public
+            endpoint; and the `selected_version`, if preflight has run.
     """
     public, private = (subnet_ids(wanted[key], subnets) for key in ("public_cidrs", "private_cidrs"))
     selected = "" if any(map(keeps_version, clusters)) else wanted.get("selected_version", "")
@@ -44,7 +46,8 @@ def eks_cluster_plan(
         "vm_group": select_security_group(groups, wanted["security_group"], wanted["cluster_name"]).get(
             "id", PLACEHOLDER_ID
         ),
-        "problem": _problem(clusters[0], wanted) if clusters else "",
+        "problem": (_problem(clusters[0], wanted) if clusters else "")
+        or ("" if wanted.get("endpoint_cidrs") is None else public_endpoint_problem(wanted["endpoint_cidrs"])),
     }
 
 

@@ -10,6 +10,8 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.endpoint_ranges import public_endpoint_problem
+
 Settings = Mapping[str, Any]
 
 # The value of lambdafs_eks_version that leaves the choice to the collection
@@ -81,6 +83,23 @@ def endpoint_problems(settings: Settings) -> list[str]:
     ]
 
 
+def _reachability_problems(settings: Settings) -> list[str]:
+    """The endpoint that the control node uses must admit it."""
+    is_public, cidrs = settings.get("lambdafs_eks_endpoint_public"), settings.get("lambdafs_eks_endpoint_cidrs")
+    if is_public and cidrs is not None and (problem := public_endpoint_problem(cidrs)):
+        return [problem]
+    if (
+        is_public is False
+        and settings.get("lambdafs_eks_endpoint_private")
+        and settings.get("lambdafs_operator_cidrs") == []
+    ):
+        return [
+            "lambdafs_operator_cidrs is empty and lambdafs_eks_endpoint_public is false; expected the range from "
+            "which the control node reaches the private endpoint; set it"
+        ]
+    return []
+
+
 def size_problems(settings: Settings) -> list[str]:
     """Sizes of node groups and of their disks."""
     problems = []
@@ -104,5 +123,5 @@ def eks_problems(settings: Settings) -> list[str]:
     """All problems of the tier, or none if it is disabled."""
     if not settings.get("lambdafs_eks", False):
         return []
-    rules = (name_problems, choice_problems, endpoint_problems, size_problems)
+    rules = (name_problems, choice_problems, endpoint_problems, _reachability_problems, size_problems)
     return [problem for rule in rules for problem in rule(settings)]

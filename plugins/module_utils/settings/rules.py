@@ -24,6 +24,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._eks_rul
     MAX_NODES,
     eks_problems,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.endpoint_ranges import is_refused
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.text import UNLIKE_TEXT
 
 Settings = Mapping[str, Any]
@@ -88,6 +89,11 @@ _AWS_LIMITS = {
 }
 RESERVED_TAGS = ("Cluster", "Component", "Index", "Name", "Project")
 ZONE_COUNT = 2
+# By connection mode
+_SSH_SOURCES = {
+    "private": "the control node's address in the VPC or the VPN",
+    "bastion": "the private address of the bastion",
+}
 # What the filter in the subnets' default returns if the VPC's CIDR has no such subnet
 NO_SUBNET = "False"
 
@@ -452,7 +458,7 @@ def operator_cidr_problems(settings: Settings) -> list[str]:
     endpoint = settings.get("lambdafs_eks_endpoint_cidrs") or []
     named = {
         "lambdafs_operator_cidrs": operator,
-        "lambdafs_eks_endpoint_cidrs": endpoint if endpoint != operator else [],
+        "lambdafs_eks_endpoint_cidrs": [cidr for cidr in endpoint if cidr not in operator],
     }
     return [
         f"{name} contains {cidr!r}; expected a network such as 203.0.113.7/32; {_network_advice(cidr)}"
@@ -467,6 +473,25 @@ def bastion_problems(settings: Settings) -> list[str]:
     if settings.get("lambdafs_connection") != "bastion" or settings.get("lambdafs_bastion"):
         return []
     return ["lambdafs_bastion is empty; expected user@host, because lambdafs_connection is bastion; set it"]
+
+
+def _ssh_source_problems(settings: Settings) -> list[str]:
+    """The detected public address of the control node is not the source of a connection to a private address."""
+    source = _SSH_SOURCES.get(settings.get("lambdafs_connection", ""))
+    if not source or settings.get("lambdafs_operator_cidrs") != []:
+        return []
+    return [
+        f"lambdafs_operator_cidrs is empty and lambdafs_connection is {settings['lambdafs_connection']}; expected a "
+        f"range with {source}, from which the VMs are reached; set it"
+    ]
+
+
+def ssh_source_warnings(settings: Settings) -> list[str]:
+    """Only a warning, because a VPC or a VPN can use public ranges for its private addresses."""
+    source, cidrs = _SSH_SOURCES.get(settings.get("lambdafs_connection", "")), settings.get("lambdafs_operator_cidrs")
+    if not source or not cidrs or any(is_refused(cidr) or cidr.endswith("/0") for cidr in cidrs):
+        return []
+    return [f"lambdafs_operator_cidrs has only public ranges: SSH will time out unless one of them has {source}"]
 
 
 def operator_cidr_warnings(settings: Settings) -> list[str]:
@@ -541,6 +566,7 @@ RULES: tuple[Rule, ...] = (
     address_problems,
     operator_cidr_problems,
     bastion_problems,
+    _ssh_source_problems,
     eks_problems,
     duration_problems,
 )

@@ -10,7 +10,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._ssh_options import is_readable, ssh_path
+from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._ssh_options import (
+    is_readable,
+    jump_command,
+    ssh_path,
+)
 
 CONFIG_FILE = "ssh_config"
 # A host is named after its Name tag, which could otherwise add patterns or options to the file
@@ -82,16 +86,10 @@ def _shared_options(access: Access) -> list[str]:
     if access.agent:
         options.append(f"IdentityAgent {ssh_path(access.agent)}")
     if access.bastion:
-        options.append(f"ProxyCommand {_proxy_command(access.bastion)}")
+        # ProxyJump would pass -F on, and so hide the bastion's entry in ~/.ssh/config
+        options.append(f"ProxyCommand {shlex.join(jump_command(access.bastion))}")
     return options
 
 
 def _absolute(path: str) -> str:
     return ssh_path(str(Path(path).expanduser().absolute()))
-
-
-def _proxy_command(bastion: str) -> str:
-    """ProxyJump would pass -F on, and so hide the bastion's entry in ~/.ssh/config."""
-    earlier, _comma, last = bastion.replace("%", "%%").rpartition(",")
-    destination = f"ssh://{last}" if ":" in last and not last.startswith("ssh://") else last
-    return shlex.join(["ssh", *(["-J", earlier] if earlier else []), "-W", "%h:%p", destination])

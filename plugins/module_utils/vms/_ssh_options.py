@@ -1,13 +1,17 @@
 # Copyright: (c) 2026, lambdafs.cluster developers
 # GNU General Public License v3.0+ (see COPYING or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The ssh options that select the deployment's host keys and the operator's key."""
+"""The ssh options that select the deployment's host keys, the operator's key and the bastion."""
 
 from __future__ import annotations
 
 import hashlib
 import os
 import shlex
+from collections.abc import Sequence
+from itertools import pairwise
 from pathlib import Path
+
+_RETRYING = 'for delay in 0 1 2 4; do sleep $delay; "$@" && exit; done; exit 255'
 
 
 def ssh_file_options(known_hosts: str, private_file: str, public_file: str, public_key: str, scratch: Path) -> str:
@@ -30,6 +34,31 @@ def ssh_file_options(known_hosts: str, private_file: str, public_file: str, publ
     if is_readable(public):
         options.append(f"IdentityFile={ssh_path(public)}")
     return shlex.join(word for option in options for word in ("-o", option))
+
+
+def bastion_options(bastion: str, ssh_args: str) -> str:
+    """The equivalent of ProxyJump for ``ansible_ssh_common_args``, which repeats a failed connection to the bastion.
+
+    A stock sshd starts to drop connections when 10 are not yet authenticated, and Ansible opens one for each fork.
+    Nothing has reached the VM by then, so unlike Ansible's own retries this cannot repeat a command.
+
+    Args:
+        bastion: in the syntax of ProxyJump.
+        ssh_args: Ansible's setting. ProxyJump passes its -F on.
+    """
+    words = shlex.split(ssh_args)
+    files = [path for option, path in pairwise(words) if option == "-F"]
+    options = [word for path in files for word in ("-F", path)] + [one for one in words if one[:2] == "-F" != one]
+    command = ["sh", "-c", _RETRYING, "sh", *jump_command(bastion, options)]
+    return shlex.join(["-o", f"ProxyCommand={shlex.join(command)}"])
+
+
+def jump_command(bastion: str, options: Sequence[str] = ()) -> list[str]:
+    """The command that ProxyJump would run, with the tokens of a ProxyCommand."""
+    earlier, _comma, last = bastion.rpartition(",")
+    destination = f"ssh://{last}" if ":" in last and not last.startswith("ssh://") else last
+    words = [word.replace("%", "%%") for word in (*options, *(["-J", earlier] if earlier else []), destination)]
+    return ["ssh", *words[:-1], "-W", "%h:%p", words[-1]]
 
 
 def is_readable(path: str) -> bool:

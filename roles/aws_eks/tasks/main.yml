@@ -47,7 +47,7 @@
             security_groups: ["{{ __aws_eks_plan.vm_group }}"]
             endpoint_public_access: "{{ lambdafs_eks_endpoint_public }}"
             endpoint_private_access: "{{ lambdafs_eks_endpoint_private }}"
-            public_access_cidrs: "{{ __lambdafs_eks_endpoint_cidrs }}"
+            public_access_cidrs: "{{ __lambdafs_eks_endpoint_cidrs if lambdafs_eks_endpoint_public | bool else omit }}"
             logging: "{{ __lambdafs_eks_logging }}"
             replace_failed: "{{ __aws_eks_owner }}"
             authentication_mode: "{{ lambdafs_eks_authentication_mode }}"

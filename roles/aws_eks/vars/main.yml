@@ -75,6 +75,7 @@ __aws_eks_wanted:
   private_cidrs: "{{ __lambdafs_private_subnet_cidrs }}"
   nat_gateway: "{{ lambdafs_nat_gateway | bool }}"
   security_group: "{{ lambdafs_security_group_name }}"
+  endpoint_cidrs: "{{ __lambdafs_eks_endpoint_cidrs if lambdafs_eks_endpoint_public | bool else none }}"
 
 # The state of the cluster after the wait
 __aws_eks_live: "{{ __aws_eks_state.clusters | default(__aws_eks_was_active) | first | default({}) }}"

@@ -46,10 +46,15 @@ __aws_network_wanted_group:
   instances: "{{ __aws_network_resources.instances | default([]) if __aws_network_lacks_group else [] }}"
   cidrs: "{{ __lambdafs_operator_cidrs }}"
   address: "{{ _aws_network_operator.content | default('') | trim }}"
+  api: "{{ __aws_network_api if lambdafs_eks | bool and lambdafs_eks_endpoint_private | bool else {} }}"
   # The aws_eks role adds the rule for this group when it creates the cluster
   node_group: >-
     {{ __aws_network_resources.eks_clusters | default([])
        | map(attribute='resources_vpc_config.cluster_security_group_id', default='') | first | default('') }}
+__aws_network_api:
+  connection: "{{ lambdafs_connection }}"
+  is_public: "{{ lambdafs_eks_endpoint_public | bool }}"
+  vpc_cidrs: "{{ __aws_network_plan.vpc.external_cidrs }}"
 
 # The steps of main.yml, each true or not empty if it is pending. One expression, so that each plan is computed once
 _aws_network_steps: >-

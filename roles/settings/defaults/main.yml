@@ -163,7 +163,7 @@ lambdafs_eks_cluster_name: >-
 lambdafs_eks_version: auto
 lambdafs_eks_endpoint_public: true
 lambdafs_eks_endpoint_private: true
-lambdafs_eks_endpoint_cidrs: "{{ lambdafs_operator_cidrs or ['0.0.0.0/0'] }}"
+lambdafs_eks_endpoint_cidrs: "{{ lambdafs_operator_cidrs | lambdafs.cluster._endpoint_ranges }}"
 lambdafs_eks_logging: []
 lambdafs_eks_authentication_mode: API_AND_CONFIG_MAP
 lambdafs_eks_admins: []

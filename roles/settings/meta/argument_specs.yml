@@ -242,9 +242,10 @@ argument_specs:
         elements: str
         default: []
         description:
-          - On AWS, the CIDR blocks that may connect to the VMs over SSH, and the default of O(lambdafs_eks_endpoint_cidrs) for
-            the Kubernetes API.
+          - On AWS, the CIDR blocks that may connect to the VMs over SSH and to the private endpoint of the Kubernetes API.
+            The public ones are the default of O(lambdafs_eks_endpoint_cidrs).
           - If empty, SSH is open to the public address of this control node, as O(lambdafs_operator_address_url) reports it.
+            That requires O(lambdafs_connection=public).
           - On your own machines, the further IPv4 addresses and networks that O(lambdafs_firewall) admits to all ports of the
             deployment.
       lambdafs_operator_address_url:
@@ -679,9 +680,10 @@ argument_specs:
       lambdafs_eks_endpoint_cidrs:
         type: list
         elements: str
-        default: "{{ lambdafs_operator_cidrs or ['0.0.0.0/0'] }}"
+        default: "{{ lambdafs_operator_cidrs | lambdafs.cluster._endpoint_ranges }}"
         description:
-          - CIDR blocks that may connect to the public endpoint of the Kubernetes API. Only for AWS.
+          - Public CIDR blocks that may connect to the public endpoint of the Kubernetes API.
+          - By default, the public ones of O(lambdafs_operator_cidrs), or all addresses if that is empty. Only for AWS.
       lambdafs_eks_logging:
         type: list
         elements: str

@@ -14,6 +14,8 @@ from tests.e2e.harness.lab_under_test import OBSERVING
 from tests.e2e.harness.result import Result
 from tests.e2e.harness.shell import extra_vars
 
+OFFICE = "11.0.0.7/32"
+"""A public address for security group rules, which nothing contacts. EKS refuses the ranges for documentation."""
 SET = "lambdafs_stop_after=8h"
 SMALL = (
     SET,
@@ -44,7 +46,7 @@ def run(environment, tmp_path):
     common = (
         f"lambdafs_ssh_private_key_file={key}",
         "lambdafs_host_keys=first_contact",
-        "lambdafs_operator_cidrs=203.0.113.7/32",
+        f"lambdafs_operator_cidrs={OFFICE}",
         "lambdafs_size=trial",
         "preflight_check_software=false",
     )

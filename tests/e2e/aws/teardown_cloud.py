@@ -6,10 +6,15 @@ permissions of the shipped policy, without the actions that the command line nam
 
 from __future__ import annotations
 
+import base64
 import os
 import select
+import socket
 import sys
+import tempfile
 import threading
+from functools import cache
+from pathlib import Path
 from typing import Any
 
 from moto.core.utils import utcnow
@@ -22,6 +27,7 @@ from lab.aws.lagging_api import lagging
 from lab.aws.moto_fixes import auto_scaling, eks_store, instances, nat_gateways, node_instances, vpc_endpoints
 from lab.aws.moto_fixes.eks_roles import listed
 from lab.aws.permissions import PolicyEnforcer
+from tests.openwhisk.certificate import self_signed
 
 TICK_SECONDS = 0.2
 BOOT_TAG = "BootSeconds"
@@ -33,6 +39,22 @@ class QuietHandler(WSGIRequestHandler):
 
     def log_request(self, *_: Any) -> None:
         pass
+
+
+@cache
+def closed_port() -> socket.socket:
+    """A port of this process that refuses connections."""
+    reserved = socket.socket()
+    reserved.bind(("127.0.0.1", 0))
+    return reserved
+
+
+def silent_api() -> dict[str, Any]:
+    """The fields of an active cluster whose Kubernetes API does not respond."""
+    with tempfile.TemporaryDirectory() as directory:
+        certificate, _key = self_signed(Path(directory))
+        authority = {"data": base64.b64encode(certificate.read_bytes()).decode()}
+    return {"endpoint": f"https://127.0.0.1:{closed_port().getsockname()[1]}", "certificateAuthority": authority}
 
 
 def settle() -> None:
@@ -48,7 +70,11 @@ def settle() -> None:
             instances.finish_termination(instance)
     for cluster in eks_store.clusters():
         if cluster.status == "CREATING":
+            cluster.shown.update(silent_api())
             cluster.status = "ACTIVE"
+        elif cluster.status == "UPDATING":
+            cluster.status = "ACTIVE"
+            eks_store.finish_updates(cluster)
         elif cluster.status == "DELETING":
             delete_cluster(cluster)
         for group in list(cluster.node_groups.values()):

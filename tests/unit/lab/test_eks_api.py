@@ -135,6 +135,15 @@ def test_an_invalid_cluster_is_rejected(account: Account, more: dict[str, Any], 
     assert caught.value.response["Error"]["Code"] == "InvalidParameterException"
 
 
+@pytest.mark.parametrize("cidr", ["10.1.0.128/27", "203.0.113.0/24", "100.64.0.0/10"])
+def test_a_reserved_range_is_refused_for_the_public_endpoint(account: Account, cidr: str) -> None:
+    with pytest.raises(ClientError, match=f"InvalidParameterException.*not allowed in publicAccessCidrs: .{cidr}"):
+        account.create(resourcesVpcConfig={"subnetIds": account.subnets, "publicAccessCidrs": ["0.0.0.0/0", cidr]})
+    account.cluster()
+    with pytest.raises(ClientError, match="not allowed in publicAccessCidrs"):
+        account.eks.update_cluster_config(name="one", resourcesVpcConfig={"publicAccessCidrs": [cidr]})
+
+
 def test_a_zone_without_control_planes_is_rejected_and_the_valid_zones_are_listed(account: Account) -> None:
     unsupported = account.ec2.create_subnet(
         VpcId=account.vpc_id, CidrBlock="10.0.3.0/24", AvailabilityZone="us-east-1a"

@@ -41,7 +41,7 @@ def opened(protocol: str, port: int | None = None, to: int | None = None, **sour
 NO_NETWORK = {kind: [] for kind in ("subnets", "internet_gateways", "elastic_ips", "nat_gateways", "route_tables")}
 MEMBERS = {"group_id": "sg-1", "user_id": "1", "description": "Everything between members"}
 NODES = {"group_id": "sg-2", "user_id": "1", "description": "Everything from the nodes of EKS"}
-SSH = [{"cidr_ip": f"203.0.113.{last}/32", "description": "SSH from the operator"} for last in (7, 8)]
+SSH = [{"cidr_ip": f"11.0.0.{last}/32", "description": "SSH from the operator"} for last in (7, 8)]
 EVERYWHERE = opened("-1", ip_ranges=[{"cidr_ip": "0.0.0.0/0"}])
 GROUP = {
     "id": "sg-1",
@@ -78,7 +78,7 @@ def test_a_current_security_group_is_unchanged(change: dict[str, Any], guarded: 
         __aws_network_known={"vpcs": [{"id": "vpc-1", "tags": {"Project": "LambdaFS", "Cluster": "ours"}}]},
         lambdafs_cluster_name="ours",
         lambdafs_security_group_name="ours",
-        lambdafs_operator_cidrs=["203.0.113.8/32", "203.0.113.7/32"],
+        lambdafs_operator_cidrs=["11.0.0.8/32", "11.0.0.7/32"],
     )
     assert role.value("__aws_network_group_plan.is_current") is guarded
 

@@ -14,6 +14,7 @@ from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import Resource, select_security_group
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_access import configured_ranges
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.endpoint_ranges import endpoint_ranges
 
 Settings = Mapping[str, Any]
 
@@ -73,8 +74,8 @@ def _weakened(
             yield name, False
     ranges = sorted(network.get("public_access_cidrs", []))
     if settings[_PUBLIC] and network["endpoint_public_access"] and not _covers(ranges, settings[_ENDPOINT]):
-        is_default = sorted(settings[_ENDPOINT]) == _default_ranges(settings[_OPERATORS])
-        follows_operators = ranges == _default_ranges(operators) and (settings[_OPERATORS] or _OPERATORS not in omitted)
+        is_default = sorted(settings[_ENDPOINT]) == sorted(endpoint_ranges(settings[_OPERATORS]))
+        follows_operators = ranges == endpoint_ranges(operators) and (settings[_OPERATORS] or _OPERATORS not in omitted)
         if is_default and not follows_operators:
             yield _ENDPOINT, ranges
     setups = cluster.get("logging", {}).get("cluster_logging", [])
@@ -84,10 +85,6 @@ def _weakened(
     mode = cluster.get("access_config", {}).get("authentication_mode", settings[_MODE])
     if mode != settings[_MODE] == "API_AND_CONFIG_MAP":
         yield _MODE, mode
-
-
-def _default_ranges(operators: Sequence[str]) -> list[str]:
-    return sorted(operators) or ["0.0.0.0/0"]
 
 
 def _covers(ranges: Sequence[str], others: Sequence[str]) -> bool:

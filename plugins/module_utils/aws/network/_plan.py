@@ -105,6 +105,11 @@ def _vpc(vpcs: Sequence[Resource], wanted: Mapping[str, Any], created: Resource)
         "id": ids[0] if ids else (created.get("vpc") or {}).get("id", PLACEHOLDER_ID),
         "exists": bool(ids),
         "is_external": external is not None,
+        "external_cidrs": [
+            block["cidr_block"]
+            for block in (external or {}).get("cidr_block_association_set", [])
+            if block["cidr_block_state"]["state"] == "associated"
+        ],
         "is_current": external is not None or sum(_vpc_matches(vpc, wanted) for vpc in own) == 1,
         "problems": _selection_problems(vpcs, ids, wanted) or (_cidr_problems(external, wanted) if external else []),
     }

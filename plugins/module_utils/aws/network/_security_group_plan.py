@@ -19,6 +19,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_
     today,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.tags._plan import tag_record_additions
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.endpoint_ranges import is_refused
 
 _SOURCES = {
     "ip_ranges": "cidr_ip",
@@ -36,8 +37,9 @@ def security_group_plan(groups: Sequence[Mapping[str, Any]], wanted: Mapping[str
     Args:
         groups: the deployment's security groups.
         wanted: `name`, `vpc_id` and `tags` of the group; `cluster_name`; the operator's `cidrs`, or else `address`;
-            `node_group`, the id of the group of the EKS nodes if there is one; and, if the deployment has no group,
-            the `others` of the VPC and the deployment's `instances`.
+            `node_group`, the id of the group of the EKS nodes if there is one; the `api` of _api_ranges() if there
+            is a private Kubernetes endpoint; and, if the deployment has no group, the `others` of the VPC and the
+            deployment's `instances`.
     """
     own = [one for one in groups if one["vpc_id"] == wanted["vpc_id"]]
     group = select_security_group(own, wanted["name"], wanted["cluster_name"])
@@ -49,6 +51,10 @@ def security_group_plan(groups: Sequence[Mapping[str, Any]], wanted: Mapping[str
     rules: list[dict[str, Any]] = [
         {"proto": "all", "group_name": name, "rule_desc": "Everything between members"},
         *({"proto": "tcp", "ports": [22], "cidr_ip": cidr, "rule_desc": text} for cidr, text in ssh.items()),
+        *(
+            {"proto": "tcp", "ports": [443], "cidr_ip": cidr, "rule_desc": "Kubernetes API from the operator"}
+            for cidr in (_api_ranges(wanted["cidrs"], **wanted["api"]) if wanted.get("api") else [])
+        ),
     ]
     if wanted["node_group"]:
         rules.append(
@@ -57,7 +63,8 @@ def security_group_plan(groups: Sequence[Mapping[str, Any]], wanted: Mapping[str
     expected = {"outbound all to 0.0.0.0/0": ""}
     for rule in rules:
         source = rule.get("cidr_ip") or rule.get("group_id") or group.get("id")
-        expected[f"inbound {'tcp 22' if 'ports' in rule else 'all'} from {source}"] = rule["rule_desc"]
+        traffic = f"tcp {rule['ports'][0]}" if "ports" in rule else "all"
+        expected[f"inbound {traffic} from {source}"] = rule["rule_desc"]
     live = dict(_live_rules(group))
     return {
         "name": name,
@@ -67,6 +74,25 @@ def security_group_plan(groups: Sequence[Mapping[str, Any]], wanted: Mapping[str
         "removed": [f"{rule} ({text})" if text else rule for rule, text in live.items() if rule not in expected],
         "is_current": live == expected and has_tags(group, tags),
     }
+
+
+def _api_ranges(operators: Sequence[str], connection: str, is_public: bool, vpc_cidrs: Sequence[str]) -> list[str]:
+    """The ranges that may reach the private Kubernetes endpoint, whose network interfaces are members of the group.
+
+    Inside the VPC, the cluster's name resolves to that endpoint even if there is a public one.
+
+    Args:
+        operators: the operators' ranges.
+        connection: the connection mode.
+        is_public: whether there is a public endpoint too.
+        vpc_cidrs: the ranges of an external VPC, which may contain the control node.
+    """
+    arrives_privately = connection == "private" or not is_public
+    return (
+        [cidr for cidr in dict.fromkeys(operators) if arrives_privately or is_refused(cidr)]
+        if operators
+        else [*vpc_cidrs]
+    )
 
 
 def _unused_name(wanted: Mapping[str, Any]) -> tuple[str, list[str]]:

@@ -52,6 +52,12 @@ def test_an_existing_cluster_must_be_ours_and_an_upgrade_confirmed(change, confi
     assert bool(found) == bool(problem)
 
 
+def test_a_public_endpoint_without_ranges_is_rejected_because_eks_would_open_it():
+    assert (
+        "lambdafs_eks_endpoint_cidrs" in eks_cluster_plan(SUBNETS, [], [], WANTED | {"endpoint_cidrs": []})["problem"]
+    )
+
+
 def group(group_id, protocol, source):
     rule = {"ip_protocol": protocol, "user_id_group_pairs": [{"group_id": source}]}
     return {"group_id": group_id, "ip_permissions": [rule]}

@@ -177,7 +177,14 @@ def test_check_mode_uses_placeholders():
 @pytest.mark.parametrize("vpc_id", ["", "vpc-2"])
 def test_an_external_vpc_is_used_as_it_is(vpc_id):
     found = plan(vpcs=[EXTERNAL | {"enable_dns_support": False}], vpc_id=vpc_id)["vpc"]
-    assert found == {"id": "vpc-2", "exists": True, "is_external": True, "is_current": True, "problems": []}
+    assert found == {
+        "id": "vpc-2",
+        "exists": True,
+        "is_external": True,
+        "external_cidrs": ["10.0.0.0/16"],
+        "is_current": True,
+        "problems": [],
+    }
 
 
 @pytest.mark.parametrize("vpc_id", ["", "vpc-2"])

@@ -108,6 +108,17 @@ def test_a_control_node_keeps_the_operators_of_its_own_group():
     assert admitted() == [OWN]
 
 
+def test_without_configured_ranges_an_existing_vpc_reaches_the_private_kubernetes_endpoint():
+    api = {"connection": "public", "is_public": True, "vpc_cidrs": ["10.9.0.0/16"]}
+    wanted = {"name": "own", "vpc_id": "vpc-1", "tags": {}, "address": "192.0.2.1", "node_group": "", "api": api}
+
+    def admitted(*cidrs):
+        rules = security_group_plan([], ALONE | wanted | {"cidrs": cidrs})["rules"]
+        return [rule["cidr_ip"] for rule in rules if rule.get("ports") == [443]]
+
+    assert (admitted(), admitted("11.0.0.0/24", "10.9.1.0/24")) == (["10.9.0.0/16"], ["10.9.1.0/24"])
+
+
 def new_group(*taken, instances=()):
     wanted = {"name": "own", "vpc_id": "vpc-1", "tags": {"Project": "P"}, "cidrs": [OWN], "node_group": ""}
     others = [{"group_name": name, "group_id": f"sg-{name}"} for name in taken]
