@@ -129,6 +129,11 @@
 
 ### Network
 
+## IDs of two existing private subnets in different Availability Zones to deploy into. NDB runs in the first. The
+## deployment then creates no subnet, gateway, route or public address, and lambdafs_connection must be private
+## or bastion. Only for AWS.
+# lambdafs_subnet_ids: []
+
 ## ID of an existing VPC to use. The deployment creates its subnets in it, and never deletes the VPC. If empty,
 ## the VPC named lambdafs_vpc_name is used, and created if it does not exist. Only for AWS.
 # lambdafs_vpc_id: ""
@@ -166,9 +171,10 @@
 ## lambdafs_cluster_name are appended. Only for AWS.
 # lambdafs_security_group_name: lambda-fs-security-group
 
-## On AWS, the CIDR blocks that may connect to the VMs over SSH, and the default of lambdafs_eks_endpoint_cidrs
-## for the Kubernetes API. If empty, SSH is open to the public address of this control node, as
-## lambdafs_operator_address_url reports it. On your own machines, the further IPv4 addresses and networks that
+## On AWS, the CIDR blocks that may connect to the VMs over SSH and to the private endpoint of the Kubernetes
+## API. The public ones are the default of lambdafs_eks_endpoint_cidrs. If empty, SSH is open to the public
+## address of this control node, as lambdafs_operator_address_url reports it. That requires
+## lambdafs_connection=public. On your own machines, the further IPv4 addresses and networks that
 ## lambdafs_firewall admits to all ports of the deployment.
 # lambdafs_operator_cidrs: []
 
@@ -249,7 +255,8 @@
 
 ## Private addresses of the ZooKeeper servers, by index; VMs beyond the list get any free address. λFS's NameNode
 ## image expects the default. Only for AWS.
-# lambdafs_zookeeper_private_ips: [10.0.8.233, 10.0.4.113, 10.0.14.89]
+# lambdafs_zookeeper_private_ips: >-
+#   {{ [] if lambdafs_subnet_ids | lambdafs.cluster.as_list else ['10.0.8.233', '10.0.4.113', '10.0.14.89'] }}
 
 ## AMI of the ZooKeeper servers. ubuntu for official Ubuntu. If empty, upstream's AMI if it is available,
 ## otherwise official Ubuntu. Only for AWS.
@@ -270,7 +277,7 @@
 
 ## Private addresses of the NDB management servers, by index; VMs beyond the list get any free address. λFS's
 ## NameNode image expects the default. Only for AWS.
-# lambdafs_ndb_mgmd_private_ips: [10.0.6.227]
+# lambdafs_ndb_mgmd_private_ips: "{{ [] if lambdafs_subnet_ids | lambdafs.cluster.as_list else ['10.0.6.227'] }}"
 
 ## AMI of the NDB management servers. ubuntu for official Ubuntu. If empty, upstream's AMI if it is available,
 ## otherwise official Ubuntu. Only for AWS.
@@ -443,8 +450,9 @@
 ## Whether the Kubernetes API has a private endpoint inside the VPC. Only for AWS.
 # lambdafs_eks_endpoint_private: true
 
-## CIDR blocks that may connect to the public endpoint of the Kubernetes API. Only for AWS.
-# lambdafs_eks_endpoint_cidrs: "{{ lambdafs_operator_cidrs or ['0.0.0.0/0'] }}"
+## Public CIDR blocks that may connect to the public endpoint of the Kubernetes API. By default, the public ones
+## of lambdafs_operator_cidrs, or all addresses if that is empty. Only for AWS.
+# lambdafs_eks_endpoint_cidrs: "{{ lambdafs_operator_cidrs | lambdafs.cluster._endpoint_ranges }}"
 
 ## Control plane logs to send to CloudWatch, any of api, audit, authenticator, controllerManager and scheduler;
 ## AWS charges for them. Only for AWS.

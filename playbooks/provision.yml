@@ -63,7 +63,7 @@
         tasks_from: nat_gateway.yml
         apply:
           tags: [provision, network, configure]
-      when: lambdafs_nat_gateway | bool and _aws_network_found is defined and _aws_network_steps.values() is any
+      when: __lambdafs_nat_gateway and _aws_network_found is defined and _aws_network_steps.values() is any
       tags: [network, configure]
     - name: Start creating the EKS cluster
       ansible.builtin.import_role:

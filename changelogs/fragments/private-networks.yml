@@ -14,3 +14,7 @@ bugfixes:
     range of the control node or the bastion; preflight now asks for it. Private ranges reach the private Kubernetes endpoint,
     and are no longer sent to EKS for the public one, which refused them after the VMs existed.
   - A connection that a bastion drops because of sshd's ``MaxStartups`` is repeated, so 20 forks no longer lose hosts.
+minor_changes:
+  - >-
+    settings - ``lambdafs_subnet_ids`` deploys into two existing private subnets. The deployment then creates no subnet, gateway,
+    route or public address, and its IAM policy allows none.

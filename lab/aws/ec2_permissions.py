@@ -39,6 +39,7 @@ _RESOURCE_PARAMETER = re.compile(
     r"(?:(?:Allocation|Group|Image|Instance|InternetGateway|KeyPair|LaunchTemplate|NatGateway|NetworkInterface|Resource"
     r"|RouteTable|SecurityGroup|Subnet|Volume|Vpc|VpcEndpoint)Id(?:\.\d+)?|KeyName|LaunchTemplateName)"
 )
+_PUBLIC = "AssociatePublicIpAddress"
 _CREATED = {
     "AllocateAddress": ("elastic-ip",),
     "CreateInternetGateway": ("internet-gateway",),
@@ -58,7 +59,8 @@ def ec2_permissions(action: str, region: str, parameters: Parameters) -> Iterato
     if action.startswith("Describe") or action in ("GetSubnetCidrReservations", "DeleteSubnetCidrReservation"):
         yield Permission(f"ec2:{action}")
         return
-    found = list(_resource_permissions(action, region, _named_resources(action, region, parameters), _tags(parameters)))
+    named, public = _named_resources(action, region, parameters), parameters.get(f"NetworkInterface.1.{_PUBLIC}")
+    found = list(_resource_permissions(action, region, named, _tags(parameters), public))
     # EC2 cannot resolve an association that has ended to its resources
     yield from found or [Permission(f"ec2:{action}", _arn(region, "*", "*") if "AssociationId" in parameters else "*")]
 
@@ -70,19 +72,27 @@ def launch_permissions(region: str, template: str, subnets: list[str]) -> Iterat
     data = found.latest_version().data if found else {}
     groups = [group for interface in data.get("NetworkInterfaces") or [] for group in interface.get("Groups") or []]
     named = [template, *subnets, *groups, data.get("ImageId") or "ami-any"]
-    yield from _resource_permissions(
-        "RunInstances", region, named, convert_tag_spec(data.get("TagSpecifications") or [])
-    )
+    public = (data.get("NetworkInterfaces") or [{}])[0].get(_PUBLIC)
+    tags = convert_tag_spec(data.get("TagSpecifications") or [])
+    yield from _resource_permissions("RunInstances", region, named, tags, public)
 
 
-def _resource_permissions(action: str, region: str, named: list[str], tags: Tags) -> Iterator[Permission]:
+def _resource_permissions(action: str, region: str, named: list[str], tags: Tags, public: Any) -> Iterator[Permission]:
+    """`public` says whether a launch requests a public address. With None, its subnet decides."""
     backend = ec2_backends[DEFAULT_ACCOUNT_ID][region]
     for name in named:
         identifier = _identifier(backend, name)
         kind = _TYPES.get(identifier.partition("-")[0], "*")
         yield Permission(f"ec2:{action}", _arn(region, kind, name), resource_tags(backend.tags.get(identifier, {})))
     for kind in _CREATED.get(action, ()):
-        yield Permission(f"ec2:{action}", _arn(region, kind, "*"), request_tags(tags.get(kind, {})))
+        context = request_tags(tags.get(kind, {}))
+        if kind == "network-interface":
+            subnets = [one for zone in backend.subnets.values() for one in zone.values() if one.id in named]
+            wanted = (
+                any(str(one.map_public_ip_on_launch).lower() == "true" for one in subnets) if public is None else public
+            )
+            context[f"ec2:{_PUBLIC}"] = str(wanted).lower()
+        yield Permission(f"ec2:{action}", _arn(region, kind, "*"), context)
     for kind, given in tags.items():
         yield Permission("ec2:CreateTags", _arn(region, kind, "*"), {"ec2:CreateAction": action, **request_tags(given)})
 

@@ -1,4 +1,4 @@
-"""Evaluates an IAM policy; supports only the features that the operator's policy uses."""
+"""Evaluates an IAM policy; supports only the features that the operator's policy and the tests use."""
 
 from __future__ import annotations
 
@@ -51,8 +51,8 @@ def shipped() -> Policy:
 
 
 def allows(policy: Policy, permission: Permission) -> bool:
-    """Whether one of the policy's statements allows it; the operator's policy denies nothing explicitly."""
-    return any(_applies(statement, permission) for statement in policy["Statement"])
+    """Whether one of the policy's statements allows it, and none denies it."""
+    return {statement["Effect"] for statement in policy["Statement"] if _applies(statement, permission)} == {"Allow"}
 
 
 def matches_resource(pattern: str, arn: str) -> bool:
@@ -72,8 +72,6 @@ def _is_arn_like(pattern: str, arn: str) -> bool:
 
 
 def _applies(statement: Mapping[str, Any], permission: Permission) -> bool:
-    if statement["Effect"] != "Allow":
-        raise LabError(f"the lab knows no {statement['Effect']} in a policy, expected Allow; extend lab/aws/policy.py")
     return (
         any(fnmatchcase(permission.action.lower(), action.lower()) for action in listed(statement["Action"]))
         and any(matches_resource(resource, permission.resource) for resource in listed(statement["Resource"]))
@@ -93,7 +91,7 @@ def _condition_matches(operator: str, wanted: list[str], value: str | None) -> b
     if value is None:
         return operator.endswith("IfExists")
     operator = operator.removesuffix("IfExists")
-    if operator == "StringEquals":
+    if operator in ("StringEquals", "Bool"):
         return value in wanted
     if operator == "NumericEquals":
         return float(value) in map(float, wanted)

@@ -43,6 +43,10 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream
     upstream_sources,
     upstream_value_problem,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.user_subnet_rules import (
+    NETWORK_SETTINGS,
+    given_setting_messages,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._operator_keys import operator_key_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms._ssh_agent import agent_problems
 from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys import (
@@ -52,6 +56,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.vms.ssh_keys impo
     read_private_key,
 )
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._blank_settings import blank_settings
+from ansible_collections.lambdafs.cluster.plugins.plugin_utils._given_settings import given
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._role_options import (
     ROLES,
@@ -109,6 +114,12 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
             if role != SETTINGS_ROLE:
                 problems += _literal_problems(options, variables)
         problems += settings_problems(settings)
+        if settings.get("lambdafs_subnet_ids"):
+            related = (*NETWORK_SETTINGS, "eks_openwhisk_internal")
+            conflicts, unused = given_setting_messages(
+                given(variables["hostvars"], variables["inventory_hostname"], related)
+            )
+            problems, warnings = problems + conflicts, warnings + unused
         if settings.get("lambdafs_eks") and settings.keys() >= set(_KUBECONFIG):
             problems += kubeconfig_problems(*(settings[name] for name in _KUBECONFIG))
         if {"lambdafs_ssh_private_key_file", "lambdafs_ssh_public_key_file"} <= settings.keys():

@@ -12,6 +12,9 @@ Resource = Mapping[str, Any]
 PLACEHOLDER_ID = "unmade"
 """Used in check mode as the ID of a resource that does not exist yet. No real resource has this ID."""
 
+USER_SUBNETS_TAG = "Network:subnets"
+"""The tag of the VMs' security group that lists the user's subnets, which get no tag themselves."""
+
 
 def has_tags(resource: Resource, tags: Mapping[str, str]) -> bool:
     """Return whether a resource has all of the tags. It may have others."""
@@ -39,6 +42,11 @@ def select_security_group(groups: Iterable[Resource], name: str, cluster_name: s
 def vm_groups(groups: Iterable[Resource]) -> list[Resource]:
     """Return the groups that a deployment has created for its VMs. Those of Kubernetes can have the same tags."""
     return [group for group in groups if group["description"].startswith("Members of cluster ")]
+
+
+def user_subnet_ids(groups: Iterable[Resource]) -> list[str]:
+    """Return the IDs of the user's subnets that a deployment with these security groups was created in, in order."""
+    return [one for group in groups for one in group.get("tags", {}).get(USER_SUBNETS_TAG, "").split()]
 
 
 def tagged(resources: Sequence[Resource], tags: Mapping[str, str]) -> list[Resource]:

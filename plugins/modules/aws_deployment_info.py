@@ -66,6 +66,13 @@ options:
     type: bool
     default: false
     version_added: 0.2.0
+  user_subnets:
+    description:
+      - Whether the kind V(subnets) has the existing subnets that the deployment was created in, if it has none of its
+        own. They have C(is_external) set to true.
+    type: bool
+    default: false
+    version_added: 0.10.0
   expected_ids:
     description:
       - IDs of resources of O(kinds) that are known to exist, such as those that an earlier task has created.
@@ -149,6 +156,7 @@ ARGUMENT_SPEC = {
     "kinds": {"type": "list", "elements": "str", "choices": list(KIND_NAMES)},
     "eks_support": {"type": "bool", "default": False},
     "instance_stores": {"type": "bool", "default": False},
+    "user_subnets": {"type": "bool", "default": False},
     "expected_ids": {"type": "list", "elements": "str", "default": []},
 }
 

@@ -135,6 +135,14 @@ kept:
   returned: in check mode
   type: list
   elements: dict
+untagged_load_balancers:
+  description: >-
+    Load balancers in the VPC of the user's subnets that have the tag of the EKS cluster, and remain because they lack
+    the cluster's tags.
+  returned: in check mode
+  type: list
+  elements: str
+  version_added: 0.10.0
 untagged_addresses:
   description: Elastic IPs of the cluster's NAT gateways that remain allocated because they lack the cluster's tags.
   returned: always

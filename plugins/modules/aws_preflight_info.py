@@ -94,6 +94,19 @@ options:
     type: list
     elements: str
     default: []
+  subnet_ids:
+    description:
+      - IDs of two existing private subnets to deploy into. They determine the zones.
+      - The module checks their VPC's DNS attributes, their route to the internet and their free addresses.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.10.0
+  single_zone:
+    description: Whether all instances except the core nodes of EKS run in the first of O(subnet_ids).
+    type: bool
+    default: true
+    version_added: 0.10.0
   zone_count:
     description: Number of zones required.
     type: int
@@ -144,8 +157,9 @@ options:
   settings:
     description:
       - Settings of the collection to compare with an existing deployment, by name. If empty, none is compared.
-      - They are C(lambdafs_security_group_name), C(lambdafs_operator_cidrs), C(lambdafs_eks_logging),
-        C(lambdafs_eks_authentication_mode) and the three that begin with C(lambdafs_eks_endpoint_).
+      - They are C(lambdafs_subnet_ids), C(lambdafs_security_group_name), C(lambdafs_operator_cidrs),
+        C(lambdafs_eks_logging), C(lambdafs_eks_authentication_mode) and the three that begin with
+        C(lambdafs_eks_endpoint_).
     type: dict
     default: {}
     version_added: 0.10.0
@@ -217,6 +231,12 @@ zones:
   type: list
   elements: str
   sample: [us-east-1a, us-east-1b]
+subnets:
+  description: The subnets of O(subnet_ids), in that order. Empty if they are not in two suitable zones of one VPC.
+  returned: success
+  type: list
+  elements: dict
+  version_added: 0.10.0
 instance_types:
   description: Memory in MiB and vCPUs of each requested instance type.
   returned: success
@@ -305,6 +325,8 @@ ARGUMENT_SPEC = {
         },
     },
     "availability_zones": {"type": "list", "elements": "str", "default": []},
+    "subnet_ids": {"type": "list", "elements": "str", "default": []},
+    "single_zone": {"type": "bool", "default": True},
     "zone_count": {"type": "int", "default": 2},
     "ubuntu_release": {"type": "str", "default": ""},
     "key_name": {"type": "str", "default": "", "no_log": False},
@@ -331,6 +353,8 @@ def examine_account(module: AnsibleAWSModule) -> Report:
         cluster_name=params["cluster_name"],
         tiers=[Tier(**tier) for tier in params["tiers"]],
         zones=params["availability_zones"],
+        subnet_ids=params["subnet_ids"],
+        single_zone=params["single_zone"],
         zone_count=params["zone_count"],
         ubuntu_release=params["ubuntu_release"],
         key_name=params["key_name"],
@@ -373,6 +397,7 @@ def main() -> None:
         problems=report.problems,
         account_id=report.account_id,
         zones=report.zones,
+        subnets=report.subnets,
         tiers=module.params["tiers"],
         images={tier: asdict(image) for tier, image in report.images.items()},
         instance_types=report.instance_types,

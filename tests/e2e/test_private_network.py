@@ -4,13 +4,17 @@ from __future__ import annotations
 
 from typing import Any
 
+import boto3
 import pytest
+from botocore.exceptions import ClientError
 
-from tests.e2e.aws.api_only import EKS_CLUSTER, settled_resources
+from lab.aws.api import LIMITED_KEY
+from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, settled_resources, uninspected
 from tests.e2e.aws.api_operator import OFFICE, client, run
 from tests.e2e.aws.policies import generated_policy
+from tests.e2e.aws.private_network import add_namesake, create_network, restricted_operator
 from tests.e2e.aws.reachability import admits, reaches_kubernetes
-from tests.e2e.aws.teardown_account import Account
+from tests.e2e.aws.teardown_account import Account, cluster_tags, spec
 
 __all__ = ["client", "run"]
 
@@ -87,3 +91,44 @@ def test_the_rules_admit_the_real_sources_of_each_connection_mode_and_no_other(
         assert not any(admits(ec2, vms, 22, stranger) for stranger in (OUTSIDER, NEIGHBOUR)), mode
         assert not admits(ec2, vms, 2181, ssh_source), mode
         assert not any(reaches_kubernetes(ec2, cluster, OUTSIDER, NEIGHBOUR, inside) for inside in (False, True)), mode
+
+
+IN_SUBNETS = (
+    "aws_prices_ask=false lambdafs_client_count=1 lambdafs_connection=private lambdafs_eks_endpoint_public=false",
+    f"lambdafs_operator_cidrs={VPN}/32",
+)
+
+
+def test_unsuitable_subnets_are_rejected(run: Any, account: Account) -> None:
+    ec2, network = account.ec2, create_network(account.ec2, "10.0.0.0/16")
+    ec2.modify_vpc_attribute(VpcId=network.vpc, EnableDnsHostnames={"Value": False})
+    small = ec2.create_subnet(VpcId=network.vpc, CidrBlock="10.0.1.0/26", AvailabilityZone="us-east-1c")["Subnet"]
+    result = run(*IN_SUBNETS, f"lambdafs_subnet_ids={small['SubnetId']},{network.public}", **NETWORK)
+    result.rejected("DnsHostnames", "0.0.0.0/0", "igw-", "10.0.1.0/26")
+
+
+def test_the_resources_come_and_go_in_the_users_subnets(run: Any, client: Any, account: Account, endpoint: str) -> None:
+    """test_stock_vms.py does the same with VMs, Kubernetes and its load balancer."""
+    ec2, network = account.ec2, create_network(account.ec2, "10.0.0.0/16")
+    add_namesake(ec2, client("elb"), network, EKS_CLUSTER)
+    before = settled_resources(account)
+    with restricted_operator(client("iam"), network, eks_cluster=EKS_CLUSTER):
+        operator = boto3.Session(LIMITED_KEY, "any", region_name="us-east-1").client("ec2", endpoint_url=endpoint)
+        with pytest.raises(ClientError, match=r"RunInstances on resource: .*network-interface"):
+            operator.run_instances(
+                ImageId="ami-any",
+                MinCount=1,
+                MaxCount=1,
+                NetworkInterfaces=[{"SubnetId": network.subnets[0], "AssociatePublicIpAddress": True}],
+                **spec("instance", cluster_tags(CLUSTER)),
+            )
+        run(*IN_SUBNETS, network.setting, playbook=LIFECYCLE, options=("--tags", "provision")).succeeded()
+        run(*IN_SUBNETS, network.setting, playbook="tests/e2e/playbooks/account_eks.yml").succeeded()
+        found = ec2.describe_instances(Filters=[{"Name": "tag:Cluster", "Values": [CLUSTER]}])["Reservations"]
+        instances = [one for reservation in found for one in reservation["Instances"]]
+        assert {one["SubnetId"] for one in instances} == set(network.subnets)
+        assert [one["InstanceId"] for one in instances if one.get("PublicIpAddress")] == []
+        run(*IN_SUBNETS, network.setting, playbook=LIFECYCLE, options=("--tags", "provision")).unchanged()
+        # Without the settings
+        run(f"confirm_teardown={CLUSTER}", uninspected(account), playbook="playbooks/teardown.yml").succeeded()
+    assert account.everything() == before

@@ -1,5 +1,6 @@
-"""A region without upstream's AMIs: exported software, MySQL's packages, a bastion, the second Ansible unaccelerated.
+"""A region without upstream's AMIs: exported software, MySQL's packages, the second Ansible unaccelerated.
 
+The deployment runs in an organization's private subnets behind a bastion, and its operator may not change the network.
 The tests of this module share one lab, build on each other, and run in file order.
 """
 
@@ -13,11 +14,15 @@ from lab.files import sha256_of
 from lab.hadoop.packing import Entry, tarball
 from lab.hadoop.shared_objects import shared_object
 from lab.software.upstream_amis import OLD_OPENSSL
+from tests.e2e.aws.api_operator import OFFICE
+from tests.e2e.aws.private_network import add_namesake, create_network, restricted_operator
+from tests.e2e.aws.reachability import admits, reaches_kubernetes
 from tests.e2e.aws.resource_counts import resource_counts
+from tests.e2e.aws.snapshot import differences, snapshot
 from tests.e2e.harness.lab_under_test import known_hosts_of
 from tests.e2e.harness.result import Task
 from tests.e2e.harness.shell import extra_vars
-from tests.e2e.harness.site import QUICK_CHECKPOINTS, SECOND, TOKEN_HELPER, running_site
+from tests.e2e.harness.site import CLUSTER, QUICK_CHECKPOINTS, SECOND, SHORT_DRAIN, TOKEN_HELPER, running_site
 from tests.e2e.services.backups import BACKUP, DATA_NODES, RESTORE
 from tests.e2e.services.database import MANAGER
 from tests.e2e.services.drivers import DRIVER, HOPSFS_DRIVER
@@ -25,10 +30,11 @@ from tests.web import serving
 
 pytestmark = pytest.mark.e2e
 
-GATEWAY, BASTION = "0.1", "250.10"
+GATEWAY, BASTION = "0.1", "40.10"
 """The ends of their addresses."""
 WITH_SPACE = "my software"
 REGION = "eu-central-1"
+EKS_CLUSTER = "lambda-fs-eks-cluster"
 EXPORT = "playbooks/export_software.yml"
 INSTALL = Task("Install the missing software archives")
 NEW_LOCATIONS = (TOKEN_HELPER, Task("Record the deployment's software"))
@@ -41,6 +47,7 @@ SMALLEST = (
     "lambdafs_namenode_deployments=1",
     "lambdafs_client_count=1",
     "lambdafs_connection=bastion",
+    f"lambdafs_eks_endpoint_cidrs={OFFICE}",
     QUICK_CHECKPOINTS,
 )
 
@@ -93,11 +100,9 @@ def test_the_software_of_upstreams_amis_is_exported(site, bundle):
     assert not resource_counts(site.client("ec2"))
 
 
-def start_bastion(site, directory):
+def start_bastion(site, subnet, directory):
     """Launch a bastion, and return the ssh config file with its key and its host key."""
-    ec2, key, address = site.client("ec2"), site.key, site.address(BASTION)
-    vpc = ec2.create_vpc(CidrBlock=site.address("250.0/24"))["Vpc"]["VpcId"]
-    subnet = ec2.create_subnet(VpcId=vpc, CidrBlock=site.address("250.0/24"))["Subnet"]["SubnetId"]
+    ec2, key, address = site.client("ec2", REGION), site.key, site.address(BASTION)
     ec2.import_key_pair(KeyName="bastion", PublicKeyMaterial=key.with_suffix(".pub").read_bytes())
     image = ec2.describe_images(Filters=[{"Name": "name", "Values": ["ubuntu/*"]}])["Images"][0]["ImageId"]
     (instance,) = ec2.run_instances(
@@ -119,12 +124,33 @@ def start_bastion(site, directory):
 
 
 @pytest.fixture(scope="module")
-def other_region(site, bundle, tmp_path_factory):
+def organization(site, tmp_path_factory):
+    """Its network with the resources of strangers, the ssh config file of its bastion, and a snapshot of all that."""
+    ec2 = site.client("ec2", REGION)
+    network = create_network(ec2, site.subnet)
+    add_namesake(ec2, site.client("elb", REGION), network, EKS_CLUSTER)
+    ec2.create_subnet_cidr_reservation(
+        SubnetId=network.subnets[0], Cidr=site.address("41.0/28"), ReservationType="explicit"
+    )
+    config = start_bastion(site, network.subnets[0], tmp_path_factory.mktemp("bastion"))
+    ec2.get_waiter("nat_gateway_available").wait(WaiterConfig={"Delay": 1})
+    return network, config, snapshot(site, [REGION], [])
+
+
+@pytest.fixture(scope="module")
+def other_region(site, bundle, organization):
     """The deployment in the other region."""
     site.lab("ndb-packages")
-    ssh = f"-F {start_bastion(site, tmp_path_factory.mktemp('bastion'))} -o ControlMaster=auto -o ControlPersist=60s"
-    settings = (*SMALLEST, f"lambdafs_bastion=ubuntu@{site.address(BASTION)}")
-    return replace(site, settings=settings, environment=site.environment | {"ANSIBLE_SSH_ARGS": ssh})
+    (network, config, _before), bastion = organization, site.address(BASTION)
+    ssh = f"-F {config} -o ControlMaster=auto -o ControlPersist=60s"
+    settings = (
+        *SMALLEST,
+        network.setting,
+        f"lambdafs_bastion=ubuntu@{bastion}",
+        f"lambdafs_operator_cidrs={bastion}/32",
+    )
+    with restricted_operator(site.client("iam"), network):
+        yield replace(site, settings=settings, environment=site.environment | {"ANSIBLE_SSH_ARGS": ssh})
 
 
 def test_the_second_ansible_deploys_the_bundle_on_stock_vms_through_a_bastion(site, other_region):
@@ -147,6 +173,29 @@ def test_the_second_ansible_deploys_the_bundle_on_stock_vms_through_a_bastion(si
         site.address(GATEWAY),
         {site.address(BASTION), site.instance(HOPSFS_DRIVER, REGION)[1]},
     )
+
+
+def test_the_rules_admit_the_real_source_of_each_connection(other_region, organization):
+    ec2, subnets = other_region.client("ec2", REGION), set(organization[0].subnets)
+    cluster = other_region.client("eks", REGION).describe_cluster(name=EKS_CLUSTER)["cluster"]
+    balancers = other_region.client("elb", REGION).describe_load_balancers()["LoadBalancerDescriptions"]
+    (balancer,) = (one for one in balancers if one["LoadBalancerName"] != "theirs")
+    assert (balancer["Scheme"], set(balancer["Subnets"])) == ("internal", subnets)
+    vms, nodes = (
+        cluster["resourcesVpcConfig"]["securityGroupIds"],
+        [cluster["resourcesVpcConfig"]["clusterSecurityGroupId"]],
+    )
+    bastion, neighbour = other_region.address(BASTION), other_region.address("40.11")
+    assert (admits(ec2, vms, 22, bastion), admits(ec2, vms, 22, neighbour)) == (True, False)
+    assert (admits(ec2, vms, 2181, neighbour, nodes), admits(ec2, vms, 2181, bastion)) == (True, False)
+    assert [reaches_kubernetes(ec2, cluster, one) for one in (OFFICE.removesuffix("/32"), "11.0.0.8")] == [True, False]
+    assert not admits(ec2, balancer["SecurityGroups"], 443, other_region.address("250.10"))
+    found = ec2.describe_instances(Filters=[{"Name": "tag:Cluster", "Values": [CLUSTER]}])["Reservations"]
+    instances = [one for reservation in found for one in reservation["Instances"]]
+    assert len(instances) >= 7
+    for one in instances:
+        assert one["SubnetId"] in subnets and not one.get("PublicIpAddress")
+        assert admits(ec2, balancer["SecurityGroups"], 443, one["PrivateIpAddress"])
 
 
 def test_stock_vms_get_the_old_openssl_from_the_bundle_and_the_option_that_their_java_needs(other_region):
@@ -172,6 +221,13 @@ def test_the_second_ansible_with_the_accelerator_and_a_moved_bundle_changes_noth
     moved = f"lambdafs_software='{bundle.with_name(WITH_SPACE)}'"
     result = other_region.shell(".cache/second-venv/bin/ansible-playbook site.yml", "-e", moved)
     assert result.unchanged(but=NEW_LOCATIONS).warnings_without_setting == []
+
+
+def test_it_is_scaled_stopped_and_started_without_a_change_to_the_network(other_region, bundle):
+    given = extra_vars(f"lambdafs_software='{bundle.with_name(WITH_SPACE)}'", SHORT_DRAIN)
+    other_region.play("playbooks/scale.yml", *given, "-e", "lambdafs_client_count=2").succeeded()
+    other_region.play("playbooks/stop.yml", *given).succeeded()
+    other_region.play("playbooks/start.yml", *given).succeeded()
 
 
 def test_a_library_that_a_host_cannot_load_does_not_replace_the_working_one(other_region, bundle, tmp_path):
@@ -240,3 +296,12 @@ def test_a_version_that_is_gone_is_reported_before_a_vm_is_added_and_the_advice_
     grown.play("playbooks/upgrade.yml", "--tags", "ndb", *raised).succeeded()
     assert ndb_servers(grown, MANAGER, *DATA_NODES, "ndb-sql-node-0") == {offered}
     grown.play("playbooks/upgrade.yml", "--tags", "ndb", *raised).unchanged()
+
+
+def test_the_teardown_leaves_nothing_of_ours_and_all_of_the_strangers(other_region, organization):
+    network, _config, before = organization
+    other_region.play("playbooks/teardown.yml", "-e", f"confirm_teardown={CLUSTER}").succeeded()
+    after = snapshot(other_region, [REGION], [])
+    assert (differences(before, after), after.keys() - before.keys()) == ({}, set())
+    reserved = other_region.client("ec2", REGION).get_subnet_cidr_reservations(SubnetId=network.subnets[0])
+    assert [one["Cidr"] for one in reserved["SubnetIpv4CidrReservations"]] == [other_region.address("41.0/28")]

@@ -14,6 +14,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources im
     has_tags,
     select_security_group,
     subnet_ids,
+    user_subnet_ids,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._stop_plan import UNRECOVERABLE
 from ansible_collections.lambdafs.cluster.plugins.module_utils.eks._versions import keeps_version
@@ -34,15 +35,16 @@ def eks_cluster_plan(
         clusters: the EKS cluster with the wanted name, if there is one.
         wanted: `name`, `version`, `upgrade_confirmed`, `cluster_name`, `project`, `region`, `public_cidrs`,
             `private_cidrs`, `nat_gateway` and `security_group`; the `endpoint_cidrs`, or None without a public
-            endpoint; and the `selected_version`, if preflight has run.
+            endpoint; the user's `subnet_ids`, if any; and the `selected_version`, if preflight has run.
     """
     public, private = (subnet_ids(wanted[key], subnets) for key in ("public_cidrs", "private_cidrs"))
+    of_user = user_subnet_ids(groups) or wanted.get("subnet_ids")
     selected = "" if any(map(keeps_version, clusters)) else wanted.get("selected_version", "")
     return {
         "version": selected if wanted["version"] == AUTO else wanted["version"],
-        "control_subnets": private + public,
+        "control_subnets": of_user or private + public,
         # Nodes need internet access to pull images and to call AWS APIs
-        "node_subnets": private if wanted["nat_gateway"] else public,
+        "node_subnets": of_user or (private if wanted["nat_gateway"] else public),
         "vm_group": select_security_group(groups, wanted["security_group"], wanted["cluster_name"]).get(
             "id", PLACEHOLDER_ID
         ),

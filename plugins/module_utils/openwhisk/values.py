@@ -110,7 +110,8 @@ def _annotations(settings: Settings) -> dict[str, str | None]:
 def _balancer_subnets(subnets: Iterable[Mapping[str, Any]], is_internal: bool) -> list[str]:
     """Return one of the deployment's subnets for each zone. Kubernetes would choose among all subnets of the VPC."""
     role = ROLE_TAGS["private" if is_internal else "public"]
-    return sorted({one["availability_zone"]: one["id"] for one in subnets if role in one["tags"]}.values())
+    usable = (one for one in subnets if role in one["tags"] or one.get("is_external"))
+    return sorted({one["availability_zone"]: one["id"] for one in usable}.values())
 
 
 def _limits(settings: Settings) -> Values:

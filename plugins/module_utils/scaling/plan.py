@@ -54,7 +54,7 @@ def template_data(tier: Tier, network: Mapping[str, Any], tags: Mapping[str, str
         "network_interfaces": [
             {
                 "device_index": 0,
-                "associate_public_ip_address": True,
+                "associate_public_ip_address": not network.get("is_private"),
                 "delete_on_termination": True,
                 "groups": [network["security_group"]],
             }
@@ -303,7 +303,7 @@ def scaling_plan(
             `refresh` (whether its VMs are to be replaced) and `spot` (whether new VMs are Spot Instances).
         found: `launch_templates` (each with `latest`, the data of its latest version), `auto_scaling_groups`, and
             `taken` (`kind`, `name`, `tags` of foreign resources that have one of the names).
-        network: `subnets` (ids), `security_group` (id), `key_name`, and optionally `operator_keys` and
+        network: `subnets` (ids), `security_group` (id), `key_name`, and optionally `is_private`, `operator_keys` and
             `removed_tags`, the names of tags that the deployment no longer has.
         tags: tags of everything of the deployment.
 

@@ -26,6 +26,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.settings._eks_rul
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.endpoint_ranges import is_refused
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.text import UNLIKE_TEXT
+from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.user_subnet_rules import subnet_id_problems
 
 Settings = Mapping[str, Any]
 Rule = Callable[[Settings], list[str]]
@@ -378,6 +379,8 @@ def tag_problems(settings: Settings) -> list[str]:
 
 def subnet_problems(settings: Settings) -> list[str]:
     """CIDRs must be valid, of a size that AWS allows, inside the VPC, and not overlapping."""
+    if settings.get("lambdafs_subnet_ids"):
+        return []
     vpc_cidr = settings.get("lambdafs_vpc_cidr")
     problems = _network_problems("lambdafs_vpc_cidr", [] if vpc_cidr is None else [vpc_cidr])
     # The default subnets are derived from the VPC's CIDR, so they are wrong whenever it is
@@ -426,7 +429,7 @@ def _own_machine_problems(settings: Settings) -> list[str]:
 
 def address_problems(settings: Settings) -> list[str]:
     """Each fixed private address in use must be unique, and assignable in a public subnet."""
-    cidrs = settings.get("lambdafs_public_subnet_cidrs") or []
+    cidrs = [] if settings.get("lambdafs_subnet_ids") else settings.get("lambdafs_public_subnet_cidrs") or []
     subnets = [subnet for subnet in map(parse_network, cidrs) if subnet is not None]
     owners: dict[ipaddress.IPv4Address, str] = {}
     problems = []
@@ -562,6 +565,7 @@ RULES: tuple[Rule, ...] = (
     image_problems,
     tag_problems,
     subnet_problems,
+    subnet_id_problems,
     _own_machine_problems,
     address_problems,
     operator_cidr_problems,

@@ -24,8 +24,8 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.state._identity i
     write_record,
 )
 
-# A deployment creates its VPC or subnets first, and deletes them last
-_KINDS = ("vpcs", "subnets", "instances")
+# A deployment creates its VPC or subnets first, and deletes them last. In the user's subnets, its security group
+_KINDS = ("vpcs", "subnets", "security_groups", "instances")
 _DENIALS = ("UnauthorizedOperation", "AuthFailure", "OptInRequired")
 
 

@@ -65,7 +65,7 @@
       - device_index: 0
         subnet_id: "{{ item.subnet_id }}"
         private_ip_address: "{{ item.private_ip_address or omit }}"
-        assign_public_ip: true
+        assign_public_ip: "{{ __lambdafs_subnet_ids | length == 0 }}"
         groups: ["{{ __aws_compute_security_group_id }}"]
         delete_on_termination: true
     volumes: "{{ item.volumes }}"
@@ -87,7 +87,9 @@
 
 - name: Fail for lack of capacity for a new VM
   ansible.builtin.fail:
-    msg: "{{ __aws_compute_unlaunched | first | lambdafs.cluster._launch_shortage(__lambdafs_listed.subnets) }}"
+    msg: >-
+      {{ __aws_compute_unlaunched | first
+         | lambdafs.cluster._launch_shortage(__lambdafs_user_subnets or __lambdafs_listed.subnets) }}
   when: __aws_compute_unlaunched | length > 0
 
 - name: Change the instance type of stopped VMs

@@ -18,6 +18,7 @@
     addresses: "{{ _aws_compute_plan.reserve }}"
     tags: "{{ __lambdafs_tags }}"
   when:
+    - __lambdafs_subnet_ids | length == 0
     - _aws_compute_plan.reserve | length > 0
     - __aws_compute_has_network
   tags: [configure]

@@ -4,7 +4,7 @@
     region: "{{ lambdafs_region }}"
     filters:
       instance.group-id: "{{ __aws_compute_security_group_id }}"
-      subnet-id: "{{ __lambdafs_listed.subnets | map(attribute='id') }}"
+      subnet-id: "{{ __lambdafs_subnet_ids or __lambdafs_listed.subnets | map(attribute='id') }}"
   register: __aws_compute_members
 
 - name: Match the security group's instances with the missing VMs

@@ -3,7 +3,8 @@
 __aws_compute_subnets: >-
   {{ dict(__lambdafs_public_subnet_cidrs | zip(__lambdafs_public_subnet_cidrs))
      | combine(__lambdafs_listed.subnets | selectattr('cidr_block', 'in', __lambdafs_public_subnet_cidrs)
-               | items2dict(key_name='cidr_block', value_name='id')) }}
+               | items2dict(key_name='cidr_block', value_name='id'),
+               __lambdafs_user_subnets | items2dict(key_name='cidr_block', value_name='id')) }}
 __aws_compute_security_group_id: "{{ __lambdafs_security_group.id | default(__aws_compute_placeholder_id) }}"
 # In check mode, the ID of a resource that does not exist yet
 __aws_compute_placeholder_id: unmade

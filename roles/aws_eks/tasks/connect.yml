@@ -49,6 +49,8 @@
         description: "{{ item.description }}"
         vpc_id: "{{ item.vpc_id }}"
         rules: ["{{ item.rule }}"]
+        # In the user's subnets, only these tags show the teardown that the nodes' group is the deployment's
+        tags: "{{ __lambdafs_tags if __lambdafs_subnet_ids else omit }}"
         purge_rules: false
         purge_rules_egress: false
         purge_tags: false

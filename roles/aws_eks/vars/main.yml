@@ -73,6 +73,7 @@ __aws_eks_wanted:
   region: "{{ lambdafs_region }}"
   public_cidrs: "{{ __lambdafs_public_subnet_cidrs }}"
   private_cidrs: "{{ __lambdafs_private_subnet_cidrs }}"
+  subnet_ids: "{{ __lambdafs_subnet_ids }}"
   nat_gateway: "{{ lambdafs_nat_gateway | bool }}"
   security_group: "{{ lambdafs_security_group_name }}"
   endpoint_cidrs: "{{ __lambdafs_eks_endpoint_cidrs if lambdafs_eks_endpoint_public | bool else none }}"

@@ -71,7 +71,7 @@
 
 - name: Create the NAT gateway
   ansible.builtin.import_tasks: nat_gateway.yml
-  when: lambdafs_nat_gateway | bool and not _aws_network_defers_nat | default(false)
+  when: __lambdafs_nat_gateway and not _aws_network_defers_nat | default(false)
   tags: [configure]
 
 - name: Route the public subnets to the internet gateway

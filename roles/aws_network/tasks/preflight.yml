@@ -14,7 +14,7 @@
   amazon.aws.ec2_vpc_net_info:
     region: "{{ lambdafs_region }}"
     filters: >-
-      {{ {'vpc-id': lambdafs_vpc_id | lambdafs.cluster._or_empty} if lambdafs_vpc_id
+      {{ {'vpc-id': __aws_network_vpc_id} if __aws_network_vpc_id
          else {'tag:Cluster': lambdafs_cluster_name, 'tag:Project': lambdafs_project} }}
   register: __aws_network_known
 
@@ -24,7 +24,7 @@
     filters:
       tag:Name: "{{ lambdafs_vpc_name }}"
   register: __aws_network_named
-  when: lambdafs_vpc_id is falsy and __aws_network_known.vpcs | length == 0
+  when: __aws_network_vpc_id is falsy and __aws_network_known.vpcs | length == 0
 
 - name: Find the internet gateway of an existing VPC
   amazon.aws.ec2_vpc_igw_info:
@@ -32,7 +32,7 @@
     filters:
       attachment.vpc-id: "{{ __aws_network_plan.vpc.id }}"
   register: __aws_network_vpc_gateways
-  when: __aws_network_plan.vpc.is_external
+  when: __lambdafs_subnet_ids | length == 0 and __aws_network_plan.vpc.is_external
 
 # The modules that create subnets and security groups would take over one with the same CIDR or name
 - name: List all subnets of the VPC

@@ -1,5 +1,7 @@
 ---
 __aws_network_resources: "{{ __lambdafs_listed | combine(_aws_network_found.resources) }}"
+__aws_network_vpc_id: >-
+  {{ __lambdafs_user_subnets[0].vpc_id if __lambdafs_subnet_ids else lambdafs_vpc_id | lambdafs.cluster._or_empty }}
 __aws_network_vpcs: "{{ __aws_network_named.vpcs | default(__aws_network_known.vpcs) }}"
 __aws_network_lacks_subnets: >-
   {{ (__lambdafs_public_subnet_cidrs + __lambdafs_private_subnet_cidrs)
@@ -19,10 +21,11 @@ __aws_network_wanted:
   vpc_cidr: "{{ lambdafs_vpc_cidr }}"
   public_cidrs: "{{ __lambdafs_public_subnet_cidrs }}"
   private_cidrs: "{{ __lambdafs_private_subnet_cidrs }}"
-  nat_gateway: "{{ lambdafs_nat_gateway | bool }}"
+  nat_gateway: "{{ __lambdafs_nat_gateway }}"
   zones: "{{ __lambdafs_availability_zones }}"
   vpc_subnets: "{{ __aws_network_vpc_subnets.subnets | default([]) }}"
   vpc_gateways: "{{ __aws_network_vpc_gateways.internet_gateways | default([]) | map(attribute='internet_gateway_id') }}"
+  user_subnets: "{{ __lambdafs_user_subnets }}"
 __aws_network_created:
   vpc: "{{ __aws_network_vpc | default({}) }}"
   internet_gateway: "{{ __aws_network_internet_gateway | default({}) }}"
@@ -46,6 +49,7 @@ __aws_network_wanted_group:
   instances: "{{ __aws_network_resources.instances | default([]) if __aws_network_lacks_group else [] }}"
   cidrs: "{{ __lambdafs_operator_cidrs }}"
   address: "{{ _aws_network_operator.content | default('') | trim }}"
+  subnet_ids: "{{ __lambdafs_subnet_ids }}"
   api: "{{ __aws_network_api if lambdafs_eks | bool and lambdafs_eks_endpoint_private | bool else {} }}"
   # The aws_eks role adds the rule for this group when it creates the cluster
   node_group: >-
@@ -62,8 +66,8 @@ _aws_network_steps: >-
   {{ {'vpc': not plan.vpc.is_current,
       'internet_gateway': not plan.internet_gateway.is_current,
       'subnets': __aws_network_subnet_plan,
-      'elastic_ip': lambdafs_nat_gateway | bool and __aws_network_resources.elastic_ips | length == 0,
-      'nat_gateway': lambdafs_nat_gateway | bool and not plan.nat_gateway.is_current,
+      'elastic_ip': __lambdafs_nat_gateway and __aws_network_resources.elastic_ips | length == 0,
+      'nat_gateway': __lambdafs_nat_gateway and not plan.nat_gateway.is_current,
       'public_routes': not plan.public.is_current,
       'security_group': not __aws_network_group_plan.is_current} }}
 # The same for private_routes.yml

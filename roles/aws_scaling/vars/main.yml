@@ -47,9 +47,10 @@ __aws_scaling_resources: "{{ __aws_scaling_found if 'subnets' in __aws_scaling_f
 __aws_scaling_cidrs: "{{ __lambdafs_public_subnet_cidrs[:1] if lambdafs_single_zone | bool else __lambdafs_public_subnet_cidrs }}"
 __aws_scaling_network:
   subnets: >-
-    {{ __aws_scaling_resources.subnets | selectattr('cidr_block', 'in', __aws_scaling_cidrs)
-       | map(attribute='id')
-       | default([__aws_scaling_placeholder_id], true) }}
+    {{ (__lambdafs_subnet_ids[:1] if lambdafs_single_zone | bool else __lambdafs_subnet_ids)
+       or __aws_scaling_resources.subnets | selectattr('cidr_block', 'in', __aws_scaling_cidrs) | map(attribute='id') | list
+       or [__aws_scaling_placeholder_id] }}
+  is_private: "{{ __lambdafs_subnet_ids | length > 0 }}"
   security_group: "{{ __aws_scaling_group.id | default(__aws_scaling_placeholder_id) }}"
   key_name: "{{ lambdafs_key_name }}"
   operator_keys: "{{ lambdafs_operator_keys | lambdafs.cluster._operator_keys }}"

@@ -15,6 +15,7 @@
     cluster_name: "{{ lambdafs_cluster_name }}"
     project: "{{ lambdafs_project }}"
     kinds: "{{ ['subnets'] + ([] if eks_openwhisk_internal | bool else ['instances', 'elastic_ips', 'security_groups']) }}"
+    user_subnets: true
   register: __eks_openwhisk_callers
   when: __lambdafs_on_aws and eks_openwhisk_ingress_type == 'LoadBalancer'
 

@@ -27,7 +27,8 @@ __preflight_plan: "{{ __lambdafs_tier_settings | lambdafs.cluster._tier_plan(__p
 __preflight_context:
   eks: "{{ lambdafs_eks | bool }}"
   eks_extended_support: "{{ _preflight_account.eks_extended_support | default(false) }}"
-  nat_gateway: "{{ lambdafs_nat_gateway | bool }}"
+  nat_gateway: "{{ __lambdafs_nat_gateway }}"
+  is_private: "{{ __lambdafs_subnet_ids | length > 0 }}"
   spot: "{{ lambdafs_spot | bool }}"
   datanode_amis: "{{ __lambdafs_ndb_datanode_amis }}"
   datanode_memory_mib: "{{ ndb_mgmd_needed_memory_mb | default(0) }}"
@@ -37,6 +38,7 @@ __preflight_context:
 
 # The settings whose default would move an existing deployment or widen its exposure
 __preflight_protected:
+  lambdafs_subnet_ids: "{{ __lambdafs_subnet_ids }}"
   lambdafs_security_group_name: "{{ lambdafs_security_group_name }}"
   lambdafs_operator_cidrs: "{{ __lambdafs_operator_cidrs }}"
   lambdafs_eks_endpoint_public: "{{ lambdafs_eks_endpoint_public | bool }}"

@@ -44,6 +44,7 @@ lambdafs_ndb_user: hops
 lambdafs_ndb_password: ""
 
 # Network
+lambdafs_subnet_ids: []
 lambdafs_vpc_id: ""
 lambdafs_vpc_name: "{{ vpc_name | default('LambdaFS_VPC') }}"
 lambdafs_vpc_cidr: 10.0.0.0/16
@@ -85,7 +86,8 @@ lambdafs_data_volume_throughput: 0
 lambdafs_zookeeper_count: "{{ num_lambda_fs_zk_vms | default(3) }}"
 lambdafs_zookeeper_instance_type: >-
   {{ lambdafs_zk_instance_type | default(__lambdafs_sized.zookeeper_instance_type) }}
-lambdafs_zookeeper_private_ips: [10.0.8.233, 10.0.4.113, 10.0.14.89]
+lambdafs_zookeeper_private_ips: >-
+  {{ [] if lambdafs_subnet_ids | lambdafs.cluster.as_list else ['10.0.8.233', '10.0.4.113', '10.0.14.89'] }}
 lambdafs_zookeeper_ami: ""
 lambdafs_zookeeper_root_volume_gib: 32
 lambdafs_zookeeper_data_volume_gib: 0
@@ -93,7 +95,8 @@ lambdafs_zookeeper_data_volume_gib: 0
 lambdafs_ndb_mgmd_count: 1
 lambdafs_ndb_mgmd_instance_type: >-
   {{ ndb_manager_instance_type | default(__lambdafs_sized.ndb_mgmd_instance_type) }}
-lambdafs_ndb_mgmd_private_ips: "{{ ndb_mgm_private_ipv4 | default(['10.0.6.227']) }}"
+lambdafs_ndb_mgmd_private_ips: >-
+  {{ ndb_mgm_private_ipv4 | default([] if lambdafs_subnet_ids | lambdafs.cluster.as_list else ['10.0.6.227']) }}
 lambdafs_ndb_mgmd_ami: ""
 lambdafs_ndb_mgmd_root_volume_gib: 32
 lambdafs_ndb_mgmd_data_volume_gib: 0

@@ -178,6 +178,14 @@ argument_specs:
         description:
           - Password of O(lambdafs_ndb_user), for example from Ansible Vault.
           - If empty, one is generated once and stored in C(ndb_password) in O(lambdafs_state_dir), readable only by its owner.
+      lambdafs_subnet_ids:
+        type: list
+        elements: str
+        default: []
+        description:
+          - IDs of two existing private subnets in different Availability Zones to deploy into. NDB runs in the first.
+          - The deployment then creates no subnet, gateway, route or public address, and O(lambdafs_connection) must be
+            V(private) or V(bastion). Only for AWS.
       lambdafs_vpc_id:
         type: str
         default: ""
@@ -366,7 +374,8 @@ argument_specs:
       lambdafs_zookeeper_private_ips:
         type: list
         elements: str
-        default: [10.0.8.233, 10.0.4.113, 10.0.14.89]
+        default: >-
+          {{ [] if lambdafs_subnet_ids | lambdafs.cluster.as_list else ['10.0.8.233', '10.0.4.113', '10.0.14.89'] }}
         description:
           - Private addresses of the ZooKeeper servers, by index; VMs beyond the list get any free address.
           - λFS's NameNode image expects the default. Only for AWS.
@@ -400,7 +409,7 @@ argument_specs:
       lambdafs_ndb_mgmd_private_ips:
         type: list
         elements: str
-        default: [10.0.6.227]
+        default: "{{ [] if lambdafs_subnet_ids | lambdafs.cluster.as_list else ['10.0.6.227'] }}"
         description:
           - Private addresses of the NDB management servers, by index; VMs beyond the list get any free address.
           - λFS's NameNode image expects the default. Only for AWS.

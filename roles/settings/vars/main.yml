@@ -93,9 +93,14 @@ __lambdafs_public_subnet_cidrs: "{{ __lambdafs_derived.public_subnet_cidrs }}"
 __lambdafs_private_subnet_cidrs: "{{ __lambdafs_derived.private_subnet_cidrs }}"
 __lambdafs_vm_tiers: "{{ __lambdafs_derived.vm_tiers }}"
 __lambdafs_derived:
-  public_subnet_cidrs: "{{ lambdafs_public_subnet_cidrs | lambdafs.cluster.as_list }}"
-  private_subnet_cidrs: "{{ lambdafs_private_subnet_cidrs | lambdafs.cluster.as_list }}"
+  public_subnet_cidrs: "{{ [] if __lambdafs_subnet_ids else lambdafs_public_subnet_cidrs | lambdafs.cluster.as_list }}"
+  private_subnet_cidrs: "{{ [] if __lambdafs_subnet_ids else lambdafs_private_subnet_cidrs | lambdafs.cluster.as_list }}"
   vm_tiers: "{{ __lambdafs_tier_settings | lambdafs.cluster._vm_tiers(preflight_images | default({})) }}"
+
+# In the user's subnets, the deployment has no network of its own. The role preflight describes them
+__lambdafs_subnet_ids: "{{ lambdafs_subnet_ids | lambdafs.cluster.as_list or [] }}"
+__lambdafs_user_subnets: "{{ _preflight_account.subnets | default([]) }}"
+__lambdafs_nat_gateway: "{{ lambdafs_nat_gateway | bool and not __lambdafs_subnet_ids }}"
 
 # IAM is global, so the path of a resource identifies its deployment and region
 __lambdafs_iam_path: "/{{ lambdafs_project }}/{{ lambdafs_cluster_name }}/{{ lambdafs_region }}/"
@@ -195,6 +200,7 @@ __lambdafs_policy_settings:
   region: "{{ lambdafs_region }}"
   eks_cluster: "{{ lambdafs_eks_cluster_name }}"
   vpc_id: "{{ lambdafs_vpc_id | lambdafs.cluster._or_empty }}"
+  subnet_ids: "{{ __lambdafs_subnet_ids }}"
 # The deployment of this run
 __lambdafs_deployment:
   cluster_name: "{{ lambdafs_cluster_name }}"

@@ -5,11 +5,11 @@ from __future__ import annotations
 import json
 import subprocess
 import uuid
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import iam_policies
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.iam._policies import document, iam_policies
 
 from lab.aws.moto_fixes.identities import OPERATOR
 from tests.e2e.harness.site import CHECKOUT
@@ -19,14 +19,14 @@ RELEASES = {"0.1.0": "991f2bb", "0.2.0": "212d619", "0.3.0": "d2420cae"}
 
 
 @contextmanager
-def attached(iam: Any, document: str) -> Iterator[None]:
+def attached(iam: Any, text: str) -> Iterator[None]:
     """The operator has only this policy."""
     with suppress(iam.exceptions.EntityAlreadyExistsException):
         iam.create_user(UserName=OPERATOR)
     before = [one["PolicyArn"] for one in iam.list_attached_user_policies(UserName=OPERATOR)["AttachedPolicies"]]
     for other in before:
         iam.detach_user_policy(UserName=OPERATOR, PolicyArn=other)
-    arn = iam.create_policy(PolicyName=f"operator-{uuid.uuid4()}", PolicyDocument=document)["Policy"]["Arn"]
+    arn = iam.create_policy(PolicyName=f"operator-{uuid.uuid4()}", PolicyDocument=text)["Policy"]["Arn"]
     iam.attach_user_policy(UserName=OPERATOR, PolicyArn=arn)
     try:
         yield
@@ -38,8 +38,8 @@ def attached(iam: Any, document: str) -> Iterator[None]:
 
 
 @contextmanager
-def generated_policy(iam: Any, **settings: str) -> Iterator[None]:
-    """The operator has the policy for these settings, and its boundary exists."""
+def generated_policy(iam: Any, denials: Sequence[Any] = (), **settings: Any) -> Iterator[None]:
+    """The operator has the policy for these settings and the statements that deny, and its boundary exists."""
     scope = DEFAULTS | settings
     documents = iam_policies(scope)
     with suppress(iam.exceptions.EntityAlreadyExistsException):
@@ -48,7 +48,7 @@ def generated_policy(iam: Any, **settings: str) -> Iterator[None]:
             PolicyName=f"{scope['eks_cluster']}-boundary",
             PolicyDocument=json.dumps(documents["boundary"]),
         )
-    with attached(iam, json.dumps(documents["managed"])):
+    with attached(iam, json.dumps(document([*documents["managed"]["Statement"], *denials]))):
         yield
 
 

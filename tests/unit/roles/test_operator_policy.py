@@ -43,6 +43,9 @@ LONGEST |= {
     f"deadline {name}": policy
     for name, policy in deadline_policies(SETTINGS | {"region": "us-gov-west-1"}, "n" * 40).items()
 }
+LONGEST["private"] = iam_policies(SETTINGS | {"region": "us-gov-west-1", "subnet_ids": ["subnet-1", "subnet-2"]})[
+    "managed"
+]
 SERVICES = (
     "autoscaling",
     "ec2",
@@ -118,7 +121,7 @@ def test_every_permission_belongs_to_a_call_that_is_made() -> None:
     assert sorted(named - known) == []
 
 
-@pytest.mark.parametrize("name", ["managed", "boundary", "deadline managed", "deadline boundary"])
+@pytest.mark.parametrize("name", ["managed", "boundary", "deadline managed", "deadline boundary", "private"])
 def test_it_fits_into_a_managed_policy(name: str) -> None:
     assert len(json.dumps(LONGEST[name], separators=(",", ":"))) <= LARGEST
 
@@ -197,7 +200,9 @@ def test_aws_knows_every_action_with_its_resource_types_and_condition_keys(name:
         ]
         good = [pair for pair in pairs if any(supports(action, pair[1], keys) for action in expanded(pair[0]))]
         unsupported += sorted({part for pair in pairs for part in pair} - {part for pair in good for part in pair})
-    assert unsupported == ([] if name not in ("permissions", "managed") else ["arn:aws-us-gov:eks:*:*:/createaddon"])
+    assert unsupported == (
+        [] if name not in ("permissions", "managed", "private") else ["arn:aws-us-gov:eks:*:*:/createaddon"]
+    )
 
 
 @pytest.mark.parametrize("name", LONGEST)
@@ -267,6 +272,18 @@ def test_every_action_is_simulated_on_a_well_formed_arn_of_its_own_type(policy: 
     asked = [(action, one.resource) for one in needed for action in one.actions if one.resource != "*"]
     assert len(asked) > 30
     assert [pair for pair in asked if not expanded(pair[0]) or not fits(*pair)] == []
+
+
+def test_the_policy_for_the_users_subnets_changes_no_network() -> None:
+    statements = LONGEST["private"]["Statement"]
+    granted = {action for one in statements for name in listed(one["Action"]) for action in expanded(name)}
+    assert {
+        one
+        for one in granted
+        if re.match("ec2:(?!Describe|Get|.*SecurityGroup).*(Address|Gateway|Route|Subnet|Vpc)", one)
+    } == set()
+    launches = (f"arn:aws-us-gov:ec2:us-gov-west-1:1:subnet/subnet-{number}" for number in (2, 3))
+    assert [allows(LONGEST["private"], Permission("ec2:RunInstances", arn)) for arn in launches] == [True, False]
 
 
 def test_preflight_only_warns_the_holder_of_the_released_policy() -> None:

@@ -6,11 +6,12 @@ __lab_state: "{{ lookup('ansible.builtin.env', 'LAMBDAFS_LAB_STATE') }}"
 
 # Subnet: the addresses that the NameNode image expects, moved to the lab's subnet
 lambdafs_vpc_cidr: "{{ __lab_subnet }}"
-lambdafs_zookeeper_private_ips:
+lambdafs_zookeeper_private_ips: "{{ [] if lambdafs_subnet_ids | default([]) else __lab_addresses[:3] }}"
+lambdafs_ndb_mgmd_private_ips: "{{ [] if lambdafs_subnet_ids | default([]) else __lab_addresses[3:] }}"
+__lab_addresses:
   - "{{ __lab_subnet | ansible.utils.nthhost(2281) }}"
   - "{{ __lab_subnet | ansible.utils.nthhost(1137) }}"
   - "{{ __lab_subnet | ansible.utils.nthhost(3673) }}"
-lambdafs_ndb_mgmd_private_ips:
   - "{{ __lab_subnet | ansible.utils.nthhost(1763) }}"
 
 # Paths: the lab stays out of the state and the SSH key of real deployments

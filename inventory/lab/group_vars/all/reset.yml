@@ -1,5 +1,6 @@
 ---
 # Settings that name things of a real AWS account, set back to their defaults in case deployment.yml changes them
+lambdafs_subnet_ids: []
 lambdafs_vpc_id: ""
 lambdafs_public_subnet_cidrs:
   - "{{ lambdafs_vpc_cidr | ansible.utils.ipsubnet(20, 0) }}"

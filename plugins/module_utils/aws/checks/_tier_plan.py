@@ -22,8 +22,8 @@ def tier_plan(settings: Settings, context: Mapping[str, Any]) -> dict[str, Any]:
 
     Args:
         settings: the tiers' lambdafs_* variables by name. Numbers may be strings.
-        context: the booleans `eks`, `eks_extended_support`, `nat_gateway` and `spot`; `datanode_amis` and
-            `datanode_memory_mib`; the IDs of the `published_images` and the selected `images` by tier; and the
+        context: the booleans `eks`, `eks_extended_support`, `is_private`, `nat_gateway` and `spot`; `datanode_amis`
+            and `datanode_memory_mib`; the IDs of the `published_images` and the selected `images` by tier; and the
             inventory's `groups`.
     """
     return {"tiers": _tiers(settings, context), "billed": _billed(settings, context)}
@@ -80,7 +80,7 @@ def _billed(settings: Settings, context: Mapping[str, Any]) -> list[dict[str, An
                 "count": _count(own["count"], context["groups"].get(tier.group, [])),
                 "instance_type": own["instance_type"],
                 "volume_gib": max(number(own["root_volume_gib"]), image_gib) + number(own.get("data_volume_gib")),
-                "public_address": 1,
+                "public_address": int(not context.get("is_private")),
                 "spot": context["spot"] and tier in SCALED,
             }
         )

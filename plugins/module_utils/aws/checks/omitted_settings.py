@@ -12,12 +12,17 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from ipaddress import ip_network
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import Resource, select_security_group
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import (
+    Resource,
+    select_security_group,
+    user_subnet_ids,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.network._ssh_access import configured_ranges
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.endpoint_ranges import endpoint_ranges
 
 Settings = Mapping[str, Any]
 
+_SUBNETS = "lambdafs_subnet_ids"
 _OPERATORS = "lambdafs_operator_cidrs"
 _ENDPOINT = "lambdafs_eks_endpoint_cidrs"
 _PUBLIC = "lambdafs_eks_endpoint_public"
@@ -41,16 +46,18 @@ def group_problems(
     group = select_security_group(groups, settings[name], cluster_name)
     if not group:
         return [renamed_problem(name, groups[0]["group_name"], settings[name])]
-    ranges = configured_ranges(group)
-    if ranges and _OPERATORS in omitted and not settings[_OPERATORS]:
-        return [_omission(_OPERATORS, ranges, [])]
-    return []
+    problems = []
+    if (subnets := user_subnet_ids([group])) != list(settings[_SUBNETS]):
+        problems.append(renamed_problem(_SUBNETS, json.dumps(subnets), json.dumps(settings[_SUBNETS])))
+    if (ranges := configured_ranges(group)) and _OPERATORS in omitted and not settings[_OPERATORS]:
+        problems.append(_omission(_OPERATORS, ranges, []))
+    return problems
 
 
 def renamed_problem(setting: str, found: str, wanted: str) -> str:
-    """The message for a name under which the run would create a second resource."""
+    """The message for a setting with which the run would create resources in a second place."""
     return (
-        f"Found the deployment with {setting} {found}, expected {wanted}, but it cannot move to another one: pass the "
+        f"Found the deployment with {setting} {found}, expected {wanted}, but it cannot move: pass the "
         f"deployment's settings file, or set {setting} to {found}."
     )
 

@@ -21,6 +21,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.account impor
     AwsCallError,
     Refusal,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks import user_subnets
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks._ebs_key import (
     AWS_MANAGED_KEY,
     LAUNCH_ACTIONS,
@@ -76,6 +77,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.ki
     Owner,
     Resource,
     Resources,
+    to_resource,
     to_resources,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.services import with_tags
@@ -130,6 +132,8 @@ class Wanted:
     operator_keys: Sequence[str] = ()
     settings: Answer = field(default_factory=dict)
     omitted_settings: Sequence[str] = ()
+    subnet_ids: Sequence[str] = ()
+    single_zone: bool = True
 
 
 @dataclass
@@ -139,6 +143,7 @@ class Report:
     ``resources`` are the deployment's resources that the checks found, by kind. ``grows`` is true if the deployment
     needs more vCPUs than it currently runs. ``vcpu_quota`` then compares them with the quota, in one line.
     ``launching`` are the tiers that get a new instance, and ``eks_version`` is the version that the cluster will have.
+    ``subnets`` are the user's, in the wanted order.
     """
 
     problems: list[str] = field(default_factory=list)
@@ -153,6 +158,7 @@ class Report:
     vcpu_quota: str = ""
     launching: list[str] = field(default_factory=list)
     eks_version: str = ""
+    subnets: list[Resource] = field(default_factory=list)
 
     def add(self, problem: str | None) -> None:
         """Record a problem, if there is one."""
@@ -197,7 +203,7 @@ def _report(account: Account, wanted: Wanted, account_id: str) -> Report:
     for step in (
         _examine_settings,
         _examine_permissions,
-        _examine_zones,
+        _examine_subnets if wanted.subnet_ids else _examine_zones,
         _examine_vms,
         _examine_spot_role,
         _examine_ebs_key,
@@ -297,6 +303,34 @@ def _examine_zones(account: Account, wanted: Wanted, report: Report) -> None:
     zones = account.read("ec2", "describe_availability_zones", "AvailabilityZones", Filters=filters)
     report.zones, problems = choose_zones(wanted.zones, zones, wanted.zone_count, bool(wanted.eks_cluster), offered)
     report.problems += problems
+
+
+def _examine_subnets(account: Account, wanted: Wanted, report: Report) -> None:
+    """The user's subnets determine the zones."""
+    ids, with_eks = list(wanted.subnet_ids), bool(wanted.eks_cluster)
+    found = account.read("ec2", "describe_subnets", "Subnets", Filters=_filters({"subnet-id": ids}))
+    subnets = sorted(found, key=lambda one: ids.index(one["SubnetId"]))
+    if problems := list(user_subnets.placement_problems(ids, subnets, wanted.zones, with_eks)):
+        report.problems += problems
+        return
+    report.subnets = [to_resource(KINDS_BY_NAME["subnets"], one) for one in subnets]
+    report.zones = [one["AvailabilityZone"] for one in subnets]
+    vpc_id = subnets[0]["VpcId"]
+    if with_eks:
+        attributes = {name: _vpc_attribute(account, vpc_id, name) for name in ("DnsSupport", "DnsHostnames")}
+        report.problems += user_subnets.dns_problems(vpc_id, attributes)
+    tables = account.read("ec2", "describe_route_tables", "RouteTables", Filters=_filters({"vpc-id": [vpc_id]}))
+    report.problems += [problem for subnet in ids for problem in user_subnets.route_problems(subnet, tables)]
+    types = account.read("ec2", "describe_instance_types", "InstanceTypes", Filters=_types_filter(wanted))
+    own = user_subnets.own_instances(_instances(account), wanted.cluster_name, wanted.eks_cluster)
+    is_new_cluster = with_eks and account.find("eks", "describe_cluster", "cluster", name=wanted.eks_cluster) is None
+    needed = user_subnets.needed_addresses(wanted.tiers, types, own, wanted.single_zone, is_new_cluster)
+    report.problems += user_subnets.address_problems(subnets, needed)
+
+
+def _vpc_attribute(account: Account, vpc_id: str, name: str) -> bool:
+    (found,) = account.read("ec2", "describe_vpc_attribute", f"Enable{name}", VpcId=vpc_id, Attribute=f"enable{name}")
+    return bool(found["Value"])
 
 
 def _types_filter(wanted: Wanted) -> list[dict[str, Any]]:

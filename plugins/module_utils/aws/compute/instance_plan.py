@@ -153,6 +153,16 @@ def moved_addresses(tier: Tier, found: Mapping[int, Instance]) -> list[str]:
     return problems
 
 
+def _misplaced_addresses(tier: Tier, subnets: Mapping[str, str]) -> list[str]:
+    """The ranges of the user's subnets are unknown when the settings are validated."""
+    return [
+        f"Found {address} in lambdafs_{tier['name']}_private_ips, expected an address in {' or '.join(subnets)}: "
+        "correct it, or remove it to let AWS choose."
+        for address in tier["private_ips"][: tier["count"]]
+        if subnet_of(address, subnets) is None
+    ]
+
+
 def unreserved(
     tier: Tier, subnets: Mapping[str, str], reservations: Sequence[Mapping[str, Any]]
 ) -> list[dict[str, Any]]:
@@ -206,6 +216,7 @@ def instance_plan(
         problem = shrink_problem(tier, len(found), surplus, confirmed)
         plan["reserve"] += unreserved(tier, subnets, reservations)
         plan["problems"] += problems + [problem] * bool(problem) + moved_addresses(tier, found)
+        plan["problems"] += _misplaced_addresses(tier, subnets)
         plan["retire"] += [
             {"id": one["id"], "name": one["name"], "tier": tier["name"], "index": int(one["tags"]["Index"])}
             for one in surplus

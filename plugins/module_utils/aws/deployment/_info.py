@@ -7,12 +7,23 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.amazon.aws.plugins.module_utils.exceptions import AnsibleAWSError
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_calls import call
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import user_subnet_ids
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment._instance_stores import (
     with_instance_stores,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import KIND_NAMES, Resources
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
+    KIND_NAMES,
+    KINDS_BY_NAME,
+    Owner,
+    Resource,
+    Resources,
+    to_resource,
+)
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.listing import (
+    Clients,
     connect,
+    list_kind,
     list_resources,
     owner_of,
 )
@@ -41,11 +52,19 @@ def deployment_info(task: Any) -> dict[str, Any]:
             f"AWS has not listed {', '.join(unlisted)} with the deployment's tags for {_EXPECTED_TIMEOUT} s; expected "
             "what this run has created: repeat this command, which creates it again if it was deleted"
         )
+    if resources.get("subnets") == [] and task.params["user_subnets"]:
+        resources["subnets"] = _user_subnets(clients, owner_of(task))
     if task.params["eks_support"] and resources.get("eks_clusters"):
         resources["eks_clusters"] = with_support(clients["eks"], resources["eks_clusters"])
     if task.params["instance_stores"] and resources.get("instances"):
         resources["instances"] = with_instance_stores(clients["ec2"], resources["instances"])
     return {"changed": False, "resources": resources, "total": sum(map(len, resources.values()))}
+
+
+def _user_subnets(clients: Clients, owner: Owner) -> list[Resource]:
+    ids = user_subnet_ids(list_kind(clients, KINDS_BY_NAME["security_groups"], owner))
+    found = call(clients["ec2"], "describe_subnets", SubnetIds=ids)["Subnets"] if ids else []
+    return [to_resource(KINDS_BY_NAME["subnets"], item) | {"is_external": True} for item in found]
 
 
 def _unlisted(ids: list[str], resources: Resources) -> list[str]:

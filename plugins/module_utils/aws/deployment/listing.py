@@ -14,6 +14,7 @@ from ansible_collections.amazon.aws.plugins.module_utils.modules import AnsibleA
 from ansible_collections.amazon.aws.plugins.module_utils.retries import AWSRetry
 from ansible_collections.amazon.aws.plugins.module_utils.tagging import ansible_dict_to_tag_filter_dict
 from ansible_collections.amazon.aws.plugins.module_utils.transformation import ansible_dict_to_boto3_filter_list
+from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import user_subnet_ids, vm_groups
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.kinds import (
     KINDS_BY_NAME,
     Kind,
@@ -29,6 +30,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.se
 Clients = Mapping[str, Any]
 THREADS = 8
 _GUARDDUTY_TAGS = {"GuardDutyManaged": "true"}
+_IN_NETWORK = ("load_balancers", "kubernetes_security_groups", "kubernetes_network_interfaces")
 
 
 def connect(module: AnsibleAWSModule, kinds: Iterable[str]) -> Clients:
@@ -76,15 +78,22 @@ def list_kind(clients: Clients, kind: Kind, owner: Owner) -> list[Resource]:
     if kind.mark and (not tags or is_foreign(clients["eks"], owner)):
         return []
     if kind.name in LISTERS:
-        listing = AWSErrorHandler.common_error_handler(f"list the {kind.plural} of cluster {owner['Cluster']}")
-        items = listing(AWSRetry.jittered_backoff()(LISTERS[kind.name]))(clients[kind.service], owner)
+        items = _list_unfiltered(clients, kind, owner)
     else:
         items = list_items(clients, kind, ansible_dict_to_tag_filter_dict(tags))
     found = to_resources(kind, items, tags)
     if kind.mark and found:
         subnets = list_kind(clients, KINDS_BY_NAME["subnets"], owner)
+        if not subnets and kind.name in _IN_NETWORK:
+            groups = list_kind(clients, KINDS_BY_NAME["security_groups"], owner)
+            return [one for one in found if _is_proven_in_user_subnets(one, owner, groups)]
         return [one for one in found if _is_created_for(one, owner, subnets)]
     return found
+
+
+def _list_unfiltered(clients: Clients, kind: Kind, owner: Owner) -> list[dict[str, Any]]:
+    listing = AWSErrorHandler.common_error_handler(f"list the {kind.plural} of cluster {owner['Cluster']}")
+    return list(listing(AWSRetry.jittered_backoff()(LISTERS[kind.name]))(clients[kind.service], owner))
 
 
 def _list_guardduty(clients: Clients, kind: Kind, owner: Owner) -> list[Resource]:
@@ -108,6 +117,38 @@ def _is_created_for(resource: Resource, owner: Owner, subnets: list[Resource]) -
     if used := resource.get("subnets") or resource.get("subnet_id"):
         return any(subnet["id"] in used for subnet in subnets)
     return "vpc_id" not in resource or any(subnet["vpc_id"] == resource["vpc_id"] for subnet in subnets)
+
+
+def _is_proven_in_user_subnets(resource: Resource, owner: Owner, groups: list[Resource]) -> bool:
+    """The same where the place proves nothing, because the subnets are shared with others.
+
+    OpenWhisk's load balancer, its group and the nodes' group have the deployment's tags. Until the last has them, it is
+    the group of EKS that the VMs' group admits. A network interface is a member of one of these groups.
+    """
+    if belongs_to(resource, owner):
+        return True
+    admitted = {
+        pair["group_id"]
+        for group in vm_groups(groups)
+        for rule in group["ip_permissions"]
+        for pair in rule.get("user_id_group_pairs", [])
+    }
+    if "network_interface_id" in resource:
+        own = admitted | {group["id"] for group in groups}
+        return any(group["group_id"] in own for group in resource.get("groups", []))
+    return resource["id"] in admitted and resource["tags"].get("aws:eks:cluster-name") == owner.eks_cluster
+
+
+def unproven_load_balancers(clients: Clients, owner: Owner, groups: list[Resource]) -> list[str]:
+    """Return the names of the load balancers in the user's VPC that have the EKS cluster's tag, but not the owner's.
+
+    They belong to a Service that someone has added to the cluster, or to an earlier cluster of the same name.
+    """
+    kind, vpcs = KINDS_BY_NAME["load_balancers"], {group["vpc_id"] for group in groups if user_subnet_ids([group])}
+    if not (vpcs and owner.eks_cluster) or is_foreign(clients["eks"], owner):
+        return []
+    found = to_resources(kind, _list_unfiltered(clients, kind, owner), owner.tags_of(kind))
+    return [one["id"] for one in found if one.get("vpc_id") in vpcs and not belongs_to(one, owner)]
 
 
 class CachingClient:

@@ -9,7 +9,7 @@ two statements: one for the new subnet, by its request tags, and one for the VPC
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from typing import Any
@@ -25,6 +25,7 @@ _ARN_WILDCARDS = "eks:*Access* eks:*Addon eks:*Nodegroup* iam:*ServerCertificate
 _READING_WILDCARDS = "iam:GetOpenID* iam:ListOpenID*"
 _PARTITIONS = {"cn-": "aws-cn", "us-gov-": "aws-us-gov"}
 _S3 = re.compile(r"s3://(?P<bucket>[a-z0-9][a-z0-9.-]+)(?:/(?P<prefix>[^*?$]*))?")
+_NETWORK_CHANGE = re.compile(r"ec2:(?!Describe|Get)\w*(Address|Gateway|Route|Subnet|Vpc)\w*")
 _ROLE_POLICIES = (
     "AmazonEKSClusterPolicy",
     "AmazonEKSWorkerNodePolicy",
@@ -42,6 +43,7 @@ class Scope:
         eks_cluster: name of the EKS cluster.
         vpc_id: an existing VPC that the deployment uses, or empty.
         backup_location: only an ``s3://`` URL needs permissions.
+        subnet_ids: the user's subnets that the deployment runs in, or none.
 
     Raises:
         ValueError: a value would act as a wildcard, or is no S3 URL.
@@ -52,12 +54,14 @@ class Scope:
     eks_cluster: str
     vpc_id: str = ""
     backup_location: str = ""
+    subnet_ids: Sequence[str] = ()
 
     def __post_init__(self) -> None:
         names = {
             "lambdafs_project": self.project,
             "lambdafs_eks_cluster_name": self.eks_cluster,
             "lambdafs_vpc_id": self.vpc_id,
+            "lambdafs_subnet_ids": ", ".join(self.subnet_ids),
         }
         for setting, value in names.items():
             if set(value) & set("*?$"):
@@ -93,14 +97,15 @@ def document(statements: list[Statement]) -> Policy:
     return {"Version": "2012-10-17", "Statement": statements}
 
 
-def iam_policies(settings: Mapping[str, str]) -> dict[str, Policy]:
+def iam_policies(settings: Mapping[str, Any]) -> dict[str, Policy]:
     """The `permissions` that an operator needs, the same as a `managed` policy, and the `boundary` of the roles.
 
     Args:
         settings: the attributes of Scope.
     """
     scope = Scope(**settings)
-    statements = [*_general(scope), *_existing_vpc(scope), *_kubernetes(scope), *_identities(scope), *_backups(scope)]
+    general = _in_user_subnets(scope) if scope.subnet_ids else [*_general(scope), *_existing_vpc(scope)]
+    statements = [*general, *_kubernetes(scope), *_identities(scope), *_backups(scope)]
     documents = {"permissions": statements, "managed": _compact(statements), "boundary": _boundary(scope)}
     return {name: document(content) for name, content in documents.items()}
 
@@ -235,6 +240,19 @@ def _general(scope: Scope) -> list[Statement]:
 def _existing_vpc(scope: Scope) -> list[Statement]:
     actions = "ec2:CreateNatGateway CreateRouteTable CreateSecurityGroup CreateSubnet"
     return [allow(actions, scope.arn("ec2", f"vpc/{scope.vpc_id}"))] if scope.vpc_id else []
+
+
+def _in_user_subnets(scope: Scope) -> list[Statement]:
+    """The general statements without any change to a network. Only AWS knows the subnets' VPC unless it is named."""
+    return [
+        *(
+            one | {"Action": _short([name for name in listed(one["Action"]) if not _NETWORK_CHANGE.fullmatch(name)])}
+            for one in _general(scope)
+        ),
+        allow("ec2:CreateSecurityGroup", scope.arn("ec2", f"vpc/{scope.vpc_id or '*'}")),
+        allow("ec2:RunInstances", *(scope.arn("ec2", f"subnet/{subnet}") for subnet in scope.subnet_ids)),
+        allow("ec2:CreateTags", scope.arn("ec2", "security-group/*"), when=_owned(scope)),
+    ]
 
 
 def _kubernetes(scope: Scope) -> list[Statement]:

@@ -31,10 +31,12 @@ def network_plan(
         resources: the deployment's resources at the start of the run, from aws_deployment_info.
         vpcs: the VPCs that were found by ID, by the deployment's tags or by name.
         wanted: `cluster_name`, `region`, `tags`, `vpc_id`, `vpc_name`, `vpc_cidr`, `public_cidrs`, `private_cidrs`
-            and `nat_gateway`; `vpc_subnets`, all subnets of the VPC, if one of the deployment's is missing; and
-            `vpc_gateways`, the IDs of the internet gateways of an external VPC.
+            and `nat_gateway`; `vpc_subnets`, all subnets of the VPC, if one of the deployment's is missing;
+            `vpc_gateways`, the IDs of the internet gateways of an external VPC; and the `user_subnets`, if any.
         created: the results of this run's tasks for the `vpc`, `internet_gateway`, `subnets` and `nat_gateway`.
     """
+    if wanted.get("user_subnets"):
+        return _without_own_network(resources["subnets"], wanted)
     vpc = _vpc(vpcs, wanted, created["vpc"])
     subnets = [
         *resources["subnets"],
@@ -73,6 +75,26 @@ def network_plan(
         or [*fixed_setting_problems(resources["subnets"], vpc["id"], wanted)]
         or ([_private_vpc_problem(vpc["id"])] if vpc["is_external"] and not attached else [])
         or [*overlaps, *public["problems"], *private["problems"]],
+    }
+
+
+def _without_own_network(own_subnets: Sequence[Resource], wanted: Mapping[str, Any]) -> dict[str, Any]:
+    """The plan for the user's subnets, in which no part is ever pending."""
+    vpc_id, problems = wanted["user_subnets"][0]["vpc_id"], []
+    if wanted["vpc_id"] not in ("", vpc_id):
+        problems.append(
+            f"Found lambdafs_subnet_ids in VPC {vpc_id}, expected lambdafs_vpc_id {wanted['vpc_id']}: correct it."
+        )
+    if own_subnets:
+        problems.append(
+            f"Found subnets with the deployment's tags ({', '.join(one['id'] for one in own_subnets)}), expected none "
+            "with lambdafs_subnet_ids, since it cannot move: remove that setting, or use another lambdafs_cluster_name."
+        )
+    absent = {"id": PLACEHOLDER_ID, "subnet_ids": [], "is_current": True}
+    return {
+        "vpc": {"id": vpc_id, "exists": True, "is_external": True, "external_cidrs": [], "is_current": True},
+        **dict.fromkeys(("internet_gateway", "nat_gateway", "public", "private"), absent),
+        "problems": problems,
     }
 
 

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.lambdafs.cluster.plugins.module_utils._aws_resources import (
+    USER_SUBNETS_TAG,
     group_names,
     has_tags,
     select_security_group,
@@ -38,13 +39,15 @@ def security_group_plan(groups: Sequence[Mapping[str, Any]], wanted: Mapping[str
         groups: the deployment's security groups.
         wanted: `name`, `vpc_id` and `tags` of the group; `cluster_name`; the operator's `cidrs`, or else `address`;
             `node_group`, the id of the group of the EKS nodes if there is one; the `api` of _api_ranges() if there
-            is a private Kubernetes endpoint; and, if the deployment has no group, the `others` of the VPC and the
-            deployment's `instances`.
+            is a private Kubernetes endpoint; the user's `subnet_ids`, if any; and, if the deployment has no group, the
+            `others` of the VPC and the deployment's `instances`.
     """
     own = [one for one in groups if one["vpc_id"] == wanted["vpc_id"]]
     group = select_security_group(own, wanted["name"], wanted["cluster_name"])
     name, problems = (group["group_name"], []) if group else _unused_name(wanted)
     tags = {**wanted["tags"], "Name": name, **tag_record_additions(group.get("tags", {}), wanted["tags"])}
+    if wanted.get("subnet_ids"):
+        tags[USER_SUBNETS_TAG] = " ".join(wanted["subnet_ids"])
     ssh = dict.fromkeys(wanted["cidrs"], DESCRIPTION) or rules_with_address(
         ssh_rules(group), wanted["address"], today(), dates_all=True
     )

@@ -34,6 +34,10 @@ def teardown_plan(found: Mapping[str, Any], identity: Mapping[str, Any], timeout
             f"Stages (each waits up to {timeout} s until AWS no longer lists its resources)",
             *(f"  {stage['name']}: {stage['text']}" for stage in stages),
             *(f"Not deleted, because it lacks the tags: Elastic IP {one}" for one in found["untagged_addresses"]),
+            *(
+                f"Not deleted, because it lacks the tags: load balancer {one}"
+                for one in found["untagged_load_balancers"]
+            ),
             *(f"Not deleted, because somebody else uses it: {one['text']}" for one in found["kept"]),
         ]
     slow = [stage for stage in stages if stage["name"] in _SLOW_STAGES]

@@ -31,6 +31,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.deployment.li
     list_items,
     list_kind,
     list_resources,
+    unproven_load_balancers,
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.teardown._endpoints import (
     deletion_advice,
@@ -393,6 +394,7 @@ def teardown(module: AnsibleAWSModule, owner: Owner) -> dict[str, Any]:
     }
     if module.check_mode:
         kept = _kept_for_others(clients, owner, steps)
+        result["untagged_load_balancers"] = unproven_load_balancers(clients, owner, before.get("security_groups", []))
         result["kept"] = [item.as_dict() for item in kept]
         result["diff"]["after"] = lines_of((item.kind, item.resource) for item in kept)
     else:

@@ -9,6 +9,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.aws.checks.omitte
 OFFICE, HOME, EVERYONE = "11.1.0.0/16", "11.2.0.7/32", "0.0.0.0/0"
 OPERATORS, ENDPOINT = "lambdafs_operator_cidrs", "lambdafs_eks_endpoint_cidrs"
 DEFAULTS = {
+    "lambdafs_subnet_ids": [],
     "lambdafs_security_group_name": "vms",
     OPERATORS: [],
     "lambdafs_eks_endpoint_public": True,
@@ -30,6 +31,7 @@ def problems(deployed, given):
     ranges = ranges or [{"cidr_ip": HOME, "description": "SSH from the operator, last used 2027-01-01"}]
     group = {
         "group_name": live["lambdafs_security_group_name"],
+        "tags": {"Network:subnets": " ".join(live["lambdafs_subnet_ids"])},
         "ip_permissions": [{"ip_protocol": "tcp", "from_port": 22, "to_port": 22, "ip_ranges": ranges}],
     }
     cluster = {
@@ -73,3 +75,10 @@ def test_the_endpoint_follows_the_operators_unless_it_was_restricted_separately(
     separate = {OPERATORS: [OFFICE, HOME], ENDPOINT: [OFFICE]}
     assert ENDPOINT in problems(separate, {OPERATORS: [OFFICE, HOME]})
     assert problems(separate, {OPERATORS: ["11.1.2.0/24"]}) == "", "it gets narrower"
+
+
+@pytest.mark.parametrize(("deployed", "given"), [(["a", "b"], []), ([], ["a", "b"]), (["a", "b"], ["b", "a"])])
+def test_a_deployment_neither_enters_nor_leaves_the_users_subnets(deployed, given):
+    name = "lambdafs_subnet_ids"
+    assert name in problems({name: deployed}, {name: given})
+    assert problems({name: deployed}, {name: deployed}) == ""

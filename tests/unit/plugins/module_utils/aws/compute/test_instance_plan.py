@@ -191,3 +191,8 @@ def test_fixed_addresses_of_the_wanted_vms_are_reserved_once() -> None:
     found = instance_plan(tiers, [], SUBNETS, False, [{"cidr": "10.0.8.233/32"}])
     assert found["reserve"] == [{"address": "10.0.17.1", "subnet_id": "subnet-b", "name": "zookeeper-1"}]
     assert plan(tiers, [])["reserve"][0]["address"] == "10.0.8.233"
+
+
+def test_a_fixed_address_outside_the_subnets_is_a_problem() -> None:
+    (problem,) = plan([tier(count=1, private_ips=["10.9.0.10"])], [])["problems"]
+    assert "10.9.0.10 in lambdafs_zookeeper_private_ips" in problem

@@ -20,7 +20,7 @@ def test_slow_stages_are_a_batch_of_their_own():
     ]
     kept = [{"id": "nodes", "text": "IAM role nodes: kept for instance i-1"}]
     given = {"plan": resources, "stages": [machines, network], "untagged_addresses": ["eipalloc-1"], "kept": kept}
-    found = teardown_plan(given, IDENTITY, "60")
+    found = teardown_plan(given | {"untagged_load_balancers": ["a1"]}, IDENTITY, "60")
     assert (found["batches"], found["has_eks"]) == ([[machines], [network]], True)
     assert found["overview"] == [
         "3 resources have the tags of cluster ours",
@@ -30,5 +30,6 @@ def test_slow_stages_are_a_batch_of_their_own():
         "  machines: 1 EKS cluster",
         "  network: 1 VPC",
         "Not deleted, because it lacks the tags: Elastic IP eipalloc-1",
+        "Not deleted, because it lacks the tags: load balancer a1",
         "Not deleted, because somebody else uses it: IAM role nodes: kept for instance i-1",
     ]
