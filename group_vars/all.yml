@@ -17,7 +17,7 @@
 ## default. Only for AWS.
 # lambdafs_region: us-east-1
 
-## Additional tags for all AWS resources of the deployment. Unless it is set, the deployment keeps the tags that
+## Additional tags for the AWS resources of the deployment. Unless it is set, the deployment keeps the tags that
 ## it has. {} removes them. Only for AWS.
 # lambdafs_tags: null
 

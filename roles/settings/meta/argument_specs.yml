@@ -32,7 +32,7 @@ argument_specs:
         type: dict
         default: null
         description:
-          - Additional tags for all AWS resources of the deployment.
+          - Additional tags for the AWS resources of the deployment.
           - Unless it is set, the deployment keeps the tags that it has. V({}) removes them. Only for AWS.
       lambdafs_state_dir:
         type: path
