@@ -11,7 +11,7 @@ from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 from ansible_collections.amazon.aws.plugins.module_utils.modules import aws_argument_spec
 from ansible_collections.lambdafs.cluster.plugins.module_utils._failure_text import failure_text
-from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._module_retries import run_with_retries
+from ansible_collections.lambdafs.cluster.plugins.module_utils.aws._module_retries import create_and_run
 
 _CONNECTION = {name for option, spec in aws_argument_spec().items() for name in (option, *spec.get("aliases", ()))}
 
@@ -27,13 +27,16 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         result: dict[str, Any] = super().run(tmp, task_vars)
         arguments = dict(self._task.args)
         module = arguments.pop("module")
+        connection = {name: value for name, value in arguments.items() if name in _CONNECTION}
 
         def execute(name: str, options: Mapping[str, Any]) -> dict[str, Any]:
             return dict(self._execute_module(name, dict(options), task_vars=task_vars))
 
+        def create(options: Mapping[str, Any]) -> dict[str, Any]:
+            return execute("lambdafs.cluster._ec2_create", {**connection, **options})
+
         def listing(kind: str, tags: Mapping[str, str]) -> Any:
-            options = {name: value for name, value in arguments.items() if name in _CONNECTION}
-            options |= {"cluster_name": tags["Cluster"], "project": tags["Project"], "kinds": [kind]}
+            options = connection | {"cluster_name": tags["Cluster"], "project": tags["Project"], "kinds": [kind]}
             found = execute("lambdafs.cluster.aws_deployment_info", options)
             if found.get("failed"):
                 raise AnsibleActionFail(failure_text(found))
@@ -42,6 +45,6 @@ class ActionModule(ActionBase):  # type: ignore[misc] # ansible-core has no type
         try:
             if self._task.check_mode:
                 return result | execute(module, arguments)
-            return result | run_with_retries(module, arguments, lambda options: execute(module, options), listing)
+            return result | create_and_run(module, arguments, create, lambda options: execute(module, options), listing)
         finally:
             self._remove_tmp_path(self._connection._shell.tmpdir)

@@ -13,8 +13,10 @@ version_added: 0.9.0
 description:
   - AWS is eventually consistent, so a module can fail on a resource that it or an earlier task has just created. This
     action repeats the module for two minutes.
-  - Before it repeats the creation of a VPC, an internet gateway, a route table, an Elastic IP or an instance, it looks
-    for the first one by the tags C(Cluster), C(Project) and C(Name).
+  - Before it repeats the creation of a route table or an instance, it looks for the first one by the tags C(Cluster),
+    C(Project) and C(Name).
+  - A VPC or an internet gateway without an ID, and an Elastic IP, are created by C(lambdafs.cluster._ec2_create). The
+    result for a new gateway or address has only its ID.
   - All other options, the result, and the support for check mode and diff mode, are those of the module.
   - This action is internal to the collection's roles and may change in any release.
 options:

@@ -3,7 +3,7 @@
 """Repeats a module of amazon.aws or community.aws that has failed because AWS does not know a new resource yet.
 
 These modules retry few such errors. Most resources have a unique name, so a second attempt cannot create another one.
-The others are first looked up by their tags.
+The others are first looked up by their tags, or are created by the module _ec2_create.
 """
 
 from __future__ import annotations
@@ -59,16 +59,30 @@ class _Unnamed:
 
 
 _UNNAMED = {
-    "amazon.aws.ec2_vpc_net": _Unnamed("vpcs", "the CreateVpc operation", "vpc_id"),
-    "amazon.aws.ec2_vpc_igw": _Unnamed("internet_gateways", "VPC with Id", "internet_gateway_id"),
     _ROUTE_TABLE: _Unnamed("route_tables", "the CreateRouteTable operation", "route_table_id"),
-    "amazon.aws.ec2_eip": _Unnamed(
-        "elastic_ips", "the AllocateAddress operation", result=lambda one: {"allocation_id": one}
-    ),
     "amazon.aws.ec2_instance": _Unnamed(
         "instances", "the RunInstances operation", result=lambda one: {"instance_ids": [one]}
     ),
 }
+
+
+def create_and_run(module: str, arguments: Mapping[str, Any], create: Run, run: Run, listing: Listing) -> Result:
+    """Like run_with_retries, but `create`, which runs _ec2_create, takes the requests that must not be sent twice."""
+    tags = arguments.get("tags")
+    if module == "amazon.aws.ec2_eip":
+        created = create({"type": "elastic-ip", "tags": tags})
+        return created if created.get("failed") else {"changed": True, "allocation_id": created["id"]}
+    if module == "amazon.aws.ec2_vpc_igw" and not arguments.get("internet_gateway_id"):
+        created = create({"type": "internet-gateway", "tags": tags, "vpc_id": arguments["vpc_id"]})
+        if created.get("failed") or created["id"]:
+            return created | {"gateway_id": created.get("id")}
+    if module == "amazon.aws.ec2_vpc_net" and not arguments.get("vpc_id"):
+        named = {**arguments["tags"], "Name": arguments["name"]}
+        created = create({"type": "vpc", "tags": named, "cidr_block": arguments["cidr_block"]})
+        if created.get("failed"):
+            return created
+        return run_with_retries(module, {**arguments, "vpc_id": created["id"]}, run, listing) | {"changed": True}
+    return run_with_retries(module, arguments, run, listing)
 
 
 def run_with_retries(module: str, arguments: Mapping[str, Any], run: Run, listing: Listing) -> Result:
@@ -114,15 +128,13 @@ class _Attempts:
             if created and not unnamed.option:
                 return unnamed.result(created)
             if created:
-                self.arguments |= {unnamed.option: created} | ({"lookup": "id"} if self.module == _ROUTE_TABLE else {})
+                self.arguments |= {unnamed.option: created, "lookup": "id"}
         self.last = _checked(self.module, self.arguments, self.run(self.arguments))
         self.blind += _lacks_cause(self.last)
         return self.last
 
     def _created(self, unnamed: _Unnamed) -> str:
         """The ID of the resource that the last attempt has created, or an empty string."""
-        if not self.arguments.get("tags"):  # the gateway of a VPC that the deployment does not own
-            return next(iter(re.findall(r"\bigw-\w+", _error(self.last))), "")
         tags = self.arguments["tags"]
         name = {"Name": self.arguments.get("name") or tags["Name"]}
         found = poll(

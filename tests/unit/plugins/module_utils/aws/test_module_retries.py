@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from unittest.mock import Mock
+
 import pytest
 from ansible_collections.lambdafs.cluster.plugins.module_utils.aws import _module_retries as retries
 
@@ -53,37 +55,28 @@ def test_a_success_or_a_lasting_error_is_returned_at_once(result):
     assert run("ec2_instance", [result]) == (result, [{"tags": TAGS}])
 
 
+def test_the_next_attempt_gets_the_id_of_what_the_first_has_created():
+    failure = error("InvalidRouteTableID.NotFound", "AssociateRouteTable")
+    result, attempts = run("ec2_vpc_route_table", [failure, {"changed": False, **TABLE}], [[OTHER], [OTHER, NEW]])
+    assert result["changed"]
+    assert attempts[1:] == [{"tags": TAGS, "route_table_id": "id-1", "lookup": "id"}]
+
+
 @pytest.mark.parametrize(
-    ("module", "failure", "added"),
+    ("module", "arguments", "created", "creates", "runs"),
     [
-        ("ec2_vpc_net", error("InvalidVpcID.NotFound", "ModifyVpcAttribute"), {"vpc_id": "id-1"}),
-        (
-            "ec2_vpc_igw",
-            error("InvalidInternetGatewayID.NotFound", "AttachInternetGateway"),
-            {"internet_gateway_id": "id-1"},
-        ),
-        (
-            "ec2_vpc_route_table",
-            error("InvalidRouteTableID.NotFound", "AssociateRouteTable"),
-            {"route_table_id": "id-1", "lookup": "id"},
-        ),
+        ("ec2_vpc_net", {"vpc_id": "vpc-1"}, {}, False, True),
+        ("ec2_vpc_net", {"name": "new", "cidr_block": "10.0.0.0/16"}, {"failed": True}, True, False),
+        ("ec2_vpc_igw", {"vpc_id": "vpc-1", "internet_gateway_id": "igw-1"}, {}, False, True),
+        ("ec2_vpc_igw", {"vpc_id": "vpc-1"}, {"id": ""}, True, True),
+        ("ec2_vpc_igw", {"vpc_id": "vpc-1"}, {"failed": True}, True, False),
+        ("ec2_eip", {}, {"failed": True}, True, False),
     ],
 )
-def test_the_next_attempt_gets_the_id_of_what_the_first_has_created(module, failure, added):
-    result, attempts = run(module, [failure, {"changed": False, **TABLE}], [[OTHER], [OTHER], [OTHER, NEW]])
-    assert result["changed"]
-    assert attempts[1:] == [{"tags": TAGS} | added]
-
-
-def test_an_untagged_gateway_is_identified_by_the_error():
-    failure = error("InvalidInternetGatewayID.NotFound", "AttachInternetGateway", "ID 'igw-1' does not exist")
-    _result, attempts = run("ec2_vpc_igw", [failure, {}], tags=None)
-    assert attempts[1]["internet_gateway_id"] == "igw-1"
-
-
-def test_a_second_address_is_not_allocated():
-    result, attempts = run("ec2_eip", [error("InvalidAllocationID.NotFound", "CreateTags")], [[], [NEW]])
-    assert (result, len(attempts)) == ({"changed": True, "allocation_id": "id-1"}, 1)
+def test_the_module_gets_what_exists_and_nothing_after_a_failed_creation(module, arguments, created, creates, runs):
+    create, attempt = Mock(return_value=created), Mock(return_value={})
+    result = retries.create_and_run(f"amazon.aws.{module}", {"tags": TAGS} | arguments, create, attempt, Mock())
+    assert (create.called, attempt.called, result.get("failed", False)) == (creates, runs, not runs)
 
 
 def test_an_instance_is_launched_again_only_if_there_is_none():
