@@ -13,6 +13,7 @@ action_groups:
     - _deployment_software
     - _deployment_tags
     - _ec2_create
+    - _ec2_public_access
     - _ec2_volumes
     - _eks_wait
     - aws_deployment_info

@@ -23,6 +23,10 @@ CONDITIONAL_ACTIONS = "/lab/conditional-actions"
 """Actions that a service control policy allows only under a condition, which real requests meet."""
 LOAD_BALANCERS = "/lab/load-balancers"
 """With `refused`, the account may not create load balancers, as many new ones."""
+PUBLIC_ACCESS = "/lab/block-public-access"
+"""The mode of VPC Block Public Access in every region, optionally followed by `not-allowed` to forbid exclusions."""
+EXCLUSIONS = "/lab/public-access-exclusions"
+"""Each ID:MODE or ID:MODE:STATE of a VPC or subnet that is excluded from it."""
 
 
 def listed(name: str) -> list[str]:

@@ -8,6 +8,7 @@ import boto3
 import pytest
 from botocore.exceptions import ClientError
 
+from lab.aws import faults
 from lab.aws.api import LIMITED_KEY
 from tests.e2e.aws.api_only import CLUSTER, EKS_CLUSTER, settled_resources, uninspected
 from tests.e2e.aws.api_operator import OFFICE, client, run
@@ -24,6 +25,10 @@ LIFECYCLE = "tests/e2e/playbooks/account_lifecycle.yml"
 NETWORK = {"playbook": LIFECYCLE, "options": ("--tags", "network")}
 WITH_CLUSTER = {"playbook": LIFECYCLE, "options": ("--tags", "network,eks")}
 SMALL = ("aws_prices_ask=false", "lambdafs_eks=false")
+IN_FOREIGN_VPC = (
+    "lambdafs_public_subnet_cidrs=10.9.64.0/20,10.9.80.0/20 lambdafs_private_subnet_cidrs=10.9.96.0/20,10.9.112.0/20",
+    "lambdafs_zookeeper_private_ips=[] lambdafs_ndb_mgmd_private_ips=[] lambdafs_nat_gateway=false",
+)
 
 
 def test_a_vpc_without_an_internet_gateway_is_rejected(run: Any, client: Any, account: Account) -> None:
@@ -34,16 +39,24 @@ def test_a_vpc_without_an_internet_gateway_is_rejected(run: Any, client: Any, ac
     assert account.everything() == before
 
 
+def test_block_public_access_is_reported_until_the_vpc_is_excluded(run: Any, client: Any, account: Account) -> None:
+    ssm, vpc = client("ssm"), account.add_foreign().vpc
+    ssm.put_parameter(Name=faults.PUBLIC_ACCESS, Value="block-ingress", Type="String")
+    before = settled_resources(account)
+    with generated_policy(client("iam")):
+        run(*SMALL, **NETWORK).rejected("block-ingress", "lambdafs_vpc_id", "lambdafs_subnet_ids")
+    assert account.everything() == before
+
+    ssm.put_parameter(Name=faults.EXCLUSIONS, Value=f"{vpc}:allow-bidirectional", Type="String")
+    with generated_policy(client("iam"), vpc_id=vpc):
+        run(*SMALL, f"lambdafs_vpc_id={vpc}", *IN_FOREIGN_VPC, **NETWORK).succeeded()
+
+
 def test_a_run_that_forgets_a_setting_changes_nothing(run: Any, client: Any, account: Account) -> None:
     vpc = account.add_foreign().vpc
     moving = (f"lambdafs_vpc_id={vpc}", "lambdafs_security_group_name=ours", "lambdafs_eks_cluster_name=ours")
     closing = ("lambdafs_eks_endpoint_public=false", "lambdafs_eks_logging=audit")
-    ranges = {"lambdafs_public_subnet_cidrs": [64, 80], "lambdafs_private_subnet_cidrs": [96, 112]}
-    rest = (
-        *(f"{name}={','.join(f'10.9.{one}.0/20' for one in octets)}" for name, octets in ranges.items()),
-        "lambdafs_zookeeper_private_ips=[] lambdafs_ndb_mgmd_private_ips=[] lambdafs_nat_gateway=false",
-        "aws_prices_ask=false",
-    )
+    rest = (*IN_FOREIGN_VPC, "aws_prices_ask=false")
     with generated_policy(client("iam"), vpc_id=vpc, eks_cluster="ours"):
         run(*rest, *moving, *closing, **WITH_CLUSTER).succeeded()
         before = settled_resources(account)

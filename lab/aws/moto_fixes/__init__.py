@@ -23,6 +23,7 @@ _AREAS = (
     "managed_policies",
     "nat_gateways",
     "oidc_providers",
+    "public_access",
     "quotas",
     "rule_descriptions",
     "server_certificates",

@@ -59,6 +59,13 @@
   vars:
     __aws_network_problems: "{{ __aws_network_plan.problems + __aws_network_group_plan.problems }}"
 
+- name: Check that VPC Block Public Access does not cut off new instances
+  lambdafs.cluster._ec2_public_access:
+    region: "{{ lambdafs_region }}"
+    vpc_id: "{{ __aws_network_plan.vpc.id if __aws_network_plan.vpc.exists else '' }}"
+    public_subnet_ids: "{{ __aws_network_plan.public.subnet_ids }}"
+  when: __aws_network_lacks_group or _preflight_account.launching | default([]) | length > 0
+
 - name: Warn that the NAT gateway is still billed
   ansible.builtin.debug:
     msg: >-
