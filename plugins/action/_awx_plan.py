@@ -23,7 +23,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._job_settings
 )
 from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._plan import awx_plan
 from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._repository import RECORD, record_of
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import (
     SECRET_VALUES,
     Secret,
     has_secret,

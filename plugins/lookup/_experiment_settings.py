@@ -36,11 +36,11 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import Secret
 from ansible_collections.lambdafs.cluster.plugins.module_utils.experiment.shared_settings import (
     settings_file,
     shared_names,
 )
+from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import Secret
 from ansible_collections.lambdafs.cluster.plugins.module_utils.settings.upstream import SETTINGS
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._operator_settings import OperatorSettings
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._plain_values import plain

@@ -10,7 +10,7 @@ from typing import Any
 
 from ansible.parsing.vault import EncryptedString
 from ansible.template import is_trusted_as_template
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import (
     Secret,
     has_secret,
     has_secret_key,

@@ -10,7 +10,7 @@ from typing import Any, ClassVar
 from ansible.plugins.action import ActionBase
 from ansible.template import Templar
 from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import leaves
+from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import leaves
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._secret_values import secrets_in
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._wait_action import WaitAction
 

@@ -13,7 +13,7 @@ from ansible.errors import AnsibleError
 from ansible.parsing.vault import EncryptedString
 from ansible.template import Templar
 from ansible_collections.lambdafs.cluster.plugins.module_utils._redaction import Redactor, is_distinctive, secret_parts
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import SECRET_VALUES, has_secret_key, leaves
+from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import SECRET_VALUES, has_secret_key, leaves
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._template_references import used_variables
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils.misplaced_settings import encrypted_names
 

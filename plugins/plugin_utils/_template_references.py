@@ -9,7 +9,7 @@ from functools import cache
 from typing import Any
 
 from ansible.template import is_trusted_as_template
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import leaves
+from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import leaves
 from jinja2 import Environment, TemplateSyntaxError, nodes
 
 OF_THIS_MACHINE = {"lookup", "query", "q", "expanduser", "expandvars", "realpath"}

@@ -15,7 +15,7 @@ from typing import Any
 
 from ansible.template import is_trusted_as_template
 from ansible_collections.lambdafs.cluster.plugins.module_utils._tiers import ALL
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import leaves
+from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import leaves
 from ansible_collections.lambdafs.cluster.plugins.plugin_utils._template_references import used_variables
 
 Variables = Mapping[str, Any]

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import (
     SECRET_VALUES,
     has_secret,
     leaves,

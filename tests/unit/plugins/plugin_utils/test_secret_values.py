@@ -5,7 +5,7 @@ import json
 import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import (
+from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import (
     SECRET_VALUES,
     Secret,
     with_references,

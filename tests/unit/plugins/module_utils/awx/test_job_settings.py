@@ -7,7 +7,7 @@ from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._job_settings
     job_settings,
     names_for_jobs,
 )
-from ansible_collections.lambdafs.cluster.plugins.module_utils.awx._secrets import has_secret, marked
+from ansible_collections.lambdafs.cluster.plugins.module_utils.secret_parts import has_secret, marked
 
 from tests.unit.roles.test_settings_as_typed import LOCAL_PATHS, OPTIONS
 
