@@ -17,8 +17,10 @@ HIDDEN = "(hidden)"
 _SECRET = re.compile(r"(?i)passw(?:or)?d|secret|\.auth$")
 _EMPTY_XML = '<?xml version="1.0" encoding="UTF-8"?>\n<configuration>\n</configuration>\n'
 _TEMPORARY = "<!-- temporary: lambdafs.cluster -->"
+# An editor may have reformatted the line
 _TEMPORARY_LINE = re.compile(
-    rf"^ *<property><name>[^<]*</name><value>[^<]*</value></property> {_TEMPORARY}\r?\n", re.MULTILINE
+    rf"(?:^[ \t]*)?<property>\s*<name>[^<]*</name>\s*<value>[^<]*</value>\s*</property>\s*{_TEMPORARY}[ \t]*\r?\n?",
+    re.MULTILINE,
 )
 _ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "f": "\f"}
 # A key ends at the first unescaped whitespace, = or :

@@ -127,9 +127,10 @@ def _is_proven_in_user_subnets(resource: Resource, owner: Owner, groups: list[Re
     """
     if belongs_to(resource, owner):
         return True
+    has_tagged_nodes = any("aws:eks:cluster-name" in group["tags"] for group in groups)
     admitted = {
         pair["group_id"]
-        for group in vm_groups(groups)
+        for group in ([] if has_tagged_nodes else vm_groups(groups))
         for rule in group["ip_permissions"]
         for pair in rule.get("user_id_group_pairs", [])
     }

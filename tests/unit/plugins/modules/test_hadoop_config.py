@@ -142,6 +142,16 @@ def test_the_next_call_removes_temporary_properties(tmp_path: Path, capsys: pyte
     assert path.read_text(encoding="utf-8") == original
 
 
+@pytest.mark.parametrize(("old", "new"), [("    ", "\t"), ("\n", " \r\n"), ("><", ">\n  <"), ("\n", "")])
+def test_a_reformatted_temporary_property_is_removed(tmp_path, capsys, old, new):
+    path = tmp_path / "hdfs-site.xml"
+    file = {"path": str(path), "format": "xml"}
+    run(capsys, **file, properties={"own": 1}, temporary_properties={"own": 2})
+    path.write_bytes(path.read_text(encoding="utf-8").replace(old, new).encode())
+    assert run(capsys, **file, properties={})["properties"] == ["own"]
+    assert [one.findtext("value") for one in ElementTree.parse(path).iter("property")] == ["1"]  # noqa: S314
+
+
 def test_a_final_property_cannot_be_overridden(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "hdfs-site.xml"
     final = "<property><name>own</name><value>1</value><final>true</final></property>"
