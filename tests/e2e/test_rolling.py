@@ -196,6 +196,7 @@ def test_no_row_is_lost_when_a_dead_management_server_gets_another_address(site:
         assert "10003" not in left
         assert "ndb-redirect" not in left
     site.play("site.yml", "-e", "lambdafs_ndb_sql_count=0").succeeded()
+    site.play("playbooks/verify.yml").succeeded()  # it also removes the SQL node's host key from the state
 
 
 def homes(site: Site) -> dict[str, str]:
